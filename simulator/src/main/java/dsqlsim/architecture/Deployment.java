@@ -18,6 +18,11 @@ public interface Deployment {
         return Waiting.NOBODY;
     }
 
+    /** Sentences on what stands still at this moment and would go on doing so if every fault healed. */
+    default List<String> stoppedForGood() {
+        return List.of();
+    }
+
     /** What its places hold for true at this moment, question by question. */
     default List<Belief> beliefs() {
         return List.of();

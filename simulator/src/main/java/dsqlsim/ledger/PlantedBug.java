@@ -17,6 +17,8 @@ public enum PlantedBug {
     EPOCH_GRANTED_TWICE,
     /** A replica that lost its disk votes as soon as it has a log again. */
     LEARNER_VOTES,
+    /** A candidate counts the grant of a replica that has lost its disk since, and follows an earlier leader again. */
+    COUNTS_VOID_GRANTS,
     /** A replica forgets in a crash what it granted. */
     VOLATILE_GRANTS,
     /** A candidate takes over the longest log, not that of the newest log epoch. */
@@ -53,14 +55,22 @@ public enum PlantedBug {
     BELIEVE_OLD_ABORT,
     /** A leader answers query processors that do not know its epoch, and would believe its predecessor, too. */
     ANSWER_THE_UNAWARE,
+    /** A new leader refuses a re-sent commit that may stand in the part of the log that was dropped. */
+    REFUSES_WHAT_IT_FORGOT,
+    /** A client's timeout runs while it waits for a connection, so that it throws away the one that it gets. */
+    TIMEOUT_INCLUDES_THE_WAIT,
     /** Storage answers before its watermark has reached the start timestamp. */
     SERVE_BELOW_WATERMARK,
     /** A storage replica does not apply what it gets a second time, though it missed the first. */
     STORAGE_SKIPS_REPLAYS,
+    /** A storage replica that lags by more than journals keep is not replaced. */
+    LAGGARD_NOT_REPLACED,
     /** A replacement of storage reads another region's snapshot through a cut. */
     SNAPSHOT_THROUGH_A_CUT,
     /** A crossbar that restarts takes the first replica's word for where it stands in a journal. */
     CROSSBAR_TRUSTS_ONE_REPLICA,
+    /** A crossbar that was dark reads journals again from where its clock says they begin, not from where the snapshot ends. */
+    CROSSBAR_RESTARTS_BY_THE_CLOCK,
     /** A crossbar goes on after entries that no journal keeps any more, and does not say that it lacks them. */
     RELEASES_OVER_A_GAP,
     /** The crossbar's merge does not wait for one of the journals. */

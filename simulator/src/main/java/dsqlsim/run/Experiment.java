@@ -92,7 +92,8 @@ public final class Experiment {
                 keyspace,
                 geography,
                 setup::shardOf,
-                surroundings::name);
+                surroundings::name,
+                PlantedBug.of(scenario.settings().text("faults.planted-bug")));
         surroundings.begin();
         if (scenario.stopAttempts() > 0) {
             clients.whenAttempts(scenario.stopAttempts(), scenario.warmupNanos(), this::stop);

@@ -162,6 +162,7 @@ final class ResultOfRun {
         if (scenario.settings().asked("router.connect-rate")) {
             warnings.addAll(builder.unserved(() -> scenario.settings().number("router.connect-rate")));
         }
+        warnings.addAll(of.deployment.stoppedForGood());
         warnings.addAll(smallPools());
         warnings.addAll(scenario.assumed());
         warnings.addAll(of.surroundings.findings());

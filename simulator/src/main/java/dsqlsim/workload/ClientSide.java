@@ -3,6 +3,7 @@ package dsqlsim.workload;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.kernel.TimerLane;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Observer;
 import dsqlsim.world.Geography;
 
@@ -15,7 +16,8 @@ record ClientSide(
         int workload,
         long key,
         int region,
-        Geography places) {
+        Geography places,
+        PlantedBug bug) {
 
     /** How many zones the clients are spread over. */
     int zones() {

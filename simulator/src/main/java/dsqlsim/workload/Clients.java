@@ -3,6 +3,7 @@ package dsqlsim.workload;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Observer;
 import dsqlsim.workload.Keyspace.KeyTable;
 import dsqlsim.workload.Router.CachedName;
@@ -53,7 +54,8 @@ public final class Clients {
             Keyspace keyspace,
             Geography places,
             IntUnaryOperator shardOfRow,
-            IntFunction<NameResolver> names) {
+            IntFunction<NameResolver> names,
+            PlantedBug bug) {
         if (workloads.size() > Ids.WORKLOADS_MAX) {
             throw new IllegalArgumentException("more than " + Ids.WORKLOADS_MAX + " workloads");
         }
@@ -72,7 +74,8 @@ public final class Clients {
                     clients.workloads.size(),
                     Randomness.key(key, spec.name()),
                     region,
-                    places);
+                    places,
+                    bug);
             Router router = router(at, places, names);
             KeyTable table = keyspace.table(spec.keys().table());
             clients.workloads.add(new Workload(

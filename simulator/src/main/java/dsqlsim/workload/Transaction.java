@@ -4,6 +4,7 @@ import dsqlsim.architecture.Connection;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;
@@ -54,7 +55,11 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         attempt = new Attempt(Ids.attempt(id, number), plan, number, at.region(), offeredAt, at.now());
         attempt.endpoint = workload.pool().endpoint();
         at.observer().started(attempt);
-        startTimer(at.spec().connections().waitNanos(), workload.waits());
+        if (at.bug() == PlantedBug.TIMEOUT_INCLUDES_THE_WAIT) {
+            startTimer(at.spec().timeoutNanos(), workload.timeouts());
+        } else {
+            startTimer(at.spec().connections().waitNanos(), workload.waits());
+        }
         workload.pool().acquire(this);
     }
 
@@ -76,8 +81,10 @@ final class Transaction extends Chain.ChainLink<Transaction> {
 
     void granted(Slot granted) {
         slot = granted;
-        at.simulation().cancel(timer);
-        startTimer(at.spec().timeoutNanos(), workload.timeouts());
+        if (at.bug() != PlantedBug.TIMEOUT_INCLUDES_THE_WAIT) {
+            at.simulation().cancel(timer);
+            startTimer(at.spec().timeoutNanos(), workload.timeouts());
+        }
         attempt.endpoint = connection().endpoint;
         attempt.beganAt = at.now();
         askedAt = at.now();
@@ -150,6 +157,16 @@ final class Transaction extends Chain.ChainLink<Transaction> {
             close(Outcome.FAILED_CONNECTION);
             workload.pool().leave(this);
         } else {
+            long had = at.now() - attempt.beganAt;
+            if (had < at.spec().timeoutNanos() && untilDeadline() > 0) {
+                at.observer()
+                        .broke(
+                                "gives-a-connection-its-timeout",
+                                at.spec().name(),
+                                had,
+                                at.spec().timeoutNanos(),
+                                at.now());
+            }
             close(attempt.commitSentAt >= 0 ? Outcome.UNKNOWN : Outcome.FAILED_TIMEOUT);
             workload.pool().abandon(used);
         }

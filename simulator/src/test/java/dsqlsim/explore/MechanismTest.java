@@ -56,6 +56,7 @@ class MechanismTest {
                 "commit-without-client",
                 "superseded-writer",
                 "clock-gone",
+                "clock-steps-back",
                 "left-behind",
                 "proxy-answers",
                 "end-of-a-log",
@@ -79,17 +80,24 @@ class MechanismTest {
         "connections-nobody-has, 22000",
         "control-plane-and-the-other-journal-away, 2300",
         "control-plane-away, 1150",
+        "control-plane-dies-refusing, 930",
         "dark-longer-than-retention, 840",
         "deaf-control-plane, 5600",
+        "evicted-region-is-needed, 1100",
         "evicted-then-witness-disk, 1100",
+        "leader-heard-by-a-learner, 290",
+        "leader-without-a-way-to-the-witness, 570",
         "loss-is-healed, 2370",
         "lost-and-sent-again, 4400",
         "one-way-cut-without-control-plane, 3150",
         "one-zone-of-two-regions-cut-off, 2900",
         "paused-control-plane-evicts-the-healthy, 570",
+        "quorum-of-all, 470",
+        "random-disks-within-the-budget, 1180",
         "region-without-storage, 3950",
         "slow-link-and-votes, 2900",
         "slow-witness, 2330",
+        "snapshot-waits-for-a-journal, 3500",
         "storage-away-then-the-other-region-lost, 32000",
         "storage-restarts, 1480",
         "vote-never-decided, 980",
@@ -100,6 +108,19 @@ class MechanismTest {
     void everybodyIsServedAgain(String name, long least) throws Exception {
         List<WorkloadResult> workloads = run(read(name, List.of())).workloads();
         assertThat(workloads.get(0).transactions().succeeded()).isGreaterThan(least);
+    }
+
+    @Test
+    void aReplicaCatchesUpOnEntriesAndNotOnTime() throws Exception {
+        WorkloadResult readers =
+                run(read("one-entry-after-a-quiet-time", List.of())).workloads().get(1);
+        assertThat(readers.transactions().gaveUp()).isZero();
+    }
+
+    @Test
+    void aShardThatHasStoppedForGoodIsToldOf() throws Exception {
+        assertThat(run(read("two-disks", List.of())).warnings())
+                .anyMatch(each -> each.startsWith("shard 0 has stopped for good: 2 of its 3"));
     }
 
     /** Each costs the shard a second without a leader. */

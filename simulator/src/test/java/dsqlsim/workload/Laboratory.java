@@ -2,6 +2,7 @@ package dsqlsim.workload;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Simulation;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.WorkloadSpec.KeysSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -30,8 +31,16 @@ final class Laboratory {
 
     Laboratory start(WorkloadSpec... workloads) {
         List<WorkloadSpec> all = List.of(workloads);
-        clients =
-                Clients.start(simulation, gateway, log, all, Keyspace.of(all), PLACES, row -> row % 8, w -> () -> name);
+        clients = Clients.start(
+                simulation,
+                gateway,
+                log,
+                all,
+                Keyspace.of(all),
+                PLACES,
+                row -> row % 8,
+                w -> () -> name,
+                PlantedBug.NONE);
         return this;
     }
 

@@ -280,7 +280,8 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             stepDown("a later leader has committed");
         }
         followed.add(entry);
-        while (followed.peek().timestamp < entry.timestamp - config.conflictWindow - config.ahead) {
+        while (followed.peek().timestamp < entry.timestamp - config.conflictWindow - config.ahead
+                && followed.peek().timestamp < clock.earliest() - config.conflictWindow) {
             forgotten = followed.poll().timestamp;
             rule(
                     !clock.usable() || forgotten < clock.earliest() - config.conflictWindow,

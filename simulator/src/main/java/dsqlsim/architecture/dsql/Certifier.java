@@ -39,6 +39,9 @@ final class Certifier {
     /** By shard: the newest epoch of its leaders that this one has heard of, as coordinators. */
     private final long[] coordinatorEpochs;
 
+    /** Commits up to this timestamp had been dropped from the log that it took over, and their ids with them. */
+    private long forgotten = -1;
+
     private boolean inRetry;
     private boolean retryAgain;
 
@@ -60,6 +63,7 @@ final class Certifier {
 
     /** Knows the transactions of an adopted log again. */
     void remember(Log log) {
+        forgotten = log.droppedThrough();
         for (long sequence = log.first(); sequence <= log.last(); sequence++) {
             committed.put(log.at(sequence).attempt, log.at(sequence), world.now());
         }
@@ -131,7 +135,7 @@ final class Certifier {
             refuse(m, Outcome.ABORTED_LIMIT);
             return;
         }
-        if (m.start < earliest - config.conflictWindow || m.start < self.horizon()) {
+        if (m.start < earliest - config.conflictWindow || m.start < Math.max(self.horizon(), self.unknownThrough())) {
             refuse(m, Outcome.ABORTED_SNAPSHOT_TOO_OLD);
             return;
         }
@@ -186,6 +190,11 @@ final class Certifier {
         Vote earlier = refused.get(m.attempt);
         if (earlier != null) {
             answer(m, earlier.refusal);
+            return true;
+        }
+        if (m.round > 1 && m.start < forgotten && !config.bug(PlantedBug.REFUSES_WHAT_IT_FORGOT)) {
+            // A predecessor may have committed it: neither a refusal nor a second commit would be right.
+            world.send(self, m.session.host, new CommitVerdict(m, shard, leader.epoch(), Outcome.UNKNOWN));
             return true;
         }
         return false;

@@ -5,6 +5,7 @@ import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.world.World;
 import java.util.Arrays;
@@ -140,6 +141,8 @@ final class Commit {
             session.host.rule(m.commit < 0 || m.commit > session.start(), "is-committed-after-its-start");
             if (m.commit >= 0) {
                 session.committed(m);
+            } else if (m.refusal == Outcome.UNKNOWN) {
+                session.unknown();
             } else {
                 session.reject(m.refusal);
             }

@@ -276,7 +276,7 @@ final class CommitMessages {
         final long commit;
 
         final long sequence;
-        /** Refused for good: why; null otherwise. */
+        /** Refused for good: why, or that nobody can tell any more what became of it; null otherwise. */
         final Outcome refusal;
         /** This try is over, without effect; another may follow. */
         final boolean abandoned;

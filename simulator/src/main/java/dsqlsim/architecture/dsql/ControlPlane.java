@@ -31,13 +31,13 @@ final class ControlPlane extends DsqlNode {
     /** When it last did anything on its own account: it does so with every heartbeat. */
     private long awakeAt;
 
-    private long stableSince = -1;
     private long knowsSince;
-    private boolean peerCaughtUp;
+
     private boolean caughtUp;
     private boolean refusing;
     private boolean proposing;
     private boolean toldEver;
+    private final Readmission readmission = new Readmission(this);
     private final HandingBack handingBack = new HandingBack(this);
     /** What it asks the others to vote for, until that or more is decided. */
     private Membership asking = Membership.WHOLE;
@@ -151,7 +151,7 @@ final class ControlPlane extends DsqlNode {
             onMembership(new Membership(membership.epoch(), membership.evicted(), true));
         }
         if (other == membership.evicted()) {
-            peerCaughtUp = m.caughtUp;
+            readmission.learn(m);
         }
         if (other == peer()) {
             handingBack.learn(m.heirs);
@@ -165,7 +165,7 @@ final class ControlPlane extends DsqlNode {
     private void considerSleep() {
         if (world.now() - awakeAt > 2 * config.heartbeat) {
             Arrays.fill(heardAt, world.now());
-            stableSince = -1;
+            readmission.beginAnew();
         }
         awakeAt = world.now();
     }
@@ -206,10 +206,10 @@ final class ControlPlane extends DsqlNode {
             asking = Membership.WHOLE;
             return;
         }
-        if (!layout.known.journalsCount(region)) {
+        Membership next = new Membership(own.next(peer), peer, false);
+        if (leavesNoQuorum(next)) {
             return;
         }
-        Membership next = new Membership(own.next(peer), peer, false);
         boolean first = own.epoch() < next.epoch();
         own.cast(next);
         if (first) {
@@ -282,7 +282,7 @@ final class ControlPlane extends DsqlNode {
      * learn from anybody: better wait for the region, or for the journal.
      */
     private boolean leavesNoQuorum(Membership proposed) {
-        return proposed.evicted() >= 0 && !layout.known.journalsCount(region);
+        return proposed.evicted() >= 0 && (layout.members() <= config.quorum || !layout.known.journalsCount(region));
     }
 
     /** The second member's vote is on disk: it is decided. */
@@ -328,8 +328,7 @@ final class ControlPlane extends DsqlNode {
     protected void membershipChanged() {
         knowsSince = world.now();
         proposing = false;
-        stableSince = -1;
-        peerCaughtUp = false;
+        readmission.beginAnew();
         tellParts();
         considerRefusing();
         if (membership.evicted() == peer() && peer() >= 0) {
@@ -354,16 +353,8 @@ final class ControlPlane extends DsqlNode {
         if (gone < 0 || witness() || gone == region) {
             return;
         }
-        boolean heard = world.now() - heardAt[gone] < 3 * config.heartbeat;
-        if (!heard || !membership.confirmed()) {
-            stableSince = -1;
-            return;
-        }
-        if (stableSince < 0) {
-            stableSince = world.now();
-        }
-        if (peerCaughtUp && world.now() - stableSince >= config.stableTime) {
-            rule(peerCaughtUp && membership.confirmed(), "returns-when-complete");
+        if (readmission.isDue(heardAt[gone])) {
+            rule(membership.confirmed(), "returns-when-it-knows-it-was-out");
             Membership whole = new Membership(own.next(-1), -1, false);
             own.cast(whole);
             ask(whole);
@@ -421,8 +412,7 @@ final class ControlPlane extends DsqlNode {
         asking = Membership.WHOLE;
         Arrays.fill(proposedEpoch, 0);
         caughtUp = false;
-        peerCaughtUp = false;
-        stableSince = -1;
+        readmission.beginAnew();
     }
 
     @Override

@@ -332,7 +332,10 @@ final class Crossbar extends DsqlNode {
     /** Reads the journals again, from as far back as they keep entries or the snapshot lacks any: subscribers may have missed them. */
     @Override
     protected void onRestart() {
-        long newest = Math.min(clock.earliest(), layout.archives[region].complete());
+        long archived = config.bug(PlantedBug.CROSSBAR_RESTARTS_BY_THE_CLOCK)
+                ? Long.MAX_VALUE
+                : layout.archives[region].complete();
+        long newest = Math.min(clock.earliest(), archived);
         released = Math.max(0, newest - config.journalRetention);
         historyFrom = released;
         atLeast(layout.archives[region].complete(), released, "reads-again-what-no-snapshot-has");

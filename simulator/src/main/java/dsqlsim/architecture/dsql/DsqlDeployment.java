@@ -47,6 +47,11 @@ final class DsqlDeployment implements Deployment, Survivors {
     }
 
     @Override
+    public List<String> stoppedForGood() {
+        return Standstill.forGood(layout);
+    }
+
+    @Override
     public List<Belief> beliefs() {
         return PlaceBeliefs.of(layout, world.now());
     }

@@ -46,6 +46,10 @@ final class Election {
 
     private long handedOverFrom;
     private boolean[] granted;
+    /** By member: how often it had lost its grants when it gave this one. */
+    private int[] grantedAfter;
+
+    private LossCounts losses = LossCounts.NONE;
     private Log bestLog;
     private long bestLogEpoch;
     private long newestLogEpoch;
@@ -73,6 +77,15 @@ final class Election {
 
     Adjudicator knownLeader() {
         return knownLeader;
+    }
+
+    LossCounts losses() {
+        return losses;
+    }
+
+    /** A replica says that it has lost its grants so often. */
+    void knowLoss(int member, int count) {
+        losses = losses.with(member, count);
     }
 
     void knowOwn(long own) {
@@ -259,6 +272,7 @@ final class Election {
         handedOverFrom = from;
         newestLogEpoch = -1;
         granted = new boolean[self.members().length];
+        grantedAfter = new int[granted.length];
         bestLog = null;
         bestLogEpoch = -1;
         highestLease = 0;
@@ -316,6 +330,9 @@ final class Election {
             return;
         }
         granted[m.member] = true;
+        grantedAfter[m.member] = m.losses.of(m.member);
+        losses = losses.with(m.losses);
+        dropVoidGrants();
         self.rule(m.epoch == epoch, "counts-grants-of-its-candidacy");
         newestLogLast = m.logEpoch > newestLogEpoch ? -1 : newestLogLast;
         newestLogEpoch = Math.max(newestLogEpoch, m.logEpoch);
@@ -334,8 +351,15 @@ final class Election {
             standing = false;
             self.atLeast(bestLogEpoch, newestLogEpoch, "adopts-the-log-of-the-newest-epoch");
             self.atLeast(bestLog.last(), newestLogLast, "adopts-the-longest-log-of-an-epoch");
+            self.rule(self.layout().evidence.fence(self.shard, granted, epoch), "wins-with-grants-that-fence");
             won = epoch;
             electedTimer.set(config.electionTime.sample(self.drawBits(13, epoch)));
+        }
+    }
+
+    private void dropVoidGrants() {
+        for (int i = 0; i < granted.length && !config.bug(PlantedBug.COUNTS_VOID_GRANTS); i++) {
+            granted[i] &= grantedAfter[i] >= losses.of(i);
         }
     }
 

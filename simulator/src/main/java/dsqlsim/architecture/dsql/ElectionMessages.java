@@ -60,8 +60,11 @@ final class ElectionMessages {
         final Log log;
         final long lease;
 
-        Grant(int member, long epoch, long logEpoch, Log log, long lease) {
-            this.member = member;
+        final LossCounts losses;
+
+        Grant(Journal by, long epoch, long logEpoch, Log log, long lease) {
+            this.member = by.member;
+            this.losses = by.losses();
             this.epoch = epoch;
             this.logEpoch = logEpoch;
             this.log = log;
@@ -136,6 +139,7 @@ final class ElectionMessages {
         final long membershipEpoch;
 
         final long attempt;
+        final LossCounts losses;
 
         Adopt(Adjudicator leader, long epoch, Log log, long settled, long lease, int confirms, long attempt) {
             this.leader = leader;
@@ -144,6 +148,7 @@ final class ElectionMessages {
             this.settled = settled;
             this.lease = lease;
             this.confirms = confirms;
+            this.losses = leader.election.losses();
             this.membershipEpoch = leader.membership().epoch();
             this.attempt = attempt;
         }

@@ -138,6 +138,15 @@ final class Evidence {
         return grantedEpoch.contains(replica.id);
     }
 
+    /** Whether so many of those who granted an epoch still refuse earlier leaders, or count for nobody, that they are a quorum. */
+    boolean fence(int shard, boolean[] granted, long epoch) {
+        int count = 0;
+        for (Journal each : layout.journals[shard]) {
+            count += granted[each.member] && (each.learner() || each.grantedEpoch() >= epoch) ? 1 : 0;
+        }
+        return count >= layout.config.quorum;
+    }
+
     /** How many replicas follow an epoch of a journal or a later one, or may have done so until what they had was void. */
     int followers(int shard, long epoch) {
         int count = 0;

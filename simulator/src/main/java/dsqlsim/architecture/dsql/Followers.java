@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.JournalMessages.Append;
+import dsqlsim.architecture.dsql.JournalMessages.KeepAliveDone;
 import dsqlsim.world.World;
 import java.util.Arrays;
 
@@ -26,9 +27,14 @@ final class Followers {
     /** Up to when it lets the leader promise. */
     final long[] granted;
 
+    /** When it answered last as one who counts. */
     final long[] answeredAt;
+    /** When it answered last at all, be it as a learner. */
+    private final long[] reachedAt;
     /** When the keep-alive was sent that was answered last. */
     final long[] answeredTo;
+    /** The same of those that it answered as one who counts. */
+    private final long[] confirmedAt;
 
     final long[] adoptSentAt;
     final long[] lastSeen;
@@ -53,7 +59,9 @@ final class Followers {
         acknowledged = new long[n];
         granted = new long[n];
         answeredAt = new long[n];
+        reachedAt = new long[n];
         answeredTo = new long[n];
+        confirmedAt = new long[n];
         adoptSentAt = new long[n];
         lastSeen = new long[n];
         knows = new long[n];
@@ -127,12 +135,15 @@ final class Followers {
     }
 
     /** A replica that follows this leader answers a keep-alive, and says which membership it knows. */
-    void answered(int member, long epoch, long sentAt, long membershipEpoch) {
-        answeredAt[member] = world.now();
-        answeredTo[member] = Math.max(answeredTo[member], sentAt);
-        knows[member] = membershipEpoch;
+    void answered(KeepAliveDone m) {
+        if (!m.learner) {
+            answeredAt[m.member] = world.now();
+            confirmedAt[m.member] = Math.max(confirmedAt[m.member], m.sentAt);
+        }
+        answeredTo[m.member] = Math.max(answeredTo[m.member], m.sentAt);
+        knows[m.member] = m.membershipEpoch;
         if (followedTogether != self.membership().epoch() && followTogether()) {
-            boolean all = self.layout().evidence.followTogether(self.shard, epoch, self.membership());
+            boolean all = self.layout().evidence.followTogether(self.shard, m.epoch, self.membership());
             self.rule(all, "followed-by-all-who-count");
             followedTogether = self.membership().epoch();
         }
@@ -162,7 +173,7 @@ final class Followers {
         long since = Math.max(adoptSentAt[member], heardOfLossAt[member]);
         int count = 0;
         for (int i = 0; i < members.length; i++) {
-            if (i != member && self.counts(i) && adopted[i] && answeredTo[i] > since) {
+            if (i != member && self.counts(i) && adopted[i] && confirmedAt[i] > since) {
                 count++;
             }
         }
@@ -178,6 +189,23 @@ final class Followers {
             }
         }
         return JournalFeed.kthLargest(scratch, count, enough(), Long.MIN_VALUE / 2);
+    }
+
+    void reached(int member) {
+        reachedAt[member] = world.now();
+    }
+
+    /**
+     * Whether no quorum has answered for long, not even with learners. With a region voted out a leader's own replica keeps all others from leading,
+     * and a standby may have a way to the rest.
+     */
+    boolean outOfReach() {
+        long patience = Math.max(config.electionMax, config.detect);
+        int count = 0;
+        for (int i = 0; i < members.length; i++) {
+            count += self.counts(i) && world.now() - Math.max(reachedAt[i], answeredAt[i]) <= patience ? 1 : 0;
+        }
+        return count < config.quorum;
     }
 
     boolean loweredTo(long limit) {

@@ -37,8 +37,10 @@ final class Journal extends DsqlNode {
     private int grantedIncarnation;
     private long grantedLease;
     private boolean learner;
-    /** How often its disk was lost: what a leader says of an earlier loss does not end the next. */
-    private int losses;
+    /** Its own among them: what a leader says of an earlier loss does not end the next. */
+    private LossCounts losses = LossCounts.NONE;
+    /** Whether its region was voted out, and no leader of the others has spoken to it since. */
+    private boolean cutOff;
 
     /** When the present log was on disk as a whole, and what stood there before as long as that is ahead: a crash brings it back. */
     private long adoptedAt;
@@ -101,6 +103,10 @@ final class Journal extends DsqlNode {
         return logEpoch;
     }
 
+    LossCounts losses() {
+        return losses;
+    }
+
     boolean learner() {
         return learner;
     }
@@ -112,7 +118,12 @@ final class Journal extends DsqlNode {
 
     /** Whether it follows a leader that it hears, and holds all that is settled. */
     boolean caughtUp() {
-        return up() && !paused() && !learner && world.now() - heardAt < config.detect && log.last() >= settled;
+        return up()
+                && !paused()
+                && !learner
+                && !cutOff
+                && world.now() - heardAt < config.detect
+                && log.last() >= settled;
     }
 
     void scaleDiskSlowness(double factor) {
@@ -231,6 +242,7 @@ final class Journal extends DsqlNode {
         if (!membership.counts(leader.region) && config.eviction && !config.bug(PlantedBug.TWO_WRITERS)) {
             return false;
         }
+        rejoin(leader);
         if (!config.fencing && epoch < logEpoch) {
             return true; // Planted: a superseded leader is followed as if nobody had come after it.
         }
@@ -267,6 +279,7 @@ final class Journal extends DsqlNode {
                 heardBackAt = world.now();
                 heardBackFrom = m.leader.region;
             }
+            losses = losses.with(m.losses);
             settled = Math.max(settled, m.settled);
             layout.evidence.answers(this, m.epoch);
         }
@@ -373,7 +386,7 @@ final class Journal extends DsqlNode {
         grantedIncarnation = m.incarnation;
         grantOnDiskAt = mine ? grantOnDiskAt : Long.MAX_VALUE; // One who asks again was granted it before.
         long at = persist(Randomness.key(m.epoch, m.candidate.id), 1);
-        send(m.candidate, new Grant(member, m.epoch, logEpoch, log.copy(), grantedLease), at);
+        send(m.candidate, new Grant(this, m.epoch, logEpoch, log.copy(), grantedLease), at);
     }
 
     /** Whether it hears another leader than a candidate. */
@@ -382,6 +395,7 @@ final class Journal extends DsqlNode {
     }
 
     void onAdopt(Adopt m) {
+        rejoin(m.leader);
         if (!membership.counts(m.leader.region) && config.eviction || m.epoch < grantedEpoch && config.fencing) {
             return;
         }
@@ -389,16 +403,17 @@ final class Journal extends DsqlNode {
             return;
         }
         heard(m.leader);
-        long at;
-        if (logEpoch == m.epoch && m.log.first() <= log.last() + 1) {
-            at = Math.max(world.now(), Math.max(adoptedAt, diskFreeAt));
-        } else {
-            at = takeOver(m);
-        }
-        boolean confirmed =
-                m.confirms == losses && m.membershipEpoch >= membership.epoch(); // Else others may lead by now.
+        losses = losses.with(m.losses);
+        // Under a later membership others may lead by now.
+        boolean confirmed = m.confirms == losses.of(member) && m.membershipEpoch >= membership.epoch();
+        // The log that a learner has may have been sent before its loss, and lack what it acknowledged and granted
+        // then.
+        boolean follows = logEpoch == m.epoch && m.log.first() <= log.last() + 1;
+        boolean lacks = learner && confirmed && m.log.last() > log.last();
+        long at = follows && !lacks ? Math.max(world.now(), Math.max(adoptedAt, diskFreeAt)) : takeOver(m);
         if (!learner || confirmed || config.bug(PlantedBug.LEARNER_VOTES)) {
             if (learner) {
+                grantedLease = Math.max(grantedLease, m.lease);
                 int enough = layout.inEveryQuorum(membership);
                 atLeast(layout.evidence.others(this, m.epoch), enough, "counts-again-when-others-confirm");
                 became("learner", "member", "a serving leader handed it the log");
@@ -408,7 +423,7 @@ final class Journal extends DsqlNode {
             send(m.leader, new Adopted(member, m.epoch, log.last(), grantedLease), at);
             reports.report(null, tail(), at);
         } else {
-            send(m.leader, new Learned(member, m.epoch, losses), at);
+            send(m.leader, new Learned(member, m.epoch, losses.of(member)), at);
         }
     }
 
@@ -418,8 +433,7 @@ final class Journal extends DsqlNode {
         long kept = Math.min(log.last(), settled);
         rule(m.log.last() >= kept && (!log.holds(kept) || m.log.has(log.at(kept))), "adoption-keeps-what-is-settled");
         settled = Math.max(settled, m.settled);
-        long reaches = log.lastTimestamp() >= 0 ? log.lastTimestamp() : m.log.firstTimestamp();
-        long lag = Math.max(0, m.log.lastTimestamp() - reaches);
+
         if (config.entrywiseAdoption) {
             mergeEntrywise(m.log);
             grantedEpoch = Math.max(grantedEpoch, m.epoch);
@@ -431,7 +445,7 @@ final class Journal extends DsqlNode {
             earlier.clear();
         }
         earlier.add(new Image(log, logEpoch, adoptedAt, learner));
-        long transfer = log.last() >= m.log.last() ? 0 : (long) (lag / config.catchUpRate);
+        long transfer = (long) (m.log.spanAfter(log.last()) / config.catchUpRate);
         if (m.epoch > grantedEpoch) {
             grantedEpoch = m.epoch;
             grantedTo = m.leader.id;
@@ -495,13 +509,18 @@ final class Journal extends DsqlNode {
         became("down", learner ? "learner" : "member", "restarted");
     }
 
-    /**
-     * A region that was voted out learns anew, as if its disk were lost but for the log: what it granted on its own while it was cut off
-     * must depose nobody when it is back.
-     */
     @Override
     protected void membershipChanged() {
-        if (membership.evicted() == region && config.eviction) {
+        cutOff = membership.evicted() == region && config.eviction;
+    }
+
+    /**
+     * A region that was voted out learns anew from the first leader of the others, as if its disk were lost but for the log: what it granted on its
+     * own while it was cut off must depose nobody. Until then it keeps its grants, for they may need it to elect one.
+     */
+    private void rejoin(Adjudicator leader) {
+        if (cutOff && membership.counts(leader.region)) {
+            cutOff = false;
             learnAnew();
         }
     }
@@ -517,6 +536,8 @@ final class Journal extends DsqlNode {
 
     /** Its grants are void, and it counts no more until a serving leader has handed it the log. */
     private void learnAnew() {
+        earlier.replaceAll(each -> new Image(each.log, 0, each.onDiskAt, true)); // No crash makes it count again.
+
         logEpoch = 0;
         grantedEpoch = 0;
         grantedTo = -1;
@@ -524,7 +545,7 @@ final class Journal extends DsqlNode {
         early.clear();
         became(learner ? "learner" : "member", "learner", "its grants are void");
         learner = true;
-        losses++;
+        losses = LossCounts.NONE.with(member, losses.of(member) + 1);
         layout.known.lostGrants(this);
         layout.evidence.lostGrants(this);
     }

@@ -145,6 +145,8 @@ final class JournalMessages {
         /** Whether the leader has heard this replica lately. */
         final boolean mutual;
 
+        final LossCounts losses;
+
         KeepAlive(
                 Adjudicator leader, long epoch, long settled, long sentAt, long lease, boolean lowers, boolean mutual) {
             this.leader = leader;
@@ -154,6 +156,7 @@ final class JournalMessages {
             this.lease = lease;
             this.lowers = lowers;
             this.mutual = mutual;
+            this.losses = leader.election.losses();
         }
 
         @Override
@@ -191,6 +194,7 @@ final class JournalMessages {
         final long last;
         final long granted;
         final boolean lowered;
+        final boolean learner;
         final long membershipEpoch;
 
         /** {@code granted}: up to when it grants a lease now, or -1. */
@@ -202,6 +206,7 @@ final class JournalMessages {
             this.last = by.log().last();
             this.granted = granted;
             this.lowered = question.lowers;
+            this.learner = by.learner();
             this.membershipEpoch = by.membership().epoch();
         }
 

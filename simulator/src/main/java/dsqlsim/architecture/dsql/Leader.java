@@ -265,6 +265,7 @@ final class Leader {
 
     void onLearned(int member, long under, int loss) {
         if (under == epoch) {
+            self.election.knowLoss(member, loss);
             followers.learns(member, loss);
         }
     }
@@ -380,7 +381,7 @@ final class Leader {
 
     private void keepAlive() {
         long now = world.now();
-        if (now - followers.enoughAnsweredAt() > config.electionMax) {
+        if (now - followers.enoughAnsweredAt() > config.electionMax || followers.outOfReach()) {
             self.stepDown("too few answer it");
             return;
         }
@@ -412,6 +413,7 @@ final class Leader {
             return;
         }
         int i = m.member;
+        followers.reached(i);
         if (m.logEpoch != epoch) {
             followers.adopted[i] = false;
             followers.learning[i] = 0;
@@ -420,7 +422,7 @@ final class Leader {
             }
             return;
         }
-        followers.answered(i, epoch, m.sentAt, m.membershipEpoch);
+        followers.answered(m);
         if (followers.learning[i] > 0 && followers.confirmedWithout(i)) {
             adopt(members[i]);
         }

@@ -125,6 +125,23 @@ final class LocalKnowledge {
         return true;
     }
 
+    /** Whether every shard has a leader in a region that serves. */
+    boolean leadsAll(int region) {
+        for (Adjudicator[] shard : layout.adjudicators) {
+            boolean led = false;
+            for (Adjudicator each : shard) {
+                led |= each.region == region
+                        && !each.paused()
+                        && each.leader() != null
+                        && each.leader().serving();
+            }
+            if (!led) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** By shard: who of a region should lead it now, the preferred adjudicator or another that is up; null where another region should. */
     Adjudicator[] heirs(int region) {
         Adjudicator[] heirs = new Adjudicator[layout.shards];
@@ -318,10 +335,10 @@ final class LocalKnowledge {
         return Math.min(newest - layout.config.journalRetention, archived(membership));
     }
 
-    /** Whether every replica of its journal still has an entry: who lacks it can read it there. One in a region that is away drops nothing. */
+    /** Whether no replica of its journal has dropped an entry: who lacks it can read it there. */
     boolean isInJournals(Entry entry) {
         for (Journal each : layout.journals[entry.shard]) {
-            if (!each.log().holds(entry.sequence)) {
+            if (entry.sequence < each.log().first()) {
                 return false;
             }
         }

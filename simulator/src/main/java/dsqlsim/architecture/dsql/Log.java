@@ -39,9 +39,9 @@ final class Log {
         return size == 0 ? -1 : at(last()).timestamp;
     }
 
-    /** Commit timestamp of the oldest entry kept, or -1. */
-    long firstTimestamp() {
-        return size == 0 ? -1 : at(first).timestamp;
+    /** Over how much time the entries after a sequence number were committed, in nanoseconds. */
+    long spanAfter(long sequence) {
+        return sequence >= last() ? 0 : lastTimestamp() - at(Math.max(first, sequence + 1)).timestamp;
     }
 
     boolean holds(long sequence) {

@@ -94,7 +94,7 @@ final class QueryProcessor extends DsqlNode {
     }
 
     boolean refusing() {
-        return refusing;
+        return refusing && config.refusalHolds(world.now() - refusalToldAt);
     }
 
     void refuse(boolean from, long toldAt) {

@@ -11,6 +11,7 @@ import dsqlsim.world.World;
 final class SessionRouter extends DsqlNode {
     private final TokenBucket connects;
     private boolean refusing;
+    private long refusalToldAt;
 
     SessionRouter(World world, Layout layout, String name, int region) {
         super(world, layout, "router", name, region, -1, -1);
@@ -19,10 +20,12 @@ final class SessionRouter extends DsqlNode {
 
     void refuse(boolean from) {
         refusing = from;
+        refusalToldAt = world.now();
     }
 
     private void onConnect(Connection connection, ClientSite site) {
-        boolean serves = !refusing && !layout.injections.refuses(connection.id, region);
+        boolean refuses = refusing && config.refusalHolds(world.now() - refusalToldAt);
+        boolean serves = !refuses && !layout.injections.refuses(connection.id, region);
         if (serves && !takeToken()) {
             send(site, Connected.full(connection, Kinds.CONNECTED), world.now());
             return;

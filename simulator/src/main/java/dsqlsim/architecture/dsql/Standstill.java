@@ -2,6 +2,7 @@ package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.Deployment.Waiting;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -30,6 +31,23 @@ final class Standstill {
         standstill.streams();
         standstill.storage();
         return new Waiting(standstill.sentences, standstill.lagging, standstill.possible);
+    }
+
+    /** The shards that nobody leads and nobody can: learners do not vote, and learn from a leader only. */
+    static List<String> forGood(Layout layout) {
+        List<String> stopped = new ArrayList<>();
+        for (int shard = 0; shard < layout.shards; shard++) {
+            long learners = Arrays.stream(layout.journals[shard])
+                    .filter(Journal::learner)
+                    .count();
+            boolean led = Arrays.stream(layout.adjudicators[shard]).anyMatch(each -> each.leader() != null);
+            if (!led && layout.members() - learners < layout.config.quorum) {
+                stopped.add(
+                        "shard " + shard + " has stopped for good: " + learners + " of its " + layout.members()
+                                + " journal replicas have to learn their log anew, and the rest can't elect a leader to teach them");
+            }
+        }
+        return stopped;
     }
 
     private void say(String format, Object... arguments) {

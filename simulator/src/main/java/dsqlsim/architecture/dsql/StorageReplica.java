@@ -138,9 +138,10 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     /** Whether it was still or cut off for so long that it can't catch up; then its replacement starts. */
     private boolean leftBehind() {
         boolean behind = rows.leftBehind();
-        if (behind) {
+        if (behind && !config.bug(PlantedBug.LAGGARD_NOT_REPLACED)) {
             rebuild();
         }
+        rule(!behind || rows == null, "replaces-what-is-left-behind");
         return behind;
     }
 

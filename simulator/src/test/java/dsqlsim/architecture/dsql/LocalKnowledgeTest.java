@@ -40,7 +40,7 @@ class LocalKnowledgeTest {
                             "ReservationTime"),
             "Journal", List.of("JournalReports"),
             "Crossbar", List.of("JournalFeed"),
-            "ControlPlane", List.of("MembershipVote", "HandingBack"),
+            "ControlPlane", List.of("MembershipVote", "Readmission", "HandingBack"),
             "QueryProcessor", List.of("Session", "Commit"));
 
     /** Who builds a deployment, or looks at it from outside. */

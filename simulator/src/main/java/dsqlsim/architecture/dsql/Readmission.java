@@ -1,0 +1,51 @@
+package dsqlsim.architecture.dsql;
+
+import dsqlsim.architecture.dsql.MembershipMessages.Heartbeat;
+
+/**
+ * The judgement of the remaining region on when an evicted one may be a member again: once it has been heard without a break for the stable time, and
+ * has caught up. Where a shard has had no leader for as long it can't catch up, and is needed to elect one.
+ */
+final class Readmission {
+    private final ControlPlane self;
+    private final Config config;
+
+    private long stableSince = -1;
+    private long allLedAt;
+    private boolean caughtUp;
+    private boolean mayVote;
+
+    Readmission(ControlPlane self) {
+        this.self = self;
+        this.config = self.config();
+    }
+
+    /** Nothing that was heard until now counts. */
+    void beginAnew() {
+        stableSince = -1;
+        caughtUp = false;
+        mayVote = false;
+    }
+
+    void learn(Heartbeat ofTheEvicted) {
+        caughtUp = ofTheEvicted.caughtUp;
+        mayVote = ofTheEvicted.mayVote;
+    }
+
+    /** Asked with every heartbeat while a region is out, which was last heard at a time. */
+    boolean isDue(long heardAt) {
+        long now = self.world().now();
+        if (now - heardAt >= 3 * config.heartbeat || !self.membership().confirmed()) {
+            stableSince = -1;
+            return false;
+        }
+        if (stableSince < 0 || self.layout().known.leadsAll(self.region)) {
+            allLedAt = now;
+        }
+        if (stableSince < 0) {
+            stableSince = now;
+        }
+        boolean needed = mayVote && now - allLedAt >= Math.max(config.stableTime, config.detect + config.electionMax);
+        return needed || caughtUp && now - stableSince >= config.stableTime;
+    }
+}
