@@ -13,6 +13,9 @@ public interface Deployment {
 
     Survivors survivors();
 
+    /** Asserts what must hold between any two events; a rule that is broken is told to the observer. Changes nothing. */
+    default void audit() {}
+
     /** The nodes that wait for others at this moment, and whether the quorums that are there allow them to go on. */
     default Waiting waiting() {
         return Waiting.NOBODY;

@@ -34,7 +34,14 @@ final class Durability implements Checker {
 
     @Override
     public void ended(Attempt attempt) {
-        if (attempt.outcome != Outcome.COMMITTED || attempt.commit < 0 || !entries.replicated()) {
+        if (attempt.outcome != Outcome.COMMITTED || !entries.replicated() || !Writers.asks(attempt.plan)) {
+            return;
+        }
+        if (attempt.commit < 0) {
+            findings.found(
+                    "not-durable",
+                    "attempt #%d wrote or locked rows, and was told that it had committed without any entry",
+                    attempt.id);
             return;
         }
         EntryRing journal = entries.of(attempt.journal);

@@ -45,7 +45,7 @@ final class Writers {
     }
 
     /** True if a commit of a plan is decided by anybody but its own query processor. */
-    private static boolean asks(Plan plan) {
+    static boolean asks(Plan plan) {
         return !plan.readOnly() || plan.forUpdate > 0;
     }
 }

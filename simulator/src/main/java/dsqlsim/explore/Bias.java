@@ -8,21 +8,25 @@ import dsqlsim.ledger.PlantedBug;
  */
 enum Bias {
     /** Towards nothing. */
-    NONE(25),
+    NONE(18),
     /** Leaders that pause and come back while a successor stands, and replicas that restart in the middle of it. */
-    ELECTIONS(12),
+    ELECTIONS(10),
     /** Transactions over several shards, whose votes take long. */
-    VOTES(12),
+    VOTES(10),
     /** As elections, with requests over several shards that overtake each other on the way. */
-    OVERTAKING(12),
+    OVERTAKING(8),
     /** Places that lose the others in turn, so that leaders append what no quorum holds, one after the other. */
-    TURNS(12),
+    TURNS(10),
     /** Few writes, and parts that are away or cut off for longer than journals and storage keep anything. */
     RETENTION(9),
     /** A replica is behind while another loses its disk, perhaps twice, and the third is away. */
     LEARNERS(8),
     /** A region that was voted out comes back, and its shards are handed over, while more goes wrong. */
-    RETURNS(5),
+    RETURNS(7),
+    /** Regions lose each other by pairs, again and again, and their control planes fail while they vote. */
+    EVICTIONS(5),
+    /** Answers to commits get lost for longer than limits last, while leaders and query processors change. */
+    RESENDS(5),
     /** All that a quorum needs is dark at once: a whole region, or one after the other. */
     DARKNESS(4),
     /** One place is gone for long, or a role in it, and nothing else happens: the others have to serve. */
@@ -71,8 +75,11 @@ enum Bias {
                     PARTIAL_REPLAY -> VOTES;
             case BELIEVE_OLD_ABORT, TWO_WRITERS, ANSWER_THE_UNAWARE -> OVERTAKING;
             case ADOPTS_THE_LONGEST_LOG -> TURNS;
-            case LEARNER_VOTES -> LEARNERS;
-            case CROSSBAR_TRUSTS_ONE_REPLICA, STORAGE_SKIPS_REPLAYS, RELEASES_OVER_A_GAP -> RETENTION;
+            case REFUSES_WHAT_IT_FORGOT -> RESENDS;
+            case CROSSBAR_RESTARTS_BY_THE_CLOCK -> DARKNESS;
+            case LEARNER_VOTES, COUNTS_VOID_GRANTS -> LEARNERS;
+            case CROSSBAR_TRUSTS_ONE_REPLICA, STORAGE_SKIPS_REPLAYS, RELEASES_OVER_A_GAP, LAGGARD_NOT_REPLACED ->
+                RETENTION;
             case SNAPSHOT_THROUGH_A_CUT -> RETURNS;
             case SHOWS_WHAT_IS_TO_COME, BELIEVES_A_DISRUPTED_CLOCK -> CLOCKS;
             default -> NONE;
@@ -86,7 +93,13 @@ enum Bias {
 
     /** True if faults follow each other in an order that matters. */
     boolean follows() {
-        return this == TURNS || this == RETENTION || this == LEARNERS || this == RETURNS || this == DARKNESS;
+        return this == TURNS
+                || this == RETENTION
+                || this == LEARNERS
+                || this == RETURNS
+                || this == DARKNESS
+                || this == EVICTIONS
+                || this == RESENDS;
     }
 
     /** True if most transactions touch several shards. */
@@ -96,6 +109,6 @@ enum Bias {
 
     /** True if it means something in one region, or in two. */
     boolean fits(boolean multi) {
-        return multi || this != RETURNS;
+        return multi || this != RETURNS && this != EVICTIONS;
     }
 }

@@ -5,6 +5,7 @@ import dsqlsim.explore.LongerTwin.CalmerTwin;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.Experiment.EarlyEnd;
 import dsqlsim.run.Experiment.SafetyRun;
 import dsqlsim.run.Observers;
 import dsqlsim.run.Options;
@@ -68,6 +69,13 @@ final class Checked {
         return known(text, scenario, budget, run(scenario, budget));
     }
 
+    /** The same for one that was drawn: it ends when it has settled. */
+    static Result runUntilSettled(String text, Budget budget) throws InvalidScenario {
+        Scenario scenario = read(text);
+        Settling settling = new Settling(scenario);
+        return known(text, scenario, budget, run(scenario, budget, settling, settling));
+    }
+
     /** A result in which what only looks like a standstill is known for what it is: twins of the run tell. */
     static Result known(String text, Scenario scenario, Budget budget, Result result) throws InvalidScenario {
         boolean stuck =
@@ -88,6 +96,10 @@ final class Checked {
 
     /** {@code also} is told what happens; null for nobody. */
     static Result run(Scenario scenario, Budget budget, Observer also) {
+        return run(scenario, budget, also, EarlyEnd.NEVER);
+    }
+
+    private static Result run(Scenario scenario, Budget budget, Observer also, EarlyEnd end) {
         Architecture architecture = scenario.topology().design();
         LivenessWatch watch = new LivenessWatch(scenario);
         long most = Math.max(EVENTS_MAX, scenario.durationNanos() / 1_000_000_000L * EVENTS_PER_SECOND_MAX);
@@ -99,7 +111,7 @@ final class Checked {
                     }
                 });
         try {
-            SafetyRun result = Experiment.check(scenario, architecture, scenario.seed(), options);
+            SafetyRun result = Experiment.check(scenario, architecture, scenario.seed(), options, end);
             return new Result(judge(result, watch, budget), result, watch);
         } catch (TooManyEvents e) {
             String evidence = "more than " + most + " events; the last at " + watch.lastAt() / 1e9 + " s";
@@ -121,8 +133,8 @@ final class Checked {
         }
         watch.unnoticed().ifPresent(violations::add);
         if (budget != Budget.LIES) {
-            Optional<Violation> stuck = watch.stuck(result.waiting());
-            if (budget == Budget.SURVIVABLE) {
+            Optional<Violation> stuck = result.endedEarly() ? Optional.empty() : watch.stuck(result.waiting());
+            if (budget == Budget.SURVIVABLE || watch.hasOneFault()) {
                 watch.unserved().ifPresent(violations::add);
             }
             if (budget == Budget.SURVIVABLE || result.waiting().possible()) {

@@ -61,6 +61,9 @@ final class Combination {
         if (bias == Bias.CLOCKS) {
             int unsureMs = pauseMs + dice.spread("unsure", 10, longest / 2); // Longer than who is paused could act.
             faults.add(repeated(at, unsureMs, every, "clock", unsure(shard)));
+            Map<String, Object> hosts = nodes("query-processor", -1);
+            hosts.put("disrupt", "true");
+            faults.add(repeated(fromMs, 30, 170, "clock", hosts)); // In the middle of statements.
         }
         faults.add(repeated(at, pauseMs, every, "pause", nodes("adjudicator-leader", shard)));
         if (bias == Bias.ELECTIONS || dice.chance("restarts", 0.3)) {

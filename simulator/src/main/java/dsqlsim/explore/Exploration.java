@@ -107,7 +107,9 @@ public final class Exploration {
 
     ExploredRun explore(int number) throws InvalidScenario {
         String text = dice.draw(number).text();
-        Checked.Result result = Checked.run(text, request.budget());
+        boolean whole = request.base() != null || !request.dsql() || request.verify();
+        Checked.Result result =
+                whole ? Checked.run(text, request.budget()) : Checked.runUntilSettled(text, request.budget());
         List<Violation> violations = new ArrayList<>(result.violations());
         if (request.bug() != PlantedBug.NONE && !violations.isEmpty()) {
             List<Violation> without = withoutBug(text);

@@ -205,9 +205,12 @@ public final class ExploreReport {
             boolean single = either || !design.span().several();
             FaultKinds.roles(design).forEach(role -> rows(role, OF_NODES));
             FaultKinds.disks(design).forEach(role -> rows(role, List.of("disk")));
-            rows("query-processor", request.dsql() ? List.of("impair") : List.of());
+            if (request.dsql()) {
+                FaultKinds.WAYS.forEach(ends -> rows(ends.get(1), List.of("impair", "one-way cut")));
+                rows("query-processor", List.of("impair", "one-way cut"));
+            }
             rows("adjudicator", request.dsql() ? List.of("crash", "pause", "cut") : List.of());
-            rows("region", request.dsql() ? List.of("outage") : List.of());
+            rows("region", request.dsql() ? List.of("outage", "impair") : List.of());
             rows("zone", single ? OF_PLACES : List.of("outage"));
             rows("region", List.of("connection-failure"));
             if (several) {

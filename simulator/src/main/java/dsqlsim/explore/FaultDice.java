@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Targets.FaultScope;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ final class FaultDice {
             add(faults, one, unit, FIRST_MS, lastMs);
         }
         faults.addAll(Combination.draw(bias, dice.of("combination"), topology, null, FIRST_MS, lastMs));
+        addStragglers(faults, dice, null, FIRST_MS, lastMs);
         return faults;
     }
 
@@ -93,8 +95,31 @@ final class FaultDice {
                 add(faults, episode.of("fault", k), unit, from, from + span);
             }
             faults.addAll(Combination.draw(bias, episode.of("combination"), topology, unit, from, from + span));
+            addStragglers(faults, episode, unit, from, from + span);
         }
         return faults;
+    }
+
+    /** Beside all other faults, for it takes one of those to make a late message matter. */
+    private void addStragglers(List<Map<String, Object>> faults, Dice one, String unit, int fromMs, int toMs) {
+        if (topology.design().family() != Family.DSQL
+                || bias == Bias.MINUTES
+                || faults.isEmpty()
+                || !one.chance("straggle", 0.35)) {
+            return;
+        }
+        Map.Entry<String, Object> what = kinds.stragglers(one.of("stragglers"), unit);
+        if (budget != Budget.SURVIVABLE || !topology.multiRegion() || !evictsAnother(what, fromMs)) {
+            faults.add(Draft.entries(
+                    "id",
+                    "",
+                    "at",
+                    fromMs + "ms",
+                    "for",
+                    Math.max(1, toMs - fromMs) + "ms",
+                    what.getKey(),
+                    what.getValue()));
+        }
     }
 
     /** The same again and again, which makes rare moments likely. */

@@ -38,11 +38,28 @@ final class FaultKinds {
             "between",
             "one-way",
             "cut-role",
+            "cut-way",
             "impair",
             "clock",
             "disk",
             "front",
             "other");
+
+    /** The roles of DSQL that speak with each other, some more often. */
+    static final List<List<String>> WAYS = List.of(
+            List.of("adjudicator", "journal"),
+            List.of("journal", "adjudicator"),
+            List.of("adjudicator", "journal"),
+            List.of("adjudicator", "adjudicator"),
+            List.of("journal", "crossbar"),
+            List.of("crossbar", "journal"),
+            List.of("query-processor", "adjudicator"),
+            List.of("query-processor", "storage"),
+            List.of("crossbar", "storage"),
+            List.of("crossbar", "adjudicator"),
+            List.of("control-plane", "control-plane"),
+            List.of("control-plane", "adjudicator"),
+            List.of("control-plane", "journal"));
 
     /** Kinds of the language that are drawn above with more thought than {@link DrawnFault} has. */
     private static final Set<String> KNOWN = Set.of(
@@ -128,7 +145,8 @@ final class FaultKinds {
     /** One whole failure domain, or a role in it, that is away. */
     Map.Entry<String, Object> loss(Dice dice) {
         String unit = dice.pick("unit", places.failureDomains());
-        return switch (dice.pick("gone", "outage", "crash", "pause")) {
+        return switch (dice.pick("gone", "outage", "crash", "pause", "leaders")) {
+            case "leaders" -> Map.entry("crash", nodes(dice, unit, List.of("adjudicator")));
             case "crash" -> Map.entry("crash", nodes(dice, unit, roles));
             case "pause" -> Map.entry("pause", nodes(dice, unit, roles));
             default -> outage(dice, unit);
@@ -154,6 +172,10 @@ final class FaultKinds {
                         with(sides(dice, place), "direction", dice.pick("direction", "outbound", "inbound")));
             case "between" -> Map.entry("partition", between(dice, place));
             case "cut-role" -> Map.entry("partition", Draft.entries("isolate", List.of(nodes(dice, unit, roles))));
+            case "cut-way" ->
+                Map.entry(
+                        "partition",
+                        with(way(dice, unit), "direction", dice.pick("direction", "both", "outbound", "inbound")));
             case "impair" -> Map.entry("impair", impair(dice, sides(dice, place)));
             case "clock" -> Map.entry("clock", clock(dice, nodes(dice, unit, roles)));
             case "disk" -> Map.entry("disk", disk(dice, unit));
@@ -161,6 +183,37 @@ final class FaultKinds {
             case "other" -> other(dice, unit).orElseGet(() -> Map.entry("crash", nodes(dice, unit, roles)));
             default -> Map.entry("crash", nodes(dice, unit, roles));
         };
+    }
+
+    /** Most messages come as ever, so that all goes on; a few never, twice, or when much has changed since they were sent. */
+    Map.Entry<String, Object> stragglers(Dice dice, String unit) {
+        Map<String, Object> links = unit == null && dice.chance("all", 0.4)
+                ? Draft.entries("between", List.of(places.regionNames(), places.regionNames()))
+                : way(dice, unit);
+        int late = dice.spread("late", 2, 30);
+        links.put(
+                "jitter",
+                "mix(" + (100 - late) + "% 0ms, " + late + "% uniform(1ms, " + dice.spread("by", 50, 1_500) + "ms))");
+        links.put("duplicate", dice.pick("duplicate", "5%", "30%"));
+        links.put("loss", dice.pick("loss", "0%", "2%", "10%"));
+        return Map.entry("impair", with(links, "datagrams", "true"));
+    }
+
+    /** The links between two roles, of which the first is within a failure domain or anywhere. */
+    private Map<String, Object> way(Dice dice, String unit) {
+        if (topology.design().family() != Family.DSQL) {
+            return sides(dice, unit == null ? dice.pick("place", places.failureDomains()) : unit);
+        }
+        boolean witness = unit != null && unit.equals(places.witnessName());
+        List<String> ends = dice.pick(
+                "way",
+                WAYS.stream()
+                        .filter(each -> witness
+                                ? each.get(0).equals("journal")
+                                : topology.multiRegion() || !each.contains("control-plane"))
+                        .toList());
+        return Draft.entries(
+                "between", List.of(Draft.nodes(places, ends.get(0), unit, -1), Draft.entries("role", ends.get(1))));
     }
 
     /** Any other kind of the language that means something to the design. */

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Faults that follow each other closely in an order that matters: what leans towards turns, retention, learners, returns
- * and darkness ask for.
+ * Faults that follow each other closely in an order that matters: what a {@link Bias} asks for.
  */
 final class FaultSequence {
     private static final int MOST = 12;
@@ -40,6 +39,8 @@ final class FaultSequence {
             case RETENTION -> sequence.outlast();
             case LEARNERS -> sequence.learn();
             case RETURNS -> sequence.comeBack();
+            case EVICTIONS -> sequence.dispute();
+            case RESENDS -> sequence.loseAnswers();
             case DARKNESS -> sequence.darken();
             default -> throw new IllegalArgumentException("no faults follow each other for " + bias);
         }
@@ -205,6 +206,9 @@ final class FaultSequence {
 
     private void lose(int at, String place, double again) {
         Map<String, Object> fault = lose("journal", at, place);
+        if (dice.chance("learner restarts", 0.3)) {
+            add(at + dice.spread("restarts after", 5, 400), 10, "crash", nodes("journal", place));
+        }
         if (dice.chance("again", again)) {
             fault.put("every", dice.spread("again after", 20, 900) / 10 * 10 + 10 + "ms");
             fault.put("count", dice.pick("times", "2", "2", "6", "12"));
@@ -237,6 +241,7 @@ final class FaultSequence {
         if (dice.chance("storage", 0.5)) {
             int when = at + lasts * dice.between("storage lost", 10, 110) / 100;
             lose("storage", when, region);
+            add(when + dice.spread("storage crashes", 100, 2_500), 20, "crash", nodes("storage", region));
         }
         int back = at + lasts + dice.spread("back", 50, 2_500);
         String place = unit != null || dice.chance("there", 0.6) ? region : null;
@@ -251,6 +256,57 @@ final class FaultSequence {
         if (dice.chance("lost again", 0.3)) {
             int when = at + lasts + dice.spread("again", 300, 4_000);
             add(when, dice.spread("again for", 300, 2_000), "partition", Draft.entries("isolate", List.of(region)));
+        }
+    }
+
+    // ---- votes on members
+
+    /** Each pair of regions loses each other at its own pace, perhaps one way, and a control plane fails again and again. */
+    private void dispute() {
+        List<String> all = geography.regionNames();
+        for (int i = 0; i < all.size(); i++) {
+            Dice one = dice.of("pair", i);
+            List<String> pair = List.of(all.get(i), all.get((i + 1) % all.size()));
+            if ((unit == null || pair.contains(unit)) && (i == 0 || one.chance("cut", 0.5))) {
+                int at = fromMs + one.between("at", 0, 1_500);
+                int lasts = one.spread("lasts", i == 0 ? 800 : 100, 3_000);
+                String direction = one.pick("direction", "both", "both", "outbound", "inbound");
+                again(
+                        add(at, lasts, "partition", Draft.entries("between", pair, "direction", direction)),
+                        at,
+                        lasts + one.spread("well for", 200, 3_000));
+            }
+        }
+        String place =
+                unit != null ? unit : dice.chance("witness", 0.6) ? geography.witnessName() : dice.pick("place", all);
+        int at = fromMs + dice.between("at", 400, 2_000);
+        int down = dice.spread("down", 5, 400);
+        again(
+                add(at, down, dice.pick("how", "crash", "crash", "pause"), nodes("control-plane", place)),
+                at,
+                down + dice.spread("up", 100, 900));
+    }
+
+    // ---- commits that are sent again
+
+    /** Query processors of a place hear no verdicts while others go on committing; meanwhile leaders and hosts crash. */
+    private void loseAnswers() {
+        String place = unit != null ? unit : dice.pick("place", geography.failureDomains());
+        if (place.equals(geography.witnessName())) {
+            return;
+        }
+        int lasts = dice.spread("lasts", 1_000, 4_000);
+        int at = dice.between("at", fromMs, Math.max(fromMs, toMs - lasts));
+        List<Object> sides = List.of(nodes("adjudicator", null), nodes("query-processor", place));
+        add(at, lasts, "partition", Draft.entries("between", sides, "direction", "outbound"));
+        if (dice.chance("leaders", 0.7)) {
+            int when = at + lasts * dice.between("when", 30, 95) / 100;
+            add(when, dice.spread("down", 2, 300), "crash", nodes("adjudicator-leader", unit));
+        }
+        if (dice.chance("hosts", 0.5)) {
+            Map<String, Object> some = nodes("query-processor", unit);
+            some.put("share", "50%");
+            again(add(fromMs, 20, "crash", some), fromMs, dice.spread("every", 100, 700));
         }
     }
 

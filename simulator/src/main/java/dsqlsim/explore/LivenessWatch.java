@@ -209,6 +209,11 @@ final class LivenessWatch implements Observer {
         return Optional.of(new Violation(Violation.STUCK, leftOut == null ? "lags" : "no-progress", evidence));
     }
 
+    /** True if nothing can have gone wrong before its only fault. */
+    boolean hasOneFault() {
+        return scenario.faults().size() == 1;
+    }
+
     /** One failure domain is gone for long, and nobody at all is served by the others. */
     Optional<Violation> unserved() {
         return meanwhile.stream()

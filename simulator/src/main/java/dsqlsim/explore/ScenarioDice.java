@@ -78,9 +78,14 @@ final class ScenarioDice {
     private Topology topology(Dice dice, Bias bias) {
         int shards = dice.between("shards", bias.spreads() ? 2 : 1, bias.elects() ? 2 : 4);
         boolean multi = request.architecture() == null
-                ? bias == Bias.RETURNS || dice.chance("multi", bias.elects() ? 0.3 : 0.6)
+                ? !bias.fits(false) || dice.chance("multi", bias.elects() ? 0.3 : 0.6)
                 : request.design().span().several();
-        return usual(Architectures.of(Family.DSQL, multi), shards, dice.between("partitions", 1, 2));
+        Topology usual = usual(Architectures.of(Family.DSQL, multi), shards, dice.between("partitions", 1, 2));
+        if (multi || !dice.chance("five zones", bias == Bias.LEARNERS ? 0.4 : 0.08)) {
+            return usual;
+        }
+        Geography five = Geography.of(List.of(Region.of(usual.places().regionName(0), 5)), null);
+        return new Topology(usual.design(), five, Math.min(2, shards), usual.partitions());
     }
 
     /** A design in one region, or in two with a witness if it has use for one. */
@@ -93,9 +98,13 @@ final class ScenarioDice {
 
     /** The block of a scenario that says it. */
     static Object written(Topology topology) {
+        int zones = topology.places().zones(0);
         return Draft.entries(
                 "architecture", topology.design().name(),
-                "regions", topology.places().fullRegionNames(),
+                "regions",
+                        zones == 3
+                                ? topology.places().fullRegionNames()
+                                : Draft.entries(topology.places().regionName(0), Draft.entries("zones", zones)),
                 "witness", topology.places().witnessName(),
                 "shards", topology.shards(),
                 "partitions", topology.partitions());
@@ -109,7 +118,7 @@ final class ScenarioDice {
 
         /** Draws the clocks of a scenario: by place, and of one role differently. */
         static List<Map<String, Object>> draw(Dice dice, Topology topology) {
-            int boundUs = dice.spread("bound", 500, 10_000);
+            int boundUs = dice.spread("bound", 1_000, 15_000);
             List<Map<String, Object>> clocks = new ArrayList<>();
             for (String place : topology.places().failureDomains()) {
                 clocks.add(clock(dice.of(place), boundUs, topology.places().isZone(place) ? "zone" : "region", place));

@@ -14,11 +14,7 @@ final class SettingsDice {
             "adjudicator.fencing", "off is wrong on purpose: the planted bug no-fencing",
             "adjudicator.lease-on-promises", "off is wrong on purpose",
             "journal.adoption", "entrywise is wrong on purpose: the planted bug entrywise-adoption",
-            "journal.replicas", "a region has three zones, and a quorum of fewer replicas survives nothing",
-            "journal.quorum", "three of three survive nothing",
             "membership.eviction", "without it a lost region stops the other for good",
-            "network.clients", "the way to the clients is outside of what is explored",
-            "connections.wait", "pools of clients are outside of it, too",
             "faults.planted-bug", "it is what --bug says");
 
     private static final String[] LIMITS = {"1s", "1500ms", "2s", "3s"};
@@ -47,7 +43,9 @@ final class SettingsDice {
         }
         clocks();
         connecting();
-        if (bias == Bias.RETENTION || bias != Bias.MINUTES && dice.chance("short limits", 0.15)) {
+        if (bias == Bias.RETENTION
+                || bias == Bias.RESENDS
+                || bias != Bias.MINUTES && dice.chance("short limits", 0.15)) {
             limits();
         }
         bias(bias);
@@ -110,7 +108,12 @@ final class SettingsDice {
     }
 
     private void storing() {
-        perhaps("journal.persist", "0.3ms", "exponential(2ms)", "lognormal(p50 1.5ms, p99 20ms)");
+        int zones = topology.places().zones(0);
+        if (zones > 3) {
+            settings.put("journal.replicas", zones);
+            settings.put("journal.quorum", zones / 2 + 1);
+        }
+        perhaps("journal.persist", "0.3ms", "exponential(2ms)", "lognormal(p50 1.5ms, p99 20ms)", "uniform(1ms, 15ms)");
         perhaps("journal.catch-up-rate", "x1.5", "x20");
         seldom("journal.head", "remote");
         perhaps("crossbar.hop", "exponential(1ms)", "lognormal(p50 0.3ms, p99 15ms)");
@@ -148,14 +151,15 @@ final class SettingsDice {
         seldom("router.connect-burst", "100");
         seldom("router.max-connections", "40");
         seldom("router.connection-max-age", "500ms", "3s");
+        seldom("connections.wait", "300ms", "2s");
+        seldom("network.clients", "1ms", "10ms");
         seldom("limits.rows", "2", "3");
         seldom("limits.row-size", "100B", "2KiB");
         seldom("limits.bytes", "4KiB");
     }
 
     /**
-     * Draws limits: things that are kept for minutes are kept for moments, so that a short run outlives it; commits are sent again
-     * for less.
+     * Draws limits: things that are kept for minutes are kept for moments, so that a short run outlives it.
      */
     private void limits() {
         for (String each : new String[] {
@@ -165,7 +169,7 @@ final class SettingsDice {
                 settings.put(each, dice.pick(each, LIMITS));
             }
         }
-        settings.put("query-processor.commit-retry-for", dice.pick("retry for", "500ms", "900ms"));
+        settings.put("query-processor.commit-retry-for", dice.pick("retry for", "500ms", "900ms", "5s"));
     }
 
     private void bias(Bias bias) {
@@ -192,7 +196,22 @@ final class SettingsDice {
                 settings.put("adjudicator.lease", topology.multiRegion() ? "2s" : "600ms");
             }
         }
-        if (bias == Bias.RETURNS) {
+        if (bias == Bias.CLOCKS && dice.chance("no lead", 0.4)) {
+            settings.put("adjudicator.lead", "0ms");
+        }
+        if (bias == Bias.RESENDS) {
+            settings.put("query-processor.commit-retry-for", "5s");
+            settings.put("query-processor.binding", dice.pick("bound to", "connection", "transaction"));
+            settings.put("network.clients", dice.pick("clients", "0ms", "10ms"));
+            settings.put("network.connection-timeout", "1s");
+        }
+        if (bias == Bias.LOSS && topology.multiRegion()) {
+            settings.put("adjudicator.takeover-timeout", "1s");
+        }
+        if (bias == Bias.LEARNERS && dice.chance("learns at once", 0.5)) {
+            settings.put("journal.catch-up-rate", "unlimited");
+        }
+        if (bias == Bias.RETURNS || bias == Bias.EVICTIONS) {
             settings.put("membership.heartbeat", "50ms");
             settings.put("membership.detect", "500ms");
             settings.put("membership.stable-time", "500ms");

@@ -66,7 +66,7 @@ final class WorkloadDice {
         one.put("retry", retry(dice.of("retry")));
         one.put(
                 "timeout",
-                dice.chance("patient", bias == Bias.OVERTAKING ? 0.8 : 0.3)
+                dice.chance("patient", bias == Bias.OVERTAKING || bias == Bias.RESENDS ? 0.8 : 0.3)
                         ? null
                         : dice.spread("timeout", bias == Bias.MINUTES ? 2_000 : 100, 5_000) + "ms");
         one.values().removeIf(each -> each == null);
@@ -82,7 +82,7 @@ final class WorkloadDice {
 
     /** Few rows, enough that each shard has some; where requests overtake each other, many, since most would conflict else. */
     private static Object keys(Dice dice, Topology topology, Bias bias) {
-        int most = bias == Bias.OVERTAKING ? 10_000 : bias == Bias.VOTES ? 60 : 200;
+        int most = bias == Bias.OVERTAKING ? 10_000 : bias == Bias.CLOCKS ? 40 : bias == Bias.VOTES ? 60 : 200;
         if (bias == Bias.RETENTION
                 && dice.chance("quiet", 0.5)) { // All rows but the first, and their shards, are seldom touched.
             return Draft.entries("space", 40, "distribution", "hotspot", "hot-share", "95%", "hot-keys", "1");

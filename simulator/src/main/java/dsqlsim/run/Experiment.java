@@ -27,6 +27,7 @@ import dsqlsim.world.World;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * One run of one scenario on one architecture: a world is made, the design deployed, clients and faults set loose, and the result
@@ -135,13 +136,20 @@ public final class Experiment {
 
     /** Runs a scenario once, for nothing but what the checks say. */
     public static SafetyRun check(Scenario scenario, Architecture architecture, long seed, Options options) {
+        return check(scenario, architecture, seed, options, EarlyEnd.NEVER);
+    }
+
+    /** The same, for no longer than there is something to see. */
+    public static SafetyRun check(
+            Scenario scenario, Architecture architecture, long seed, Options options, EarlyEnd end) {
         Experiment experiment = new Experiment(scenario, architecture, seed, options.unmeasured());
-        experiment.play();
+        experiment.play(end);
         return new SafetyRun(
                 experiment.safety(),
                 experiment.simulation.fired(),
                 hex(experiment.listeners.fingerprint.value()),
-                experiment.deployment.waiting());
+                experiment.deployment.waiting(),
+                experiment.stopped);
     }
 
     /** The seed of a replication, not negative: the first has the scenario's own. */
@@ -163,12 +171,12 @@ public final class Experiment {
     }
 
     Trial run() {
-        play();
+        play(EarlyEnd.NEVER);
         return new ResultOfRun(this).trial();
     }
 
-    private void play() {
-        scenario.settings().unasked(this::fire);
+    private void play(EarlyEnd end) {
+        scenario.settings().unasked(() -> fire(end));
         listeners.finish(simulation.now());
     }
 
@@ -190,13 +198,17 @@ public final class Experiment {
         });
     }
 
-    private void fire() {
+    private void fire(EarlyEnd end) {
         boolean timed = scenario.durationNanos() < Scenario.UNBOUNDED;
         long slice = timed ? Math.max(1, Math.min(SLICE_MAX, scenario.durationNanos() / SLICES)) : SLICE_MAX;
         long readEvery = timed ? scenario.durationNanos() / STORAGE_READS : STORAGE_READS * SLICE_MAX;
         long nextRead = readEvery;
         while (simulation.now() < scenario.durationNanos() && !stopped) {
             simulation.runUntil(Math.min(scenario.durationNanos(), simulation.now() + slice));
+            if (options.checks()) {
+                deployment.audit();
+            }
+            stopped |= end.isReached(simulation.now(), deployment::waiting);
             if (simulation.now() >= nextRead) {
                 listeners.readStorage(simulation.now());
                 nextRead += readEvery;
@@ -223,6 +235,14 @@ public final class Experiment {
 
     static String hex(long value) {
         return String.format(Locale.ROOT, "%016x", value);
+    }
+
+    /** A reason to end a run before its time, asked for some hundred times in it. */
+    @FunctionalInterface
+    public interface EarlyEnd {
+        EarlyEnd NEVER = (now, waiting) -> false;
+
+        boolean isReached(long now, Supplier<Waiting> waiting);
     }
 
     /** Each node's clock: the ledger's values, and over them what the scenario says of clocks of its role and place. */
@@ -286,7 +306,8 @@ public final class Experiment {
      * @param events how many were simulated
      * @param waiting who waited for whom in the end
      */
-    public record SafetyRun(List<SafetyResult> safety, long events, String fingerprint, Waiting waiting) {
+    public record SafetyRun(
+            List<SafetyResult> safety, long events, String fingerprint, Waiting waiting, boolean endedEarly) {
         public SafetyRun {
             safety = List.copyOf(safety);
         }

@@ -44,6 +44,11 @@ public final class Timer extends Event {
         }
     }
 
+    /** True if it will ring, be it after a pause. */
+    public boolean isSet() {
+        return set && incarnation == node.incarnation();
+    }
+
     public void cancel() {
         set = false;
         node.world.simulation().cancel(this);

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,12 +41,24 @@ public class WrongProtocolTest {
 
     @TestFactory
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
-        return Stream.of(Files.readString(ALL).split("\n\n"))
-                .filter(block -> !block.startsWith("#"))
-                .map(WrongProtocol::parse)
-                .filter(each ->
+        return all().filter(each ->
                         each.name.equals(WANTED) || WANTED.equals("all") || WANTED.equals("soon") && each.runs <= SOON)
                 .map(each -> DynamicTest.dynamicTest(each.name, () -> each.explore(folder.resolve(each.name))));
+    }
+
+    /** Also those that a build does not try. */
+    @Test
+    void eachFitsTheSource(@TempDir Path folder) throws IOException {
+        for (WrongProtocol each : all().toList()) {
+            assertThat(each.write(Files.createDirectory(folder.resolve(each.name))))
+                    .isNotEmpty();
+        }
+    }
+
+    private static Stream<WrongProtocol> all() throws IOException {
+        return Stream.of(Files.readString(ALL).split("\n\n"))
+                .filter(block -> !block.startsWith("#"))
+                .map(WrongProtocol::parse);
     }
 
     /** One block of the file: a name, what finds it, within how many runs, and changes of a class's lines as in a patch. */

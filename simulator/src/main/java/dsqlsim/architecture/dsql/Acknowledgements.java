@@ -138,6 +138,10 @@ final class Acknowledgements {
         }
     }
 
+    void audit() {
+        self.rule(awaitingClock.isEmpty() || clockTimer.isSet(), "acknowledges-when-the-time-has-come");
+    }
+
     /** An entry its leader has appended and not yet acknowledged. */
     static final class Pending {
         final Entry entry;

@@ -40,6 +40,9 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     /** What waits for its decision, by attempt: a re-send of it adds no work, nor does a later try. */
     private LongObjectMap<Certify> underCheck = new LongObjectMap<>();
 
+    /** How many decisions are scheduled. */
+    private int due;
+
     /** Last commits of this shard's rows, from all journals; only a leader needs it, and makes it from {@link #followed}. */
     ConflictTable table;
 
@@ -360,6 +363,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             decide(m);
         } else {
             underCheck.put(m.attempt, m);
+            due++;
             world.simulation().at(at, new Decide(this, m));
         }
     }
@@ -383,6 +387,15 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         send(m.session.host, new CommitVerdict(m, shard, election.knownEpoch(), election.knownLeader()));
     }
 
+    @Override
+    void audit() {
+        rule(underCheck.size() == due, "decides-all-that-it-took-in");
+        election.audit();
+        if (leader != null) {
+            leader.audit();
+        }
+    }
+
     // ---- crash
 
     @Override
@@ -398,6 +411,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         Arrays.fill(lastSequence, 0);
         station.clear(world.now());
         underCheck = new LongObjectMap<>();
+        due = 0;
         complete = 0;
         election.abandon();
         become("crashed");
@@ -428,6 +442,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         @Override
         protected void fire() {
             if (adjudicator.incarnation() == incarnation && !adjudicator.deferred(this)) {
+                adjudicator.due--;
                 adjudicator.decide(request);
             }
         }

@@ -127,6 +127,7 @@ final class Certifier {
         if (m.coordinator == shard && answeredBefore(m)) {
             return;
         }
+        self.rule(m.coordinator != shard || m.coordinatorEpoch == leader.epoch(), "decides-for-who-knows-its-epoch");
         noteLie();
         if (earliest > m.validUntil) {
             return;
@@ -407,5 +408,12 @@ final class Certifier {
             certify(due.get(i));
         }
         due.clear();
+    }
+
+    void audit() {
+        self.rule(reservations.isConsistent(), "finds-every-reservation-and-no-other");
+        Log log = leader.log();
+        long oldest = log.firstAfter(world.now() - config.commitRetryFor);
+        self.rule(!log.holds(oldest) || committed(log.at(oldest).attempt) != null, "knows-what-may-be-sent-again");
     }
 }

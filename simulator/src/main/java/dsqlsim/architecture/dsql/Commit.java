@@ -5,6 +5,7 @@ import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.world.World;
@@ -25,6 +26,7 @@ final class Commit {
     private final Again again = new Again(this);
 
     private boolean running;
+    private long begunFor = -1;
     private int[] rows;
     private int[] locks;
     private int[] reads;
@@ -58,6 +60,7 @@ final class Commit {
         validUntil =
                 now > 0 && config.commitRetryFor > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + config.commitRetryFor;
         running = true;
+        begunFor = session.attempt().id;
         send();
     }
 
@@ -73,6 +76,10 @@ final class Commit {
         return running;
     }
 
+    boolean wasBegunFor(Attempt attempt) {
+        return begunFor == attempt.id;
+    }
+
     void stop() {
         running = false;
         world.simulation().cancel(resend);
@@ -84,6 +91,7 @@ final class Commit {
         Adjudicator leader = session.host.leaderOf(coordinator);
         long epoch = session.host.leaderEpoch(coordinator);
         highestEpoch = Math.max(highestEpoch, epoch);
+        session.host.atLeast(highestEpoch, epoch, "remembers-whom-it-asked");
         for (int shard = Long.numberOfTrailingZeros(shards); shard < 64 - Long.numberOfLeadingZeros(shards); shard++) {
             if ((shards >>> shard & 1) != 0) {
                 Adjudicator to = target(shard);
@@ -136,6 +144,7 @@ final class Commit {
                 return;
             }
             running = false;
+            session.host.rule(m.attempt == session.attempt().id, "takes-answers-to-its-own-questions");
             session.host.atLeast(m.epoch, highestEpoch, "believes-the-newest-leader");
             session.host.rule(m.shard == coordinator, "only-the-coordinator-answers");
             session.host.rule(m.commit < 0 || m.commit > session.start(), "is-committed-after-its-start");
@@ -178,6 +187,10 @@ final class Commit {
         }
         asked++;
         send();
+    }
+
+    void audit() {
+        session.host.rule(!running || resend.pending(), "sends-until-it-is-answered");
     }
 
     /** No answer within the commit timeout. */

@@ -270,6 +270,7 @@ final class ControlPlane extends DsqlNode {
         }
         rule(own.epoch() < m.proposed.epoch() || own.isFor(m.proposed), "votes-once-an-epoch");
         atLeast(m.echo, proposedAt[m.proposer.region], "votes-for-who-hears-it");
+        rule(m.proposed.evicted() < 0 || membership.evicted() < 0, "one-region-is-out-at-a-time");
         own.cast(m.proposed);
         if (!vote.pending() || voting.epoch() < m.proposed.epoch()) {
             voting = m.proposed;
@@ -403,6 +404,14 @@ final class ControlPlane extends DsqlNode {
             }
         }
         layout.known.refuseConnections(region, refusing);
+    }
+
+    @Override
+    void audit() {
+        rule(alone() || beat.isSet(), "sends-heartbeats");
+        rule(
+                alone() || peer() < 0 || !config.eviction || membership.evicted() >= 0 || watch.isSet(),
+                "watches-the-other-region");
     }
 
     @Override

@@ -87,7 +87,9 @@ final class Crossbar extends DsqlNode {
         JournalFeed feed = feeds[m.journal.shard];
         feed.reported(m.journal.member, m.epoch, m.last);
         if (m.entry != null) {
+            boolean had = feed.holds(m.entry);
             feed.offer(m.entry, m.epoch);
+            rule(m.epoch == feed.epoch() || had == feed.holds(m.entry), "takes-entries-of-the-newest-log");
         } else if (m.more != null) {
             for (Entry entry : m.more) {
                 feed.offer(entry, m.epoch);
@@ -268,6 +270,7 @@ final class Crossbar extends DsqlNode {
                     send(each, new Fetch(this, 0, feed.passed(), fetches++));
                 }
             } else if (feed.holder() >= 0) {
+                rule(feed.isCurrent(feed.holder()), "fetches-from-the-newest-log");
                 send(members[feed.holder()], new Fetch(this, feed.certain() + 1, feed.passed(), fetches++));
             }
             fetchTimer.ensure(FETCH_AGAIN);
@@ -316,6 +319,13 @@ final class Crossbar extends DsqlNode {
     private void skipTo(long time) {
         historyFrom = Math.max(historyFrom, time);
         layout.known.replaceBehind(replicas, time);
+    }
+
+    @Override
+    void audit() {
+        for (JournalFeed feed : feeds) {
+            rule(!feed.hungry() || fetchTimer.isSet(), "fetches-what-it-lacks");
+        }
     }
 
     // ---- crash

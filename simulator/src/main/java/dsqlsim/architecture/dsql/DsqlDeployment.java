@@ -69,6 +69,18 @@ final class DsqlDeployment implements Deployment, Survivors {
     // ---- audit
 
     @Override
+    public void audit() {
+        for (Node each : world.nodes()) {
+            if (each instanceof DsqlNode part && part.up() && !part.paused()) {
+                part.audit();
+            }
+        }
+        for (int shard = 0; shard < layout.shards; shard++) {
+            QuorumRules.audit(layout.journals[shard], layout);
+        }
+    }
+
+    @Override
     public Found find(long attempt, int journal, long sequence, long commit) {
         Journal best = null;
         for (Journal each : layout.journals[journal]) {
@@ -99,10 +111,7 @@ final class DsqlDeployment implements Deployment, Survivors {
     }
 
     private static boolean better(Journal one, Journal other) {
-        return other == null
-                || one.logEpoch() > other.logEpoch()
-                || one.logEpoch() == other.logEpoch()
-                        && one.log().last() > other.log().last();
+        return other == null || one.isNewerThan(other);
     }
 
     private static boolean holds(Journal journal, long attempt, long sequence) {

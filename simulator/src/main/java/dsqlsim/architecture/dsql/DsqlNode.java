@@ -39,6 +39,7 @@ abstract class DsqlNode extends Node {
     void onMembership(Membership news) {
         if (news.epoch() > membership.epoch()
                 || news.epoch() == membership.epoch() && news.confirmed() && !membership.confirmed()) {
+            rule(layout.evidence.isDecided(news), "knows-memberships-that-two-voted-for");
             membership = news;
             membershipChanged();
         }
@@ -73,6 +74,9 @@ abstract class DsqlNode extends Node {
             world.observer().broke(name, this.name, found, limit, world.now());
         }
     }
+
+    /** Asserts what holds between any two events while this part runs; above all, that an alarm is set for whatever it waits for. */
+    void audit() {}
 
     /** The bits of one of this node's own draws. */
     protected final long draw(long purpose, long identity) {

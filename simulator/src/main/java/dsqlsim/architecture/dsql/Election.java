@@ -167,7 +167,10 @@ final class Election {
         for (int i = 0; i < granted.length; i++) {
             granted[i] &= self.counts(i);
         }
-        if (won > 0 && grants() < config.quorum) {
+        if (!self.counts(self.journal.member)) {
+            abandon();
+            self.become("its region was voted out");
+        } else if (won > 0 && grants() < config.quorum) {
             abandon();
             self.become("those who voted for it were voted out");
         }
@@ -262,8 +265,15 @@ final class Election {
                 || self.world().now() - heardAt >= config.takeoverTimeout;
     }
 
+    /** The leader of an epoch asks it to take over; the word may come twice, or when its region has been voted out again. */
+    void onHandOver(long from) {
+        if (self.leader() == null && from >= knownEpoch && self.counts(self.journal.member)) {
+            stand(from);
+        }
+    }
+
     /** Stands for the next epoch; {@code from} is the epoch of a leader that hands over, or 0. */
-    void stand(long from) {
+    private void stand(long from) {
         abandon();
         epoch = Math.max(Math.max(knownEpoch, refusedFor), known.grantedEpoch(self)) + 1;
         standing = true;
@@ -406,5 +416,10 @@ final class Election {
         won = 0;
         bestLog = null;
         self.become("its election is over");
+    }
+
+    void audit() {
+        self.rule(timer.isSet() || self.leader() != null && !standing, "stands-when-nobody-answers");
+        self.rule(won == 0 || electedTimer.isSet(), "leads-what-it-won");
     }
 }

@@ -290,7 +290,7 @@ final class ElectionMessages {
         @Override
         protected void deliver() {
             if (target == to) {
-                to.election.stand(fromEpoch);
+                to.election.onHandOver(fromEpoch);
             } else if (to.leader() != null) {
                 to.leader().handOver(target);
             }

@@ -27,6 +27,10 @@ final class Evidence {
     /** By the same: when those became void, and the epoch of the leader that it last answered, and when. */
     private final LongMap lostGrantsAt = new LongMap();
 
+    /** And how often, and after which of these losses it was confirmed last. */
+    private final LongMap losses = new LongMap();
+
+    private final LongMap confirmedAfter = new LongMap();
     private final LongMap answeredUnder = new LongMap();
     private final LongMap answeredAt = new LongMap();
     /** And the membership that it knew then. */
@@ -39,6 +43,8 @@ final class Evidence {
     private final LongMap votedEpoch = new LongMap();
 
     private final LongMap votedOut = new LongMap();
+    /** By membership: the regions that voted for it, one bit each. */
+    private final LongMap voters = new LongMap();
 
     /** The last commit of each row, of all that any crossbar has merged; and up to when that is. */
     private final ConflictTable commits = new ConflictTable();
@@ -115,6 +121,11 @@ final class Evidence {
         }
     }
 
+    /** The newest commit timestamp that any crossbar has merged. */
+    long mergedThrough() {
+        return mergedThrough;
+    }
+
     /** The last commit that wrote or locked a row, of those that have been merged; or -1. */
     long lastCommitOf(int row) {
         return commits.last(row);
@@ -160,6 +171,26 @@ final class Evidence {
     void lostGrants(Journal replica) {
         grantedEpoch.remove(replica.id);
         lostGrantsAt.put(replica.id, replica.world().now());
+        losses.put(replica.id, losses(replica) + 1);
+    }
+
+    long losses(Journal replica) {
+        return Math.max(0, losses.get(replica.id));
+    }
+
+    /** A learner was told that it counts again. */
+    void confirmed(Journal replica) {
+        confirmedAfter.put(replica.id, losses(replica));
+    }
+
+    /** Whether a replica has lost its grants, and nobody has confirmed it since. */
+    boolean isVoid(Journal replica) {
+        return losses.get(replica.id) > confirmedAfter.get(replica.id);
+    }
+
+    /** The last epoch that a replica granted and that is not void, or 0. */
+    long lastGrant(Journal replica) {
+        return Math.max(0, grantedEpoch.get(replica.id));
     }
 
     /** True if no replica has another entry in the place of one that was merged, where it follows the newest leader. */
@@ -241,7 +272,17 @@ final class Evidence {
 
     /** A region votes for a membership: answers whether it may after what it voted before. */
     boolean votes(int region, long epoch, int out) {
+        voters.put(key(epoch, out), Math.max(0, voters.get(key(epoch, out))) | 1L << region);
         return isNews(votedEpoch, votedOut, region, epoch, out);
+    }
+
+    /** Whether two regions have voted for a membership. */
+    boolean isDecided(Membership membership) {
+        return Long.bitCount(Math.max(0, voters.get(key(membership.epoch(), membership.evicted())))) >= 2;
+    }
+
+    private static long key(long epoch, int out) {
+        return epoch * Long.SIZE + out;
     }
 
     /** Notes a word given under an epoch; answers whether none was given under a later one, or another under the same. */

@@ -301,4 +301,11 @@ final class Followers {
     boolean silent(Journal member) {
         return self.membership().silentTowards(member.region) && config.eviction;
     }
+
+    void audit(long epoch) {
+        boolean few = enough() < Math.min(config.quorum, members.length - config.quorum + 1);
+        self.rule(
+                !few || self.layout().evidence.followTogether(self.shard, epoch, self.membership()),
+                "followed-by-all-who-count");
+    }
 }

@@ -75,4 +75,8 @@ final class HandingOver {
     void stop() {
         timer.cancel();
     }
+
+    void audit() {
+        self.rule(!underWay || timer.isSet(), "hand-over-has-an-end");
+    }
 }

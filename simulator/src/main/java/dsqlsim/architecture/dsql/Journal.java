@@ -103,6 +103,11 @@ final class Journal extends DsqlNode {
         return logEpoch;
     }
 
+    /** Whether a candidate would prefer its log to another's. */
+    boolean isNewerThan(Journal other) {
+        return logEpoch > other.logEpoch || logEpoch == other.logEpoch && log.last() > other.log.last();
+    }
+
     LossCounts losses() {
         return losses;
     }
@@ -414,8 +419,10 @@ final class Journal extends DsqlNode {
         if (!learner || confirmed || config.bug(PlantedBug.LEARNER_VOTES)) {
             if (learner) {
                 grantedLease = Math.max(grantedLease, m.lease);
+                rule(m.confirms == layout.evidence.losses(this), "is-confirmed-after-its-last-loss");
                 int enough = layout.inEveryQuorum(membership);
                 atLeast(layout.evidence.others(this, m.epoch), enough, "counts-again-when-others-confirm");
+                layout.evidence.confirmed(this);
                 became("learner", "member", "a serving leader handed it the log");
             }
             learner = false;

@@ -166,6 +166,11 @@ final class JournalFeed {
         window[(int) (entry.sequence & (window.length - 1))] = entry;
     }
 
+    /** Whether an entry waits here for its quorum. */
+    boolean holds(Entry entry) {
+        return window[(int) (entry.sequence & (window.length - 1))] == entry;
+    }
+
     private void widen() {
         Entry[] wider = new Entry[window.length * 2];
         for (Entry entry : window) {
@@ -174,6 +179,11 @@ final class JournalFeed {
             }
         }
         window = wider;
+    }
+
+    /** Whether a replica has reported under the newest log epoch. */
+    boolean isCurrent(int member) {
+        return reportedEpoch[member] == epoch;
     }
 
     /** How many replicas have reported anything under the newest log epoch. */

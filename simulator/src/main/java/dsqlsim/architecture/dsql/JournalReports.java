@@ -18,6 +18,7 @@ final class JournalReports {
 
     /** Its own place hears every promise at once; other places have a replica of their own, and hear some in case that fails. */
     void passOn(Promise m, long through, boolean relay) {
+        self.rule(m.epoch == self.logEpoch(), "reports-under-the-epoch-of-its-log");
         for (int place = 0; place < layout.crossbars.length; place++) {
             if (!self.membership().silentTowards(place) && (relay || place == self.region)) {
                 passOn(m, through, place, relay);
@@ -90,6 +91,7 @@ final class JournalReports {
         long from = m.fromSequence > 0 ? m.fromSequence : log.firstAfter(m.afterTimestamp);
         boolean gone = from < log.first() || m.fromSequence <= 0 && m.afterTimestamp < log.droppedThrough();
         from = Math.max(from, log.first());
+        self.rule(gone || m.fromSequence > 0 || m.afterTimestamp >= log.droppedThrough(), "says-what-is-gone");
         Entry[] entries = log.slice(from, through);
         self.send(
                 m.asker, new Fetched(self, self.logEpoch(), from, entries, through, gone ? log.droppedThrough() : -1));

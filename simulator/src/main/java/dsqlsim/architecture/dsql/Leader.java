@@ -457,6 +457,16 @@ final class Leader {
         certifier.onStream();
     }
 
+    void audit() {
+        self.rule(keepAliveTimer.isSet(), "sends-keep-alives");
+        self.rule(self.membership().counts(self.region) || !config.eviction, "serves-as-a-member");
+        followers.audit(epoch);
+        acknowledgements.audit();
+        promising.audit();
+        handingOver.audit();
+        certifier.audit();
+    }
+
     // ---- hand-over
 
     /**

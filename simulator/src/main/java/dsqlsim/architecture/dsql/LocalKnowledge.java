@@ -312,6 +312,8 @@ final class LocalKnowledge {
             Archive other = layout.archives[region];
             boolean newer = other.complete() > newest.complete() || !newest.usable();
             if (region != asker.region && newer && other.usable() && reaches(asker, region)) {
+                asker.rule(
+                        !asker.world().isCut(layout.controlPlanes[region], asker), "reads-snapshots-that-it-reaches");
                 newest = other;
             }
         }

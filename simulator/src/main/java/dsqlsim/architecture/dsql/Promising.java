@@ -121,4 +121,8 @@ final class Promising {
             }
         }
     }
+
+    void audit() {
+        self.rule(!leader.serving() || timer.isSet(), "promises-while-it-serves");
+    }
 }

@@ -180,6 +180,13 @@ final class QueryProcessor extends DsqlNode {
     }
 
     @Override
+    void audit() {
+        for (int i = 0; i < sessions.size(); i++) {
+            sessions.get(i).audit();
+        }
+    }
+
+    @Override
     protected void onCrash() {
         QueryProcessor other = config.bindPerTransaction ? layout.known.leastBurdened(this, zone) : null;
         for (Session session : sessions) {

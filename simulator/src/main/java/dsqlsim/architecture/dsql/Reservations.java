@@ -104,6 +104,20 @@ final class Reservations {
         return true;
     }
 
+    /** Whether the live reservations are found by their transactions and rows, and nothing else is. */
+    boolean isConsistent() {
+        int rows = 0;
+        for (Reservation each : live) {
+            for (int row : each.rows) {
+                if (byRow.get(row) != each) {
+                    return false;
+                }
+            }
+            rows += each.rows.length;
+        }
+        return rows == byRow.size() && live.size() == byAttempt.size() && (any() || readers.size() == 0);
+    }
+
     /** Drops what the merged stream has passed: it has delivered the commit, or there was none. Returns whether any went. */
     boolean settle(long complete) {
         if (complete < nextDecision) {

@@ -13,6 +13,7 @@ import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
+import dsqlsim.txn.Version;
 import dsqlsim.world.World;
 
 /** One query processor, lent to one connection. */
@@ -117,6 +118,7 @@ final class Session implements ServerEnd {
         pastAtBegin = host.clock.earliest();
         long error = host.clock.error();
         misled = error > 0;
+        host.atLeast(start, world.now() - error, "starts-no-earlier-than-now");
         if (misled) {
             world.observer().clockLied(host.id, error, world.now());
         }
@@ -164,6 +166,7 @@ final class Session implements ServerEnd {
         boolean hasEffect = !asks.plan.readOnly() || asks.plan.forUpdate > 0;
         Reply reply = new Reply(this, asks, asks.commitSentAt >= 0 && hasEffect ? Reply.UNKNOWN : Reply.REJECTED, -1);
         reply.outcome = Outcome.FAILED_UNAVAILABLE;
+        host.rule(reply.leavesOpen() || !commit.wasBegunFor(asks), "fails-nothing-that-may-commit");
         reply(reply, REFUSED_AFTER);
     }
 
@@ -317,7 +320,12 @@ final class Session implements ServerEnd {
             world.simulation().after(hold, new ReadClockWait(this, serial));
             return;
         }
+        host.rule(past || host.clock.usable(), "shows-by-a-usable-clock");
         host.rule(past || newestRead < host.clock.earliest(), "shows-what-is-past");
+        for (int i = plan.from(statement); i < plan.to(statement); i++) {
+            Version shown = attempt.read[i];
+            host.rule(answered[i] && (shown == null || shown.timestamp <= newestRead), "waits-for-every-row");
+        }
         host.rule(newestRead < world.now() || misled || host.clock.error() > 0, "shows-nothing-that-is-to-come");
         reply(
                 new Reply(this, attempt, Reply.ANSWERED, statement),
@@ -395,5 +403,12 @@ final class Session implements ServerEnd {
 
     private void reply(Reply reply, long after) {
         world.send(host, site, reply, world.now() + after);
+    }
+
+    void audit() {
+        if (busy()) {
+            host.rule(missing == 0 || host.readLane == null || readTimeout.pending(), "reads-until-it-is-answered");
+            commit.audit();
+        }
     }
 }

@@ -49,6 +49,10 @@ final class SessionMessages {
             this.start = session.start();
         }
 
+        boolean leavesOpen() {
+            return what == UNKNOWN;
+        }
+
         @Override
         protected int kind() {
             return Kinds.STATEMENT_DONE;

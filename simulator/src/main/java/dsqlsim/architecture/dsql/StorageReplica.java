@@ -211,6 +211,12 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
         rule(membership.counts(m.session.host.region) || !config.eviction, "answers-members");
         boolean tooOld = !elsewhere && tooOld(m);
         rule(elsewhere || tooOld || rows.keeps(m.start), "answers-from-what-it-keeps");
+        rule(
+                !tooOld
+                        || m.start
+                                < Math.max(clock.earliest(), layout.evidence.mergedThrough() - config.ahead)
+                                        - config.retention,
+                "keeps-versions-for-the-retention");
         long service = slowed(config.readTime.sample(m.identity()));
         long departure = elsewhere || service == 0 ? now : station.admit(now, service);
         send(m.session.host, new ReadDone(m, this, version, elsewhere, tooOld), departure);
@@ -300,6 +306,11 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
         became("rebuilds", "serves", "caught up");
         world.observer().happened("replica-replaced", id, partition, -1, world.now());
         wake();
+    }
+
+    @Override
+    void audit() {
+        rule(serving || rebuildTimer.isSet() || caughtUpTimer.isSet(), "replacement-has-an-end");
     }
 
     // ---- messages

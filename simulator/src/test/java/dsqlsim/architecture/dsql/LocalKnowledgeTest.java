@@ -47,6 +47,7 @@ class LocalKnowledgeTest {
     private static final Set<String> OUTSIDE = Set.of(
             "LocalKnowledge",
             "Evidence",
+            "QuorumRules",
             "DsqlBuilder",
             "DsqlDeployment",
             "DsqlGateway",
