@@ -84,7 +84,12 @@ final class RowHistory {
 
     /** The newest version with a timestamp of at most {@code time}; {@link #NONE} or {@link #FORGOTTEN}. */
     int at(int rowNumber, long time) {
-        int node = newest(rowNumber);
+        return back(newest(rowNumber), time);
+    }
+
+    /** The same among a version and those before it. */
+    int back(int from, long time) {
+        int node = from;
         while (node > NONE && timestamp(node) > time) {
             node = older(node);
         }
@@ -106,7 +111,7 @@ final class RowHistory {
     int again(int node) {
         int down = older(node);
         int up = newer(node);
-        for (int steps = 1; steps <= NEARBY; steps++) {
+        for (int steps = 1; steps <= NEARBY && (down > NONE || up > NONE); steps++) {
             if (down > NONE && writer(down) == writer(node) || up > NONE && writer(up) == writer(node)) {
                 return steps;
             }

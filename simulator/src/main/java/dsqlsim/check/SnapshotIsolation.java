@@ -1,7 +1,6 @@
 package dsqlsim.check;
 
 import dsqlsim.check.Findings.Instant;
-import dsqlsim.kernel.RowTable;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Version;
 import java.util.EnumSet;
@@ -159,7 +158,7 @@ final class SnapshotIsolation implements Checker {
         if (rows.newer(node) != RowHistory.NONE) {
             overlap(node, rows.newer(node), row);
         }
-        if (timestamp <= lastReads.at(row) && timestamp > lastReads.saw(row)) {
+        if (lastReads.missed(row, timestamp)) {
             findings.found(
                     "late-commit",
                     "row %d was read at %s, and later #%d turned out to have committed it at %s",
@@ -237,47 +236,6 @@ final class SnapshotIsolation implements Checker {
                 new Instant(found),
                 rows.writer(expected),
                 new Instant(rows.timestamp(expected)));
-    }
-
-    /**
-     * For every row the highest start timestamp at which it was read, and the timestamp of the version that was then seen. 0 before the first
-     * read, and when it was long ago.
-     */
-    static final class LastReads {
-        private static final int SAW = 1;
-        private static final int SPAN = 2;
-
-        /** By row: that start timestamp, what was seen, and in which span of time the row was read last. */
-        private final RowTable reads = new RowTable(3);
-
-        private long span = 1;
-        private long since;
-
-        /** The highest start timestamp at which a row was read. */
-        long at(int row) {
-            return reads.get(row);
-        }
-
-        /** The commit timestamp of what that read saw; 0: the row's first state. */
-        long saw(int row) {
-            int place = reads.find(row);
-            return place == RowTable.NOWHERE ? 0 : reads.at(place, SAW);
-        }
-
-        /** A row was read; only the read with the highest start counts. */
-        void read(int row, long start, long saw) {
-            if (start - since > RowHistory.KEPT_NANOS) {
-                reads.forget(SPAN, span);
-                span++;
-                since = start;
-            }
-            int place = reads.reach(row);
-            reads.set(place, SPAN, span);
-            if (start > reads.at(place)) {
-                reads.set(place, start);
-                reads.set(place, SAW, saw);
-            }
-        }
     }
 
     /**

@@ -34,12 +34,13 @@ final class StorageAudit {
     }
 
     private void read(Survivors.Copy[] serving, int row) {
+        int newest = rows.newest(row);
         int complete = 0;
         int lacking = 0;
         int missed = RowHistory.NONE;
         for (Survivors.Copy copy : serving) {
             if (copy.has(row)) {
-                int expected = rows.at(row, copy.watermark());
+                int expected = rows.back(newest, copy.watermark());
                 boolean right = expected == RowHistory.FORGOTTEN || shows(copy, row, expected);
                 if (expected > RowHistory.NONE) {
                     complete++;

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
  */
 final class LadderQueue {
     /** A bucket with more events than this is cut into a rung of its own. */
-    private static final int BUCKET_MAX = 48;
+    private static final int BUCKET_MAX = 12;
 
     /** A sorted run that has grown beyond this becomes a rung again. */
-    private static final int RUN_MAX = 4 * BUCKET_MAX;
+    private static final int RUN_MAX = 32;
 
     private final Slots slots;
     private final SortedRun due;

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * A queue in front of servers, first come first served. When a job is admitted its departure is already known, so it costs one event
  * and not three.
  *
- * <p>Keeps two books that must agree whenever it is empty (Little's law): what each job was told its stay would be, and how many were
+ * <p>One {@link #withBooks} keeps two that must agree whenever it is empty (Little's law): what each job was told its stay would be, and how many were
  * there over time.
  */
 public final class Station {
@@ -25,8 +25,16 @@ public final class Station {
     private final WideSum stays = new WideSum();
     private final WideSum present = new WideSum();
     private final WideSum busy = new WideSum();
+    private boolean keepsBooks;
     private long admitted;
     private long bookedUntil;
+
+    /** A station that keeps books, too. */
+    public static Station withBooks(int servers) {
+        Station station = new Station(servers);
+        station.keepsBooks = true;
+        return station;
+    }
 
     /** A station with so many servers, or {@link #UNLIMITED}. */
     public Station(int servers) {
@@ -36,10 +44,12 @@ public final class Station {
 
     /** Takes a job in at the time {@code now}, not before that of the job before, and returns when it leaves. In nanoseconds. */
     public long admit(long now, long serviceNanos) {
-        book(now);
         long departure = start(now, serviceNanos) + serviceNanos;
-        departures.add(departure);
-        stays.add(departure - now);
+        if (keepsBooks) {
+            book(now);
+            departures.add(departure);
+            stays.add(departure - now);
+        }
         admitted++;
         return departure;
     }

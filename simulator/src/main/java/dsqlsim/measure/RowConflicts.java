@@ -36,7 +36,10 @@ final class RowConflicts {
         for (int row = counts.next(0); row >= 0; row = counts.next(row + 1)) {
             int place = counts.find(row);
             long conflicts = counts.at(place, 1);
-            top.add(new long[] {row, counts.at(place) - conflicts, conflicts});
+            long[] counted = {row, counts.at(place) - conflicts, conflicts};
+            if (top.size() < SHOWN || compare(counted, top.peek()) > 0) {
+                top.add(counted);
+            }
             if (top.size() > SHOWN) {
                 top.remove();
             }

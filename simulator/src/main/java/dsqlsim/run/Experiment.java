@@ -209,7 +209,7 @@ public final class Experiment {
                 deployment.audit();
             }
             stopped |= end.isReached(simulation.now(), deployment::waiting);
-            if (simulation.now() >= nextRead) {
+            if (simulation.now() >= nextRead && simulation.now() < scenario.durationNanos()) {
                 listeners.readStorage(simulation.now());
                 nextRead += readEvery;
             }

@@ -21,7 +21,7 @@ final class QueueBenches {
 
         @Override
         public Map<String, Double> measure(Parameters with, long seed, int n) {
-            Station station = new Station(with.count("servers"));
+            Station station = Station.withBooks(with.count("servers"));
             Distribution gaps = Distribution.exponential(SECOND / with.number("rate"));
             Distribution service = with.law("service");
             RandomStream arrivals = new RandomStream(seed, "arrivals");
@@ -96,7 +96,7 @@ final class QueueBenches {
         }
 
         private static final class ServerOutage {
-            private final Station station = new Station(1);
+            private final Station station = Station.withBooks(1);
             private final Distribution gaps;
             private final Distribution service;
             private final long length;
@@ -169,7 +169,7 @@ final class QueueBenches {
 
         private static final class Loop {
             private final Simulation simulation;
-            private final Station station = new Station(1);
+            private final Station station = Station.withBooks(1);
             private final Distribution think;
             private final Distribution service;
             private final RandomStream draws;

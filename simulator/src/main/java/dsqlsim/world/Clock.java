@@ -39,6 +39,9 @@ public final class Clock {
     private int lostHolds;
     private int disruptHolds;
     private long frozenSync;
+    /** The last synchronisation when it was last read: a division is dear. */
+    private long synchronizedAt = Long.MAX_VALUE;
+
     private long stepOffset;
     private long stepAt = Long.MIN_VALUE;
     private long lie;
@@ -125,8 +128,10 @@ public final class Clock {
         if (setting.syncInterval <= 0 || setting.syncInterval == Long.MAX_VALUE) {
             return 0;
         }
-        long since = now - phase;
-        return since < 0 ? phase - setting.syncInterval : now - since % setting.syncInterval;
+        if (now < synchronizedAt || now - synchronizedAt >= setting.syncInterval) {
+            synchronizedAt = now < phase ? phase - setting.syncInterval : now - (now - phase) % setting.syncInterval;
+        }
+        return synchronizedAt;
     }
 
     private long offset(long now, long sync) {

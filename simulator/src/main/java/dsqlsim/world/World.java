@@ -176,7 +176,7 @@ public final class World {
 
     /** True if a message from one to the other would get through now. */
     public boolean reachable(Node from, Node to) {
-        return to.up() && !link(from, to).isCut();
+        return to.up() && (rules.isEmpty() || !link(from, to).isCut());
     }
 
     /** Whether a fault slows, loses or repeats messages from one to the other now, or some that it held up are still on their way. */

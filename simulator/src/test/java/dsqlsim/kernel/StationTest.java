@@ -39,7 +39,7 @@ class StationTest {
     @Test
     void oneServer() {
         int n = 400_000;
-        Station station = new Station(1);
+        Station station = Station.withBooks(1);
         Visit visit = visit(station, 0.8, Distribution.exponential(SECOND), n);
         // Four standard errors: the asymptotic variance of the mean wait is 1976 (Daley 1968).
         assertThat(visit.meanWait).isCloseTo(4.0, within(4 * Math.sqrt(1976.0 / n)));
@@ -49,14 +49,14 @@ class StationTest {
     @Test
     void oneServerWithVariedServices() {
         int n = 1_000_000;
-        Visit visit = visit(new Station(1), 0.7, Distribution.lognormalByMean(SECOND, 4), n);
+        Visit visit = visit(Station.withBooks(1), 0.7, Distribution.lognormalByMean(SECOND, 4), n);
         assertThat(visit.meanWait).isCloseTo(5.83333, within(4 * Math.sqrt(22_500.0 / n)));
     }
 
     @Test
     void threeServers() {
         int n = 400_000;
-        Visit visit = visit(new Station(3), 2.4, Distribution.exponential(SECOND), n);
+        Visit visit = visit(Station.withBooks(3), 2.4, Distribution.exponential(SECOND), n);
         assertThat(visit.meanWait).isCloseTo(1.078651685, within(0.03 * Math.sqrt(10) * 1.078651685));
         assertThat(visit.shareWaiting).isCloseTo(0.647191, within(0.02));
         assertThat(visit.shareWaitingOver1).isCloseTo(0.355186, within(0.03));
@@ -64,7 +64,7 @@ class StationTest {
 
     @Test
     void nobodyWaitsWhereServersAreUnlimited() {
-        Station station = new Station(Station.UNLIMITED);
+        Station station = Station.withBooks(Station.UNLIMITED);
         assertThat(station.admit(0, 10)).isEqualTo(10);
         assertThat(station.admit(1, 3)).isEqualTo(4);
         assertThat(station.backlog(1)).isZero();
@@ -75,7 +75,7 @@ class StationTest {
 
     @Test
     void serversAreUsedInTheOrderTheyBecomeFree() {
-        Station station = new Station(2);
+        Station station = Station.withBooks(2);
         assertThat(station.admit(0, 10)).isEqualTo(10);
         assertThat(station.backlog(0)).isZero();
         assertThat(station.admit(0, 4)).isEqualTo(4);
@@ -88,7 +88,7 @@ class StationTest {
 
     @Test
     void aCrashEmptiesIt() {
-        Station station = new Station(1);
+        Station station = Station.withBooks(1);
         station.admit(0, 10);
         station.admit(0, 10);
         station.clear(4);
@@ -99,7 +99,7 @@ class StationTest {
 
     @Property(tries = 100)
     void littlesLawHoldsExactly(@ForAll long seed, @ForAll @IntRange(min = 1, max = 5) int servers) {
-        Station station = new Station(servers == 5 ? Station.UNLIMITED : servers);
+        Station station = Station.withBooks(servers == 5 ? Station.UNLIMITED : servers);
         long now = 0;
         long last = 0;
         for (int i = 0; i < 300; i++) {

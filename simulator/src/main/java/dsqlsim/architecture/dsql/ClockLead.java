@@ -1,7 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import java.util.Arrays;
-
 /** The lead of a leader's promises and commit timestamps over its clock, so that neither reads nor acknowledgements wait for them. */
 final class ClockLead {
     private final Adjudicator self;
@@ -111,8 +109,7 @@ final class ClockLead {
                 scratch[n++] = values[at];
             }
             if (n > 0) {
-                Arrays.sort(scratch, 0, n);
-                estimate = scratch[Math.min(n - 1, n * 99 / 100)];
+                estimate = JournalFeed.kthLargest(scratch, n, n - n * 99 / 100, 0);
             }
         }
     }

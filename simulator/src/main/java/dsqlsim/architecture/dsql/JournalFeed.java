@@ -18,6 +18,8 @@ final class JournalFeed {
 
     /** The newest log epoch reported: only reports under it count. */
     private long epoch;
+    /** How far a quorum of replicas holds the journal under that epoch. */
+    private long quorumThrough;
 
     /** Where each replica says that what is to come begins, while that is not known; -1 before it says so. */
     private final long[] startsAt;
@@ -66,6 +68,7 @@ final class JournalFeed {
         Arrays.fill(window, null);
         epoch = 0;
         Arrays.fill(startsAt, -1);
+        quorumThrough = 0;
         certain = -1;
         passedOver = -1;
         late = false;
@@ -144,15 +147,16 @@ final class JournalFeed {
 
     /** Notes how far a replica's log is on disk under an epoch. */
     void reported(int member, long under, long last) {
-        if (under < reportedEpoch[member]) {
+        if (under < reportedEpoch[member] || under == reportedEpoch[member] && last <= reportedLast[member]) {
             return;
         }
-        reportedLast[member] = under > reportedEpoch[member] ? last : Math.max(last, reportedLast[member]);
+        reportedLast[member] = last;
         reportedEpoch[member] = under;
         if (under > epoch) {
             epoch = under;
             Arrays.fill(window, null);
         }
+        quorumThrough = heldByQuorum();
     }
 
     /** Keeps the body of an entry that a replica holds under an epoch. */
@@ -195,8 +199,11 @@ final class JournalFeed {
         return count;
     }
 
-    /** How far a quorum of replicas holds the journal under the newest log epoch. */
     long quorumThrough() {
+        return quorumThrough;
+    }
+
+    private long heldByQuorum() {
         int count = 0;
         for (int i = 0; i < reportedLast.length; i++) {
             if (reportedEpoch[i] == epoch) {
@@ -206,14 +213,15 @@ final class JournalFeed {
         return kthLargest(scratch, count, quorum, -1);
     }
 
-    /** The k-th largest of the first {@code count} values, or {@code none} when there are fewer than k. Reorders them. */
+    /** The k-th largest of the first {@code count} values, or {@code none} when there are fewer than k. Overwrites them. */
     static long kthLargest(long[] values, int count, int k, long none) {
         if (count < k) {
             return none;
         }
         for (int i = 1; i < count; i++) {
             long value = values[i];
-            int j = i - 1;
+            int j = Math.min(i, k) - 1; // Only the first k are kept in order.
+
             while (j >= 0 && values[j] < value) {
                 values[j + 1] = values[j];
                 j--;
@@ -229,8 +237,7 @@ final class JournalFeed {
             return false;
         }
         long before = passed;
-        long through = quorumThrough();
-        while (certain < through) {
+        while (certain < quorumThrough) {
             int slot = (int) ((certain + 1) & (window.length - 1));
             Entry entry = window[slot];
             if (entry == null || entry.sequence != certain + 1) {
@@ -257,7 +264,7 @@ final class JournalFeed {
         if (certain < 0) {
             return true;
         }
-        if (quorumThrough() <= certain) {
+        if (quorumThrough <= certain) {
             return false;
         }
         Entry next = window[(int) ((certain + 1) & (window.length - 1))];

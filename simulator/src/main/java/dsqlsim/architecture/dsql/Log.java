@@ -15,6 +15,8 @@ final class Log {
     private int size;
     private long first = 1;
     private long droppedThrough = -1;
+    /** From then on all are on disk. */
+    private long allPersistedAt;
 
     Log() {
         this(16);
@@ -64,13 +66,14 @@ final class Log {
         int i = (head + size) & (entries.length - 1);
         entries[i] = entry;
         persistedAt[i] = persisted;
+        allPersistedAt = Math.max(allPersistedAt, persisted);
         size++;
     }
 
     /** The newest sequence number that is on disk at a time. */
     long persistedThrough(long time) {
         long sequence = last();
-        while (sequence >= first && persistedAt[index(sequence)] > time) {
+        while (time < allPersistedAt && sequence >= first && persistedAt[index(sequence)] > time) {
             sequence--;
         }
         return sequence;
@@ -134,6 +137,7 @@ final class Log {
         copy.head = head;
         copy.size = size;
         copy.first = first;
+        copy.allPersistedAt = allPersistedAt;
         copy.droppedThrough = droppedThrough;
         return copy;
     }
@@ -142,6 +146,7 @@ final class Log {
     Log copyPersisted(long time) {
         Log copy = copy();
         Arrays.fill(copy.persistedAt, time);
+        copy.allPersistedAt = time;
         return copy;
     }
 

@@ -1,0 +1,89 @@
+package dsqlsim.check;
+
+import dsqlsim.kernel.RowTable;
+
+/**
+ * The read of each row with the highest start timestamp, and the version that it saw, for {@link RowHistory#KEPT_NANOS} at least.
+ *
+ * <p>Only a commit below some answered read asks for them, which most runs never have. So reads are written down one after the other, and sorted in by
+ * row when one does: that saves a cache miss for each.
+ */
+final class LastReads {
+    private static final int SAW = 1;
+    private static final int SPAN = 2;
+    private static final int ROW = 2;
+    private static final int FIELDS = 3;
+
+    /** By row: that start timestamp, what was seen, and in which span of time the row was read last. */
+    private final RowTable byRow = new RowTable(FIELDS);
+
+    private long span = 1;
+    private long since;
+
+    /** A ring of the reads that are not sorted in: start timestamp, what was seen, and the row. */
+    private long[] unsorted = new long[64 * FIELDS];
+
+    private int head;
+    private int tail;
+    private long highest;
+
+    /** A row was read; {@code saw} is the commit timestamp of the version, 0 for the row's first state. */
+    void read(int row, long start, long saw) {
+        highest = Math.max(highest, start);
+        while (head != tail && unsorted[head] < start - RowHistory.KEPT_NANOS) {
+            head = next(head);
+        }
+        unsorted[tail] = start;
+        unsorted[tail + SAW] = saw;
+        unsorted[tail + ROW] = row;
+        tail = next(tail);
+        if (tail == head) {
+            grow();
+        }
+    }
+
+    /** True if the last read of a row should have seen a commit, and saw something older. */
+    boolean missed(int row, long commit) {
+        return commit <= highest && commit <= at(row) && commit > saw(row);
+    }
+
+    /** The highest start timestamp at which a row was read; 0 before the first read, and when it was long ago. */
+    long at(int row) {
+        for (; head != tail; head = next(head)) {
+            sortIn((int) unsorted[head + ROW], unsorted[head], unsorted[head + SAW]);
+        }
+        return byRow.get(row);
+    }
+
+    private long saw(int row) {
+        int place = byRow.find(row);
+        return place == RowTable.NOWHERE ? 0 : byRow.at(place, SAW);
+    }
+
+    private void sortIn(int row, long start, long saw) {
+        if (start - since > RowHistory.KEPT_NANOS) {
+            byRow.forget(SPAN, span);
+            span++;
+            since = start;
+        }
+        int place = byRow.reach(row);
+        byRow.set(place, SPAN, span);
+        if (start > byRow.at(place)) {
+            byRow.set(place, start);
+            byRow.set(place, SAW, saw);
+        }
+    }
+
+    private int next(int place) {
+        return place + FIELDS == unsorted.length ? 0 : place + FIELDS;
+    }
+
+    private void grow() {
+        long[] wider = new long[2 * unsorted.length];
+        System.arraycopy(unsorted, head, wider, 0, unsorted.length - head);
+        System.arraycopy(unsorted, 0, wider, unsorted.length - head, head);
+        head = 0;
+        tail = unsorted.length;
+        unsorted = wider;
+    }
+}
