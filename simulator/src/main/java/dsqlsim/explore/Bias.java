@@ -8,7 +8,7 @@ import dsqlsim.ledger.PlantedBug;
  */
 enum Bias {
     /** Towards nothing. */
-    NONE(18),
+    NONE(16),
     /** Leaders that pause and come back while a successor stands, and replicas that restart in the middle of it. */
     ELECTIONS(10),
     /** Transactions over several shards, whose votes take long. */
@@ -30,7 +30,7 @@ enum Bias {
     /** All that a quorum needs is dark at once: a whole region, or one after the other. */
     DARKNESS(4),
     /** One place is gone for long, or a role in it, and nothing else happens: the others have to serve. */
-    LOSS(4),
+    LOSS(6),
     /** Clocks near either edge of their bounds, which are wide, while leaders change. */
     CLOCKS(4),
     /** Many minutes with the usual limits: little load, and faults that last for one to fifteen minutes. */

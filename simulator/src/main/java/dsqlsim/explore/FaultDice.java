@@ -39,7 +39,7 @@ final class FaultDice {
         this.bias = bias;
         this.kinds = FaultKinds.swarm(dice, scope, budget);
         // Learners come with their lost disk, and what follows each other may cost a region its membership.
-        this.diskLost = bias == Bias.LEARNERS || budget == Budget.SURVIVABLE && bias.follows();
+        this.diskLost = bias == Bias.LEARNERS || !bias.fits(false) || budget == Budget.SURVIVABLE && bias.follows();
     }
 
     /** A few faults, in the order of time; those that heal have healed at {@code lastMs}. */
@@ -76,7 +76,7 @@ final class FaultDice {
             add(faults, one, unit, FIRST_MS, lastMs);
         }
         faults.addAll(Combination.draw(bias, dice.of("combination"), topology, null, FIRST_MS, lastMs));
-        addStragglers(faults, dice, null, FIRST_MS, lastMs);
+        accompany(faults, dice, null, FIRST_MS, lastMs);
         return faults;
     }
 
@@ -95,30 +95,37 @@ final class FaultDice {
                 add(faults, episode.of("fault", k), unit, from, from + span);
             }
             faults.addAll(Combination.draw(bias, episode.of("combination"), topology, unit, from, from + span));
-            addStragglers(faults, episode, unit, from, from + span);
+            accompany(faults, episode, unit, from, from + span);
         }
         return faults;
     }
 
-    /** Beside all other faults, for it takes one of those to make a late message matter. */
-    private void addStragglers(List<Map<String, Object>> faults, Dice one, String unit, int fromMs, int toMs) {
+    /** Late messages and brief restarts all the while: they matter at the moments that other faults bring about. */
+    private void accompany(List<Map<String, Object>> faults, Dice one, String unit, int fromMs, int toMs) {
         if (topology.design().family() != Family.DSQL
                 || bias == Bias.MINUTES
                 || faults.isEmpty()
-                || !one.chance("straggle", 0.35)) {
+                || toMs - fromMs < SHORTEST_MS) {
             return;
         }
-        Map.Entry<String, Object> what = kinds.stragglers(one.of("stragglers"), unit);
-        if (budget != Budget.SURVIVABLE || !topology.multiRegion() || !evictsAnother(what, fromMs)) {
-            faults.add(Draft.entries(
+        if (one.chance("straggle", 0.35)) {
+            Map<String, Object> when = Draft.entries("id", "", "at", fromMs + "ms", "for", toMs - fromMs + "ms");
+            add(faults, when, kinds.stragglers(one.of("stragglers"), unit), fromMs);
+        }
+        if (one.chance("restart", 0.25)) {
+            int every = one.spread("restart every", 120, 500);
+            Map<String, Object> when = Draft.entries(
                     "id",
                     "",
                     "at",
                     fromMs + "ms",
                     "for",
-                    Math.max(1, toMs - fromMs) + "ms",
-                    what.getKey(),
-                    what.getValue()));
+                    "3ms",
+                    "every",
+                    every + "ms",
+                    "count",
+                    String.valueOf((toMs - fromMs) / every));
+            add(faults, when, kinds.restart(one.of("restarts"), unit), fromMs);
         }
     }
 
@@ -157,7 +164,12 @@ final class FaultDice {
         if (!stays && lasts > 0 && !minutes && one.chance("again", 0.35)) {
             repeat(fault, one, at, lasts, toMs);
         }
-        Map.Entry<String, Object> what = kinds.draw(one, unit);
+        add(faults, fault, kinds.draw(one, unit), fromMs);
+    }
+
+    /** Adds a fault that has its times, if the budget allows what it does. */
+    private void add(
+            List<Map<String, Object>> faults, Map<String, Object> fault, Map.Entry<String, Object> what, int fromMs) {
         if (budget == Budget.SURVIVABLE && topology.multiRegion() && evictsAnother(what, fromMs)) {
             return;
         }

@@ -199,6 +199,23 @@ final class FaultKinds {
         return Map.entry("impair", with(links, "datagrams", "true"));
     }
 
+    /** A crash of parts that others can do without for a moment. */
+    Map.Entry<String, Object> restart(Dice dice, String unit) {
+        String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;
+        return Map.entry(
+                "crash",
+                nodes(
+                        dice,
+                        place,
+                        List.of(
+                                "adjudicator-standby",
+                                "adjudicator-standby",
+                                "journal",
+                                "journal",
+                                "crossbar",
+                                "storage")));
+    }
+
     /** The links between two roles, of which the first is within a failure domain or anywhere. */
     private Map<String, Object> way(Dice dice, String unit) {
         if (topology.design().family() != Family.DSQL) {

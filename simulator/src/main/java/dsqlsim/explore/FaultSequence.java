@@ -44,6 +44,12 @@ final class FaultSequence {
             case DARKNESS -> sequence.darken();
             default -> throw new IllegalArgumentException("no faults follow each other for " + bias);
         }
+        if (!bias.fits(false) && unit == null && dice.chance("disk", 0.4)) { // While members change.
+            sequence.lose(
+                    dice.between("disk at", fromMs, Math.max(fromMs, (fromMs + toMs) / 2)),
+                    dice.pick("disk of", geography.regionNames()),
+                    0.5);
+        }
         return sequence.faults;
     }
 

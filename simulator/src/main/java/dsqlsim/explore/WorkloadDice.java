@@ -16,7 +16,9 @@ final class WorkloadDice {
     static final String FIRST = "w1";
 
     static List<Map<String, Object>> draw(Dice dice, Topology topology, Bias bias) {
-        int count = topology.multiRegion() ? dice.between("count", 1, 2) : dice.chance("second", 0.3) ? 2 : 1;
+        int count = topology.multiRegion()
+                ? dice.between("count", bias == Bias.LOSS ? 2 : 1, 2)
+                : dice.chance("second", 0.3) ? 2 : 1;
         Object keys = keys(dice.of("keys"), topology, bias);
         List<Map<String, Object>> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -68,7 +70,8 @@ final class WorkloadDice {
                 "timeout",
                 dice.chance("patient", bias == Bias.OVERTAKING || bias == Bias.RESENDS ? 0.8 : 0.3)
                         ? null
-                        : dice.spread("timeout", bias == Bias.MINUTES ? 2_000 : 100, 5_000) + "ms");
+                        : dice.spread("timeout", bias == Bias.MINUTES ? 2_000 : bias == Bias.LOSS ? 500 : 100, 5_000)
+                                + "ms");
         one.values().removeIf(each -> each == null);
         one.put("connections", Draft.entries("pool", dice.spread("pool", 5, 60)));
         if (topology.multiRegion() && dice.chance("failover", 0.5)) {

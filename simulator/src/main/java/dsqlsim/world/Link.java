@@ -164,7 +164,8 @@ final class Link {
                 if (Randomness.uniform(packet) < rule.loss()) {
                     return -1;
                 }
-                if (Randomness.uniform(Randomness.mix(packet + 1)) < rule.duplicate()) {
+                boolean session = from.outside() || to.outside(); // No driver or server takes a statement twice.
+                if (!session && Randomness.uniform(Randomness.mix(packet + 1)) < rule.duplicate()) {
                     world.simulation()
                             .at(at + rule.addedDelay(Randomness.mix(packet + 2)), new Message.Duplicate(message));
                 }

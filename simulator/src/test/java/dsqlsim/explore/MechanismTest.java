@@ -3,6 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
+import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -74,6 +75,7 @@ class MechanismTest {
      */
     @ParameterizedTest
     @CsvSource({
+        "client-duplicates, 160",
         "clients-cut-off-wait-for-ever, 12000",
         "clock-of-one-host, 1960",
         "clocks-of-a-region, 860",
@@ -82,6 +84,7 @@ class MechanismTest {
         "control-plane-away, 1150",
         "control-plane-dies-refusing, 930",
         "dark-longer-than-retention, 840",
+        "dead-leader-voids, 175",
         "deaf-control-plane, 5600",
         "evicted-region-is-needed, 1100",
         "evicted-then-witness-disk, 1100",
@@ -89,11 +92,14 @@ class MechanismTest {
         "leader-without-a-way-to-the-witness, 570",
         "loss-is-healed, 2370",
         "lost-and-sent-again, 4400",
+        "old-adopt-wipes, 110",
+        "one-disk-during-return, 540",
         "one-way-cut-without-control-plane, 3150",
         "one-zone-of-two-regions-cut-off, 2900",
         "paused-control-plane-evicts-the-healthy, 570",
         "quorum-of-all, 470",
         "random-disks-within-the-budget, 1180",
+        "readmitted-without-storage, 225",
         "region-without-storage, 3950",
         "slow-link-and-votes, 2900",
         "slow-witness, 2330",
@@ -101,13 +107,17 @@ class MechanismTest {
         "storage-away-then-the-other-region-lost, 32000",
         "storage-restarts, 1480",
         "vote-never-decided, 980",
+        "voter-voided, 210",
         "votes-by-where-leaders-should-be, 280",
+        "witness-journal-during-return, 430",
+        "witness-replaced, 290",
         "zone-a-little-farther, 900",
         "zone-stays-dark, 2800",
     })
     void everybodyIsServedAgain(String name, long least) throws Exception {
-        List<WorkloadResult> workloads = run(read(name, List.of())).workloads();
-        assertThat(workloads.get(0).transactions().succeeded()).isGreaterThan(least);
+        RunResult result = run(read(name, List.of()));
+        assertThat(result.safety()).noneMatch(each -> each.verdict() == SafetyVerdict.VIOLATED);
+        assertThat(result.workloads().get(0).transactions().succeeded()).isGreaterThan(least);
     }
 
     @Test

@@ -208,10 +208,10 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         }
     }
 
-    /** Its own replica lost its disk: what it granted before counts no more. */
+    /** Its own replica lost its disk, or was voted out: what it granted before counts no more. */
     void onOwnReplicaLost() {
         if (up()) {
-            election.abandon();
+            election.withdraw();
             become("the replica beside it lost its grants");
         }
     }

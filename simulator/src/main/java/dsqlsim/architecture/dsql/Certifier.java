@@ -413,7 +413,7 @@ final class Certifier {
     void audit() {
         self.rule(reservations.isConsistent(), "finds-every-reservation-and-no-other");
         Log log = leader.log();
-        long oldest = log.firstAfter(world.now() - config.commitRetryFor);
+        long oldest = log.firstAfter(world.now() - config.commitRetryFor + config.ahead);
         self.rule(!log.holds(oldest) || committed(log.at(oldest).attempt) != null, "knows-what-may-be-sent-again");
     }
 }

@@ -187,11 +187,6 @@ final class Config {
         return writes > maxRows || writes * rowSize > maxBytes || maxAge < Long.MAX_VALUE && age > maxAge;
     }
 
-    /** Whether the control plane's word to turn clients away still holds at an age: it is said with every heartbeat, and lapses when that is gone. */
-    boolean refusalHolds(long age) {
-        return age - heartbeat <= detect;
-    }
-
     /** A continuous promise: leaders promise whenever somebody takes a start timestamp. */
     boolean continuousPromises() {
         return promiseInterval == 0;

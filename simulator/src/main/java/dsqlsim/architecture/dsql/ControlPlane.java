@@ -296,6 +296,7 @@ final class ControlPlane extends DsqlNode {
         atLeast(proposed.epoch(), membership.epoch() + 1, "membership-epochs-rise");
         rule(proposed.evicted() != region, "nobody-votes-itself-out");
         rule(!evicts || membership.evicted() < 0, "one-region-is-out-at-a-time");
+        rule(!evicts || layout.known.journalsCount(region), "an-eviction-leaves-a-quorum");
         int whom = layout.controlPlanes[evicts ? proposed.evicted() : membership.evicted()].id;
         world.observer().happened(evicts ? "eviction-decided" : "readmitted", whom, -1, proposed.epoch(), world.now());
         if (!evicts) {
@@ -398,12 +399,15 @@ final class ControlPlane extends DsqlNode {
         if (witness()) {
             return;
         }
+        // That nobody is reached may end while the control plane is down, so that word lapses unless it is said again.
+        long lapses = membership.evicted() == region ? Long.MAX_VALUE : world.now() + 3 * config.heartbeat;
+        long until = refusing ? lapses : 0;
         for (QueryProcessor[] zone : layout.hosts[region]) {
             for (QueryProcessor host : zone) {
-                send(host, new ServeNews(refusing, world.now()));
+                send(host, new ServeNews(until, world.now()));
             }
         }
-        layout.known.refuseConnections(region, refusing);
+        layout.known.refuseConnections(region, until);
     }
 
     @Override

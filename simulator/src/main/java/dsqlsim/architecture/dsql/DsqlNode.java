@@ -41,6 +41,7 @@ abstract class DsqlNode extends Node {
                 || news.epoch() == membership.epoch() && news.confirmed() && !membership.confirmed()) {
             rule(layout.evidence.isDecided(news), "knows-memberships-that-two-voted-for");
             membership = news;
+            rule(layout.evidence.learns(this, news), "keeps-the-membership");
             membershipChanged();
         }
     }

@@ -159,6 +159,12 @@ final class Election {
         electedTimer.cancel();
     }
 
+    /** The grants of its own replica are void: one that is still on its way must not count for a later candidacy. */
+    void withdraw() {
+        refusedFor = Math.max(refusedFor, epoch);
+        abandon();
+    }
+
     /** Grants of a region that was voted out are void, also when it is back: what was won with them is not won. */
     void recount() {
         if (!underWay()) {
@@ -409,6 +415,9 @@ final class Election {
             self.rule(
                     highestLease >= known.grantedLease(self) || known.grantedEpoch(self) != grantedEpoch,
                     "starts-above-every-lease-granted");
+            if (granted[self.journal.member]) {
+                known.won(self, grantedEpoch);
+            }
             long now = self.world().now();
             self.world().observer().happened("elected", self.id, self.shard, grantedEpoch, now);
             self.elected(grantedEpoch, bestLog, bestLogEpoch, highestLease);

@@ -277,6 +277,47 @@ final class ElectionMessages {
         }
     }
 
+    /** A leader's question to a replica that it does not reach, by way of a standby and back. Learners do not answer. */
+    static final class Detour extends Message<DsqlNode> {
+        private final DsqlNode[] route;
+        private final int hop;
+        private final long sentAt;
+
+        Detour(DsqlNode[] route, int hop, long sentAt) {
+            this.route = route;
+            this.hop = hop;
+            this.sentAt = sentAt;
+        }
+
+        @Override
+        protected void deliver() {
+            Journal replica = (Journal) route[1];
+            if (to == replica && replica.learner()) {
+                return;
+            }
+            if (hop + 1 < route.length) {
+                to.send(route[hop + 1], new Detour(route, hop + 1, sentAt));
+            } else if (to instanceof Adjudicator asker && asker.leader() != null) {
+                asker.leader().followers().onDetour(replica.member);
+            }
+        }
+
+        @Override
+        protected boolean ephemeral() {
+            return true;
+        }
+
+        @Override
+        protected long identity() {
+            return Randomness.key(sentAt, route[1].id);
+        }
+
+        @Override
+        protected int kind() {
+            return Kinds.DETOUR;
+        }
+    }
+
     /** To a leader: hand the shard over to a standby. To a standby: take it over from that epoch. */
     static final class HandOver extends Message<Adjudicator> {
         private final Adjudicator target;

@@ -19,6 +19,7 @@ final class Evidence {
     /** By shard: the last entry that a leader counted as held by a quorum, and the epoch of that leader. */
     private final Entry[] decided = new Entry[Long.SIZE];
 
+    private final long[] newestEpoch = new long[Long.SIZE];
     private final long[] decidedUnder = new long[Long.SIZE];
     /** By the node number of a journal's replica: the last epoch that it granted, and to whom. */
     private final LongMap grantedEpoch = new LongMap();
@@ -45,6 +46,8 @@ final class Evidence {
     private final LongMap votedOut = new LongMap();
     /** By membership: the regions that voted for it, one bit each. */
     private final LongMap voters = new LongMap();
+    /** By node: how far it has followed the membership. */
+    private final LongMap learned = new LongMap();
 
     /** The last commit of each row, of all that any crossbar has merged; and up to when that is. */
     private final ConflictTable commits = new ConflictTable();
@@ -78,7 +81,13 @@ final class Evidence {
 
     /** A leader begins an epoch with a log. */
     void began(int shard, long epoch, Log log) {
+        newestEpoch[shard] = Math.max(newestEpoch[shard], epoch);
         inherited.put(epoch * Long.SIZE + shard, log.last());
+    }
+
+    /** The highest epoch that anybody began to lead. */
+    long newestEpoch(int shard) {
+        return newestEpoch[shard];
     }
 
     /** A leader counts an entry as held by a quorum. */
@@ -172,6 +181,11 @@ final class Evidence {
         grantedEpoch.remove(replica.id);
         lostGrantsAt.put(replica.id, replica.world().now());
         losses.put(replica.id, losses(replica) + 1);
+    }
+
+    /** Candidates beside a replica gave back what it had granted them. */
+    void tookBack(Journal replica) {
+        grantedEpoch.remove(replica.id);
     }
 
     long losses(Journal replica) {
@@ -274,6 +288,14 @@ final class Evidence {
     boolean votes(int region, long epoch, int out) {
         voters.put(key(epoch, out), Math.max(0, voters.get(key(epoch, out))) | 1L << region);
         return isNews(votedEpoch, votedOut, region, epoch, out);
+    }
+
+    /** A node takes a membership for news: answers whether it never knew as much before. */
+    boolean learns(DsqlNode node, Membership news) {
+        long step = 2 * news.epoch() + (news.confirmed() ? 1 : 0);
+        boolean later = step > learned.get(node.id);
+        learned.put(node.id, step);
+        return later;
     }
 
     /** Whether two regions have voted for a membership. */

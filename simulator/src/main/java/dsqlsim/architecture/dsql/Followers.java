@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.ElectionMessages.Detour;
 import dsqlsim.architecture.dsql.JournalMessages.Append;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAliveDone;
 import dsqlsim.world.World;
@@ -27,9 +28,8 @@ final class Followers {
     /** Up to when it lets the leader promise. */
     final long[] granted;
 
-    /** When it answered last as one who counts. */
-    final long[] answeredAt;
-    /** When it answered last at all, be it as a learner. */
+    private final long[] answeredAt;
+    /** The same as one who may vote, and not as a learner. */
     private final long[] reachedAt;
     /** When the keep-alive was sent that was answered last. */
     final long[] answeredTo;
@@ -67,6 +67,7 @@ final class Followers {
         knows = new long[n];
         scratch = new long[n];
         Arrays.fill(answeredAt, world.now() + answerIn);
+        Arrays.fill(reachedAt, world.now() + answerIn);
         Arrays.fill(answeredTo, Long.MIN_VALUE / 2);
         Arrays.fill(adoptSentAt, Long.MIN_VALUE / 2);
     }
@@ -136,8 +137,9 @@ final class Followers {
 
     /** A replica that follows this leader answers a keep-alive, and says which membership it knows. */
     void answered(KeepAliveDone m) {
+        answeredAt[m.member] = world.now();
         if (!m.learner) {
-            answeredAt[m.member] = world.now();
+            reachedAt[m.member] = world.now();
             confirmedAt[m.member] = Math.max(confirmedAt[m.member], m.sentAt);
         }
         answeredTo[m.member] = Math.max(answeredTo[m.member], m.sentAt);
@@ -191,21 +193,50 @@ final class Followers {
         return JournalFeed.kthLargest(scratch, count, enough(), Long.MIN_VALUE / 2);
     }
 
-    void reached(int member) {
+    /** A replica answers as one who may vote. */
+    void heard(int member) {
+        answeredAt[member] = world.now();
         reachedAt[member] = world.now();
     }
 
-    /**
-     * Whether no quorum has answered for long, not even with learners. With a region voted out a leader's own replica keeps all others from leading,
-     * and a standby may have a way to the rest.
-     */
-    boolean outOfReach() {
-        long patience = Math.max(config.electionMax, config.detect);
-        int count = 0;
+    /** How many more voters would have to answer for a quorum. */
+    int missing() {
+        int missing = config.quorum;
         for (int i = 0; i < members.length; i++) {
-            count += self.counts(i) && world.now() - Math.max(reachedAt[i], answeredAt[i]) <= patience ? 1 : 0;
+            missing -= self.counts(i) && !isAway(i) ? 1 : 0;
         }
-        return count < config.quorum;
+        return missing;
+    }
+
+    private boolean isAway(int member) {
+        return (world.now() - reachedAt[member]) / 2 > config.electionMax;
+    }
+
+    /**
+     * Those who answer may be too few to commit, and enough to keep all others from leading. The leader must stay if it is the only one who can teach a
+     * learner, and make way if a standby has a way to the voter that is missing: it finds out by asking through each.
+     */
+    void tryDetours() {
+        if (missing() != 1) {
+            return;
+        }
+        for (Journal replica : members) {
+            for (Adjudicator standby : self.layout().adjudicators[self.shard]) {
+                if (standby != self
+                        && self.counts(standby.journal.member)
+                        && self.counts(replica.member)
+                        && isAway(replica.member)) {
+                    self.send(standby, new Detour(new DsqlNode[] {standby, replica, standby, self}, 0, world.now()));
+                }
+            }
+        }
+    }
+
+    /** A standby has a way to a voter. */
+    void onDetour(int member) {
+        if (missing() == 1 && isAway(member)) {
+            self.stepDown("a standby has a way to a quorum");
+        }
     }
 
     boolean loweredTo(long limit) {

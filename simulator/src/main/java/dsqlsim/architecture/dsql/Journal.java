@@ -39,8 +39,8 @@ final class Journal extends DsqlNode {
     private boolean learner;
     /** Its own among them: what a leader says of an earlier loss does not end the next. */
     private LossCounts losses = LossCounts.NONE;
-    /** Whether its region was voted out, and no leader of the others has spoken to it since. */
-    private boolean cutOff;
+    /** The highest epoch that it granted and can't take back: to a candidate elsewhere, or to one beside it who won. */
+    private long bindingEpoch = 1;
 
     /** When the present log was on disk as a whole, and what stood there before as long as that is ahead: a crash brings it back. */
     private long adoptedAt;
@@ -123,12 +123,7 @@ final class Journal extends DsqlNode {
 
     /** Whether it follows a leader that it hears, and holds all that is settled. */
     boolean caughtUp() {
-        return up()
-                && !paused()
-                && !learner
-                && !cutOff
-                && world.now() - heardAt < config.detect
-                && log.last() >= settled;
+        return up() && !paused() && !learner && world.now() - heardAt < config.detect && log.last() >= settled;
     }
 
     void scaleDiskSlowness(double factor) {
@@ -247,7 +242,7 @@ final class Journal extends DsqlNode {
         if (!membership.counts(leader.region) && config.eviction && !config.bug(PlantedBug.TWO_WRITERS)) {
             return false;
         }
-        rejoin(leader);
+
         if (!config.fencing && epoch < logEpoch) {
             return true; // Planted: a superseded leader is followed as if nobody had come after it.
         }
@@ -388,6 +383,7 @@ final class Journal extends DsqlNode {
         rule(layout.evidence.hasInherited(this), "holds-what-its-epoch-began-with");
         grantedEpoch = m.epoch;
         grantedTo = m.candidate.id;
+        bindingEpoch = m.candidate.journal == this ? bindingEpoch : m.epoch;
         grantedIncarnation = m.incarnation;
         grantOnDiskAt = mine ? grantOnDiskAt : Long.MAX_VALUE; // One who asks again was granted it before.
         long at = persist(Randomness.key(m.epoch, m.candidate.id), 1);
@@ -400,7 +396,7 @@ final class Journal extends DsqlNode {
     }
 
     void onAdopt(Adopt m) {
-        rejoin(m.leader);
+
         if (!membership.counts(m.leader.region) && config.eviction || m.epoch < grantedEpoch && config.fencing) {
             return;
         }
@@ -411,15 +407,15 @@ final class Journal extends DsqlNode {
         losses = losses.with(m.losses);
         // Under a later membership others may lead by now.
         boolean confirmed = m.confirms == losses.of(member) && m.membershipEpoch >= membership.epoch();
-        // The log that a learner has may have been sent before its loss, and lack what it acknowledged and granted
-        // then.
+        // Who was away takes all at once. A learner's log may be from before its loss, and lack what it acknowledged.
         boolean follows = logEpoch == m.epoch && m.log.first() <= log.last() + 1;
-        boolean lacks = learner && confirmed && m.log.last() > log.last();
+        boolean lacks = (learner ? confirmed : !membership.counts(region) && !adopting()) && m.log.last() > log.last();
         long at = follows && !lacks ? Math.max(world.now(), Math.max(adoptedAt, diskFreeAt)) : takeOver(m);
         if (!learner || confirmed || config.bug(PlantedBug.LEARNER_VOTES)) {
             if (learner) {
                 grantedLease = Math.max(grantedLease, m.lease);
                 rule(m.confirms == layout.evidence.losses(this), "is-confirmed-after-its-last-loss");
+                atLeast(m.membershipEpoch, membership.epoch(), "is-confirmed-by-present-members");
                 int enough = layout.inEveryQuorum(membership);
                 atLeast(layout.evidence.others(this, m.epoch), enough, "counts-again-when-others-confirm");
                 layout.evidence.confirmed(this);
@@ -458,6 +454,7 @@ final class Journal extends DsqlNode {
             grantedTo = m.leader.id;
             grantedIncarnation = m.leader.incarnation();
         }
+        bind(m.epoch);
         grantedLease = Math.max(grantedLease, m.lease);
         logEpoch = m.epoch;
         diskFreeAt = Math.max(diskFreeAt, world.now() + transfer);
@@ -516,19 +513,23 @@ final class Journal extends DsqlNode {
         became("down", learner ? "learner" : "member", "restarted");
     }
 
-    @Override
-    protected void membershipChanged() {
-        cutOff = membership.evicted() == region && config.eviction;
+    /** Somebody has won an epoch that it granted. */
+    void bind(long epoch) {
+        bindingEpoch = Math.max(bindingEpoch, epoch);
     }
 
     /**
-     * A region that was voted out learns anew from the first leader of the others, as if its disk were lost but for the log: what it granted on its
-     * own while it was cut off must depose nobody. Until then it keeps its grants, for they may need it to elect one.
+     * Standbys of a region that was cut off have stood in vain, again and again. When it is voted out they give those grants back, which would else
+     * depose healthy leaders on its return.
      */
-    private void rejoin(Adjudicator leader) {
-        if (cutOff && membership.counts(leader.region)) {
-            cutOff = false;
-            learnAnew();
+    @Override
+    protected void membershipChanged() {
+        long binding = Math.max(bindingEpoch, logEpoch);
+        if (membership.evicted() == region && grantedEpoch > binding) {
+            layout.known.lostGrants(this);
+            layout.evidence.tookBack(this);
+            grantedEpoch = binding;
+            grantedTo = -1;
         }
     }
 
@@ -538,13 +539,7 @@ final class Journal extends DsqlNode {
         earlier.clear();
         adoptedAt = world.now();
         grantedLease = 0;
-        learnAnew();
-    }
-
-    /** Its grants are void, and it counts no more until a serving leader has handed it the log. */
-    private void learnAnew() {
-        earlier.replaceAll(each -> new Image(each.log, 0, each.onDiskAt, true)); // No crash makes it count again.
-
+        bindingEpoch = 0;
         logEpoch = 0;
         grantedEpoch = 0;
         grantedTo = -1;

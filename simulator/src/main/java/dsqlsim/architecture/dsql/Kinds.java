@@ -50,6 +50,7 @@ final class Kinds {
     static final int LEARNER_DONE = 46;
     static final int TIMER = 47;
     static final int APPENDED_AT_HEAD = 48;
+    static final int DETOUR = 8;
 
     private Kinds() {}
 

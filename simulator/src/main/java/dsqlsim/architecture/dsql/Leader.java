@@ -127,6 +127,14 @@ final class Leader {
         return serving && !handingOver.underWay();
     }
 
+    boolean hasQuorum() {
+        return serving && followers.missing() <= 0;
+    }
+
+    Followers followers() {
+        return followers;
+    }
+
     Acknowledgements acknowledgements() {
         return acknowledgements;
     }
@@ -244,7 +252,7 @@ final class Leader {
         self.rule(under == epoch, "counts-who-follows-its-epoch");
         self.atLeast(heard, earlierLease, "followers-know-earlier-leases");
         self.rule(self.layout().evidence.agrees(members[member], epoch, log, last), "followers-have-its-log");
-        followers.answeredAt[member] = world.now();
+        followers.heard(member);
         followers.learning[member] = 0;
         boolean again = followers.adopted[member];
         long counted = followers.acknowledged[member]; // An answer that comes late or twice may say less.
@@ -291,6 +299,7 @@ final class Leader {
         advance();
         advanceLease();
         for (Journal each : members) {
+            followers.adopted[each.member] &= self.counts(each.member);
             if (!followers.adopted[each.member]) {
                 adopt(each);
             }
@@ -353,7 +362,7 @@ final class Leader {
         self.rule(under == epoch, "counts-acknowledgements-of-its-epoch");
         self.rule(followers.adopted[member], "counts-acknowledgements-of-followers");
         self.rule(self.layout().evidence.agrees(members[member], epoch, log, through), "followers-have-its-log");
-        followers.answeredAt[member] = world.now();
+        followers.heard(member);
         if (through > followers.acknowledged[member]) {
             followers.acknowledged[member] = through;
             advance();
@@ -381,7 +390,7 @@ final class Leader {
 
     private void keepAlive() {
         long now = world.now();
-        if (now - followers.enoughAnsweredAt() > config.electionMax || followers.outOfReach()) {
+        if (now - followers.enoughAnsweredAt() > config.electionMax) {
             self.stepDown("too few answer it");
             return;
         }
@@ -401,6 +410,7 @@ final class Leader {
             }
         }
         self.tellStandbys(epoch, lease.held());
+        followers.tryDetours();
         certifier.coordination().sweep();
         if (certifier.awaitsStream()) {
             self.followElsewhere();
@@ -413,7 +423,7 @@ final class Leader {
             return;
         }
         int i = m.member;
-        followers.reached(i);
+
         if (m.logEpoch != epoch) {
             followers.adopted[i] = false;
             followers.learning[i] = 0;

@@ -43,6 +43,11 @@ final class LocalKnowledge {
         }
     }
 
+    /** A candidate has won with the grant of the replica beside it. */
+    void won(Adjudicator beside, long epoch) {
+        beside.journal.bind(epoch);
+    }
+
     /** A replica's grants are void: who stands beside it counts on them no longer. */
     void lostGrants(Journal replica) {
         for (Adjudicator each : layout.adjudicators[replica.shard]) {
@@ -75,7 +80,7 @@ final class LocalKnowledge {
         return true;
     }
 
-    /** Whether a region could do its work without the others: its journals are up, and each partition is served in some zone. */
+    /** Whether a region could do its work without the others: its journals are up, and each partition is fed and served in some zone. */
     boolean couldServe(int region) {
         for (Journal[] shard : layout.journals) {
             for (Journal each : shard) {
@@ -87,7 +92,7 @@ final class LocalKnowledge {
         for (StorageReplica[][] partition : layout.storage) {
             boolean served = false;
             for (StorageReplica each : partition[region]) {
-                served |= each.serves();
+                served |= each.serves() && layout.crossbars[region][each.zone].up();
             }
             if (!served) {
                 return false;
@@ -125,7 +130,7 @@ final class LocalKnowledge {
         return true;
     }
 
-    /** Whether every shard has a leader in a region that serves. */
+    /** Whether every shard has a leader in a region that a quorum follows. */
     boolean leadsAll(int region) {
         for (Adjudicator[] shard : layout.adjudicators) {
             boolean led = false;
@@ -133,7 +138,7 @@ final class LocalKnowledge {
                 led |= each.region == region
                         && !each.paused()
                         && each.leader() != null
-                        && each.leader().serving();
+                        && each.leader().hasQuorum();
             }
             if (!led) {
                 return false;
@@ -174,8 +179,8 @@ final class LocalKnowledge {
     }
 
     /** The endpoint is part of the control plane's own service. */
-    void refuseConnections(int region, boolean from) {
-        layout.routers[region].refuse(from);
+    void refuseConnections(int region, long until) {
+        layout.routers[region].refuse(until);
     }
 
     // ---- a region's endpoint and its hosts, whose load its balancer sees

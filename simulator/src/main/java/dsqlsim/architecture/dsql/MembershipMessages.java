@@ -166,17 +166,17 @@ final class MembershipMessages {
 
     /** The control plane's word that this region can't serve, or serves again. */
     static final class ServeNews extends Message<QueryProcessor> {
-        private final boolean refuse;
+        private final long refuseUntil;
         private final long index;
 
-        ServeNews(boolean refuse, long index) {
-            this.refuse = refuse;
+        ServeNews(long refuseUntil, long index) {
+            this.refuseUntil = refuseUntil;
             this.index = index;
         }
 
         @Override
         protected void deliver() {
-            to.refuse(refuse, index);
+            to.refuse(refuseUntil, index);
         }
 
         @Override

@@ -35,7 +35,7 @@ final class QueryProcessor extends DsqlNode {
     /** The zone's pool, shared by its hosts; null when that is unlimited. */
     private final Station pool;
 
-    private boolean refusing;
+    private long refusesUntil;
     private long refusalToldAt = -1;
     final TimerLane readLane;
     final TimerLane commitLane;
@@ -94,13 +94,13 @@ final class QueryProcessor extends DsqlNode {
     }
 
     boolean refusing() {
-        return refusing && config.refusalHolds(world.now() - refusalToldAt);
+        return world.now() < refusesUntil;
     }
 
-    void refuse(boolean from, long toldAt) {
+    void refuse(long until, long toldAt) {
         if (toldAt > refusalToldAt) {
             refusalToldAt = toldAt;
-            refusing = from;
+            refusesUntil = until;
         }
     }
 

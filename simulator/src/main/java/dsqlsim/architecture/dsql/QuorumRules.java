@@ -10,6 +10,7 @@ final class QuorumRules {
     static void audit(Journal[] replicas, Layout layout) {
         Evidence evidence = layout.evidence;
         int unaware = 0;
+        int unfenced = 0;
         for (Journal each : replicas) {
             each.rule(each.learner() || !evidence.isVoid(each), "learns-until-it-is-confirmed");
             if (each.learner()) {
@@ -20,6 +21,10 @@ final class QuorumRules {
                     evidence.hasAllDecided(each.shard, Long.MAX_VALUE, each.log())
                             || notNewer(replicas, each) < layout.config.quorum,
                     "every-quorum-has-all-that-was-decided");
+            if (each.grantedEpoch() < evidence.newestEpoch(each.shard)) {
+                unfenced++;
+                each.rule(unfenced < layout.config.quorum, "every-quorum-fences-earlier-leaders");
+            }
             if (Math.max(each.grantedLease(), each.log().lastTimestamp())
                     < evidence.promisedBefore(each.shard, Long.MAX_VALUE)) {
                 unaware++;

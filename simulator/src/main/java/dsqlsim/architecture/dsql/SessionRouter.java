@@ -10,22 +10,19 @@ import dsqlsim.world.World;
 /** A region's endpoint: lends a query processor of the client's zone to each new connection, within the documented limits. */
 final class SessionRouter extends DsqlNode {
     private final TokenBucket connects;
-    private boolean refusing;
-    private long refusalToldAt;
+    private long refusesUntil;
 
     SessionRouter(World world, Layout layout, String name, int region) {
         super(world, layout, "router", name, region, -1, -1);
         connects = new TokenBucket(config.connectBurst, config.connectRate);
     }
 
-    void refuse(boolean from) {
-        refusing = from;
-        refusalToldAt = world.now();
+    void refuse(long until) {
+        refusesUntil = until;
     }
 
     private void onConnect(Connection connection, ClientSite site) {
-        boolean refuses = refusing && config.refusalHolds(world.now() - refusalToldAt);
-        boolean serves = !refuses && !layout.injections.refuses(connection.id, region);
+        boolean serves = world.now() >= refusesUntil && !layout.injections.refuses(connection.id, region);
         if (serves && !takeToken()) {
             send(site, Connected.full(connection, Kinds.CONNECTED), world.now());
             return;

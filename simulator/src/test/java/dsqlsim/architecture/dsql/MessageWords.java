@@ -46,6 +46,7 @@ final class MessageWords {
             "afterTimestamp",
             "goneThrough",
             "missed",
+            "refuseUntil",
             "heard");
 
     private static final Set<String> LEFT_OUT = Set.of(
