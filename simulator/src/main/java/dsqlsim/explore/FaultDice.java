@@ -100,7 +100,7 @@ final class FaultDice {
         return faults;
     }
 
-    /** Late messages and brief restarts all the while: they matter at the moments that other faults bring about. */
+    /** Late messages, slow disks and brief restarts all the while: they matter at the moments that other faults bring about. */
     private void accompany(List<Map<String, Object>> faults, Dice one, String unit, int fromMs, int toMs) {
         if (topology.design().family() != Family.DSQL
                 || bias == Bias.MINUTES
@@ -109,8 +109,10 @@ final class FaultDice {
             return;
         }
         if (one.chance("straggle", 0.35)) {
-            Map<String, Object> when = Draft.entries("id", "", "at", fromMs + "ms", "for", toMs - fromMs + "ms");
-            add(faults, when, kinds.stragglers(one.of("stragglers"), unit), fromMs);
+            add(faults, throughout(fromMs, toMs), kinds.stragglers(one.of("stragglers"), unit), fromMs);
+        }
+        if (one.chance("slow disks", 0.12)) {
+            add(faults, throughout(fromMs, toMs), kinds.slowDisks(one.of("disks"), unit), fromMs);
         }
         if (one.chance("restart", 0.25)) {
             int every = one.spread("restart every", 120, 500);
@@ -127,6 +129,10 @@ final class FaultDice {
                     String.valueOf((toMs - fromMs) / every));
             add(faults, when, kinds.restart(one.of("restarts"), unit), fromMs);
         }
+    }
+
+    private static Map<String, Object> throughout(int fromMs, int toMs) {
+        return Draft.entries("id", "", "at", fromMs + "ms", "for", toMs - fromMs + "ms");
     }
 
     /** The same again and again, which makes rare moments likely. */

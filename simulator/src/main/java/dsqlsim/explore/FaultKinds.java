@@ -199,6 +199,12 @@ final class FaultKinds {
         return Map.entry("impair", with(links, "datagrams", "true"));
     }
 
+    /** Journals so slow that much happens between a write and its being on disk. */
+    Map.Entry<String, Object> slowDisks(Dice dice, String unit) {
+        return Map.entry(
+                "disk", with(Draft.nodes(places, "journal", unit, -1), "slow", "x" + dice.spread("factor", 10, 80)));
+    }
+
     /** A crash of parts that others can do without for a moment. */
     Map.Entry<String, Object> restart(Dice dice, String unit) {
         String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;

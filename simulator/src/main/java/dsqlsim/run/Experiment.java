@@ -38,6 +38,8 @@ public final class Experiment {
     private static final long SLICE_MAX = 1_000_000_000L;
     /** How often every copy of storage is read and checked in a run. */
     private static final int STORAGE_READS = 8;
+    /** So many events lie between two audits of a deployment at least, that they cost little beside them. */
+    private static final int AUDIT_EVERY = 500;
 
     final Scenario scenario;
     final Architecture architecture;
@@ -203,9 +205,11 @@ public final class Experiment {
         long slice = timed ? Math.max(1, Math.min(SLICE_MAX, scenario.durationNanos() / SLICES)) : SLICE_MAX;
         long readEvery = timed ? scenario.durationNanos() / STORAGE_READS : STORAGE_READS * SLICE_MAX;
         long nextRead = readEvery;
+        long nextAudit = 0;
         while (simulation.now() < scenario.durationNanos() && !stopped) {
             simulation.runUntil(Math.min(scenario.durationNanos(), simulation.now() + slice));
-            if (options.checks()) {
+            if (options.checks() && simulation.fired() >= nextAudit) {
+                nextAudit = simulation.fired() + AUDIT_EVERY;
                 deployment.audit();
             }
             stopped |= end.isReached(simulation.now(), deployment::waiting);

@@ -186,6 +186,19 @@ class ExplorationTest {
                 .contains("storage-0.us-east-1a is being replaced and serves again at 9.0 s");
     }
 
+    @Test
+    void aRunEndsEarlyOnlyWhenItHasSettled() throws Exception {
+        String fault = SLOW + "faults: [{id: f1, at: 1500ms, for: 10ms, %s}]";
+        assertThat(Checked.runUntilSettled(fault.formatted("crash: {role: journal}"), Budget.SURVIVABLE)
+                        .result()
+                        .endedEarly())
+                .isTrue();
+        assertThat(Checked.runUntilSettled(fault.formatted("disk: {role: journal, lose: true}"), Budget.SURVIVABLE)
+                        .violations())
+                .extracting(Violation::kind)
+                .contains("liveness/no-progress");
+    }
+
     /** Each transaction is refused for its age, at once: that is an answer, and whether it is right another check's to say. */
     @Test
     void whoIsRefusedForAReasonIsAnswered() throws Exception {

@@ -90,8 +90,10 @@ class MechanismTest {
         "evicted-then-witness-disk, 1100",
         "leader-heard-by-a-learner, 290",
         "leader-without-a-way-to-the-witness, 570",
+        "learner-for-ever, 890",
         "loss-is-healed, 2370",
         "lost-and-sent-again, 4400",
+        "needed-but-dead, 680",
         "old-adopt-wipes, 110",
         "one-disk-during-return, 540",
         "one-way-cut-without-control-plane, 3150",
@@ -101,9 +103,13 @@ class MechanismTest {
         "random-disks-within-the-budget, 1180",
         "readmitted-without-storage, 225",
         "region-without-storage, 3950",
+        "relearn-crash, 580",
+        "slow-confirm, 570",
         "slow-link-and-votes, 2900",
         "slow-witness, 2330",
         "snapshot-waits-for-a-journal, 3500",
+        "stale-readmission, 530",
+        "stale-wins, 430",
         "storage-away-then-the-other-region-lost, 32000",
         "storage-restarts, 1480",
         "vote-never-decided, 980",
@@ -112,6 +118,7 @@ class MechanismTest {
         "witness-journal-during-return, 430",
         "witness-replaced, 290",
         "zone-a-little-farther, 900",
+        "zone-sees-only-witness, 290",
         "zone-stays-dark, 2800",
     })
     void everybodyIsServedAgain(String name, long least) throws Exception {
@@ -131,6 +138,13 @@ class MechanismTest {
     void aShardThatHasStoppedForGoodIsToldOf() throws Exception {
         assertThat(run(read("two-disks", List.of())).warnings())
                 .anyMatch(each -> each.startsWith("shard 0 has stopped for good: 2 of its 3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"late-news, fenced", "detour-race, stepped-down"})
+    void aReplicaThatComesBackDeposesNobody(String name, String event) throws Exception {
+        assertThat(run(read(name, List.of())).events())
+                .noneMatch(each -> each.type().equals(event));
     }
 
     /** Each costs the shard a second without a leader. */

@@ -360,6 +360,8 @@ final class ControlPlane extends DsqlNode {
             Membership whole = new Membership(own.next(-1), -1, false);
             own.cast(whole);
             ask(whole);
+        } else {
+            asking = Membership.WHOLE;
         }
     }
 

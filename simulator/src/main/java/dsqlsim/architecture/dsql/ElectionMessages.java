@@ -63,6 +63,9 @@ final class ElectionMessages {
         final LossCounts losses;
 
         Grant(Journal by, long epoch, long logEpoch, Log log, long lease) {
+            by.rule(
+                    logEpoch == by.logEpoch() && log.last() == by.log().last() && lease == by.grantedLease(),
+                    "grants-with-all-that-it-has");
             this.member = by.member;
             this.losses = by.losses();
             this.epoch = epoch;
@@ -95,8 +98,11 @@ final class ElectionMessages {
         private final long granted;
         private final boolean leaderAlive;
 
-        Refusal(int member, long asked, long granted, boolean leaderAlive) {
-            this.member = member;
+        private final long membershipEpoch;
+
+        Refusal(Journal by, long asked, long granted, boolean leaderAlive) {
+            this.member = by.member;
+            this.membershipEpoch = by.membership().epoch();
             this.asked = asked;
             this.granted = granted;
             this.leaderAlive = leaderAlive;
@@ -104,6 +110,9 @@ final class ElectionMessages {
 
         @Override
         protected void deliver() {
+            if (!to.counts(member) && membershipEpoch < to.membership().epoch()) {
+                return; // It has yet to hear that it was voted out, and to take back what nobody won.
+            }
             if (to.leader() != null && granted > to.leader().epoch() && !leaderAlive) {
                 to.leader().onSuperseded(granted);
             } else {
@@ -277,7 +286,7 @@ final class ElectionMessages {
         }
     }
 
-    /** A leader's question to a replica that it does not reach, by way of a standby and back. Learners do not answer. */
+    /** A leader's question to a replica that it does not reach, by way of one that it does and a standby, and back. Learners do not answer. */
     static final class Detour extends Message<DsqlNode> {
         private final DsqlNode[] route;
         private final int hop;
@@ -291,7 +300,7 @@ final class ElectionMessages {
 
         @Override
         protected void deliver() {
-            Journal replica = (Journal) route[1];
+            Journal replica = (Journal) route[2];
             if (to == replica && replica.learner()) {
                 return;
             }

@@ -31,6 +31,8 @@ final class Followers {
     private final long[] answeredAt;
     /** The same as one who may vote, and not as a learner. */
     private final long[] reachedAt;
+    /** When a detour first reached it after that. */
+    private final long[] detourSince;
     /** When the keep-alive was sent that was answered last. */
     final long[] answeredTo;
     /** The same of those that it answered as one who counts. */
@@ -60,6 +62,7 @@ final class Followers {
         granted = new long[n];
         answeredAt = new long[n];
         reachedAt = new long[n];
+        detourSince = new long[n];
         answeredTo = new long[n];
         confirmedAt = new long[n];
         adoptSentAt = new long[n];
@@ -172,7 +175,7 @@ final class Followers {
 
     /** Whether enough others have answered under this epoch since one member lost its grants, and was handed the log. */
     boolean confirmedWithout(int member) {
-        long since = Math.max(adoptSentAt[member], heardOfLossAt[member]);
+        long since = heardOfLossAt[member];
         int count = 0;
         for (int i = 0; i < members.length; i++) {
             if (i != member && self.counts(i) && adopted[i] && confirmedAt[i] > since) {
@@ -184,13 +187,17 @@ final class Followers {
 
     /** When enough of them have answered last. */
     long enoughAnsweredAt() {
+        return answeredBy(enough());
+    }
+
+    private long answeredBy(int many) {
         int count = 0;
         for (int i = 0; i < members.length; i++) {
             if (self.counts(i)) {
                 scratch[count++] = answeredAt[i];
             }
         }
-        return JournalFeed.kthLargest(scratch, count, enough(), Long.MIN_VALUE / 2);
+        return JournalFeed.kthLargest(scratch, count, many, Long.MIN_VALUE / 2);
     }
 
     /** A replica answers as one who may vote. */
@@ -200,7 +207,7 @@ final class Followers {
     }
 
     /** How many more voters would have to answer for a quorum. */
-    int missing() {
+    private int missing() {
         int missing = config.quorum;
         for (int i = 0; i < members.length; i++) {
             missing -= self.counts(i) && !isAway(i) ? 1 : 0;
@@ -209,7 +216,16 @@ final class Followers {
     }
 
     private boolean isAway(int member) {
-        return (world.now() - reachedAt[member]) / 2 > config.electionMax;
+        return isLongAgo(reachedAt[member]);
+    }
+
+    private boolean isLongAgo(long time) {
+        return (world.now() - time) / 2 > config.electionMax;
+    }
+
+    /** Whether a quorum answers, or will be one when its learners have been taught. */
+    boolean quorumAnswers() {
+        return !isLongAgo(answeredBy(config.quorum));
     }
 
     /**
@@ -220,21 +236,28 @@ final class Followers {
         if (missing() != 1) {
             return;
         }
+        Journal near = null;
+        for (Journal each : members) {
+            near = self.counts(each.member) && !isAway(each.member) ? each : near;
+        }
         for (Journal replica : members) {
             for (Adjudicator standby : self.layout().adjudicators[self.shard]) {
                 if (standby != self
                         && self.counts(standby.journal.member)
                         && self.counts(replica.member)
                         && isAway(replica.member)) {
-                    self.send(standby, new Detour(new DsqlNode[] {standby, replica, standby, self}, 0, world.now()));
+                    DsqlNode[] route = {near, standby, replica, standby, near, self};
+                    self.send(near, new Detour(route, 0, world.now()));
                 }
             }
         }
     }
 
-    /** A standby has a way to a voter. */
+    /** A standby has a way to a voter. One that has just come back is given time to answer directly. */
     void onDetour(int member) {
-        if (missing() == 1 && isAway(member)) {
+        if (detourSince[member] <= reachedAt[member]) {
+            detourSince[member] = world.now();
+        } else if (missing() == 1 && isLongAgo(detourSince[member])) {
             self.stepDown("a standby has a way to a quorum");
         }
     }

@@ -55,6 +55,8 @@ final class Journal extends DsqlNode {
     private long grantOnDiskAt;
 
     private long leaseOnDiskAt;
+    /** Whether that lease is lower than the one before, which covers it until then. */
+    private boolean lowered;
 
     // ---- volatile
     private final List<Entry> early = new ArrayList<>();
@@ -247,7 +249,7 @@ final class Journal extends DsqlNode {
             return true; // Planted: a superseded leader is followed as if nobody had come after it.
         }
         if (epoch < grantedEpoch && config.fencing) {
-            send(leader, new Refusal(member, epoch, grantedEpoch, false));
+            send(leader, new Refusal(this, epoch, grantedEpoch, false));
             return false;
         }
         return epoch == logEpoch;
@@ -304,6 +306,7 @@ final class Journal extends DsqlNode {
             return Math.max(world.now(), leaseOnDiskAt);
         }
         rule(m.lowers || m.lease > grantedLease, "keeps-the-leases-it-granted");
+        lowered = m.lease < grantedLease;
         grantedLease = m.lease;
         leaseOnDiskAt = world.now() + diskTime(Randomness.key(m.epoch, m.sentAt));
         return leaseOnDiskAt;
@@ -333,7 +336,7 @@ final class Journal extends DsqlNode {
     }
 
     void tellLease(long until) {
-        rule(!up() || until != grantedLease || leaseOnDiskAt <= world.now(), "has-on-disk-what-it-leased");
+        rule(!up() || until != grantedLease || lowered || leaseOnDiskAt <= world.now(), "has-on-disk-what-it-leased");
     }
 
     /** Whether a crash now would leave it with the log of an epoch up to a sequence number, or with that of a later one. */
@@ -365,12 +368,12 @@ final class Journal extends DsqlNode {
         boolean mine = m.epoch == grantedEpoch && m.candidate.id == grantedTo && m.incarnation == grantedIncarnation;
         boolean twice = config.bug(PlantedBug.EPOCH_GRANTED_TWICE) && m.epoch == grantedEpoch;
         if (m.epoch < grantedEpoch || m.epoch == grantedEpoch && !mine && !twice) {
-            send(m.candidate, new Refusal(member, m.epoch, grantedEpoch, false));
+            send(m.candidate, new Refusal(this, m.epoch, grantedEpoch, false));
             return;
         }
         boolean handedOver = m.handedOverFrom > 0 && m.handedOverFrom == logEpoch;
         if (hears(m.candidate) && !mine && !handedOver) {
-            send(m.candidate, new Refusal(member, m.epoch, grantedEpoch, true));
+            send(m.candidate, new Refusal(this, m.epoch, grantedEpoch, true));
             return;
         }
         layout.known.granted(this);
@@ -448,7 +451,8 @@ final class Journal extends DsqlNode {
             earlier.clear();
         }
         earlier.add(new Image(log, logEpoch, adoptedAt, learner));
-        long transfer = (long) (m.log.spanAfter(log.last()) / config.catchUpRate);
+        // What came while a learner waited to be confirmed was on its way meanwhile.
+        long transfer = learner && logEpoch == m.epoch ? 0 : (long) (m.log.spanAfter(log.last()) / config.catchUpRate);
         if (m.epoch > grantedEpoch) {
             grantedEpoch = m.epoch;
             grantedTo = m.leader.id;

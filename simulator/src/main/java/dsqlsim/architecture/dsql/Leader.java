@@ -128,7 +128,7 @@ final class Leader {
     }
 
     boolean hasQuorum() {
-        return serving && followers.missing() <= 0;
+        return serving && followers.quorumAnswers();
     }
 
     Followers followers() {
@@ -433,6 +433,7 @@ final class Leader {
             return;
         }
         followers.answered(m);
+        followers.adopted[i] &= !m.learner;
         if (followers.learning[i] > 0 && followers.confirmedWithout(i)) {
             adopt(members[i]);
         }

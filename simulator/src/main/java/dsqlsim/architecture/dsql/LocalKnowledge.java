@@ -80,11 +80,11 @@ final class LocalKnowledge {
         return true;
     }
 
-    /** Whether a region could do its work without the others: its journals are up, and each partition is fed and served in some zone. */
+    /** Whether a region could do its work without the others: its journals are up and have their logs, and each partition is fed and served in some zone. */
     boolean couldServe(int region) {
         for (Journal[] shard : layout.journals) {
             for (Journal each : shard) {
-                if (each.region == region && !each.up()) {
+                if (each.region == region && (!each.up() || each.adopting())) {
                     return false;
                 }
             }
@@ -128,6 +128,18 @@ final class LocalKnowledge {
             }
         }
         return true;
+    }
+
+    /** Whether each of a region's journal replicas could vote now. */
+    boolean journalsVote(int region) {
+        for (Journal[] shard : layout.journals) {
+            for (Journal each : shard) {
+                if (each.region == region && (!each.up() || each.paused() || each.adopting())) {
+                    return false;
+                }
+            }
+        }
+        return journalsCount(region);
     }
 
     /** Whether every shard has a leader in a region that a quorum follows. */

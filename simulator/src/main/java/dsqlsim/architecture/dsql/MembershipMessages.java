@@ -31,7 +31,7 @@ final class MembershipMessages {
             this.echo = echo;
             this.membership = membership;
             this.caughtUp = caughtUp;
-            this.mayVote = sender.layout().known.journalsCount(sender.region);
+            this.mayVote = sender.layout().known.journalsVote(sender.region);
             this.heirs = heirs;
         }
 

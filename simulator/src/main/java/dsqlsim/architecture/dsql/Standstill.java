@@ -30,6 +30,7 @@ final class Standstill {
         standstill.parts();
         standstill.streams();
         standstill.storage();
+        standstill.snapshots();
         return new Waiting(standstill.sentences, standstill.lagging, standstill.possible);
     }
 
@@ -152,7 +153,11 @@ final class Standstill {
             }
         }
         int needed = layout.config.quorum;
-        possible &= able >= needed;
+        // A region that was voted out is voted in again when it is needed.
+        long voters = Arrays.stream(layout.journals[shard])
+                .filter(each -> each.up() && !each.paused() && !each.learner())
+                .count();
+        possible &= voters >= needed;
         return able + " of " + layout.journals[shard].length + " replicas can answer and " + needed
                 + " are needed, so quorums " + (able >= needed ? "allow it" : "do not allow it")
                 + (others.isEmpty() ? "" : "; " + String.join(", ", others));
@@ -203,6 +208,17 @@ final class Standstill {
                         say("%s is being replaced and serves again at %.1f s", each.name, each.servesFrom() / 1e9);
                     }
                 }
+            }
+        }
+    }
+
+    private void snapshots() {
+        for (int region = 0; region < layout.archives.length; region++) {
+            long behind = now - layout.archives[region].complete();
+            if (behind > BEHIND) {
+                String name = "the snapshot of " + layout.geography.regionName(region);
+                lagging.add(name);
+                say("%s has nothing of the last %.1f s", name, behind / 1e9);
             }
         }
     }

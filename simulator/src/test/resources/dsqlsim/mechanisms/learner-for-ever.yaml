@@ -1,0 +1,12 @@
+dsqlsim: 1
+name: learner-for-ever
+duration: 300s
+topology: {architecture: dsql-multi-region, shards: 1}
+workload:
+  - {name: va, region: us-east-1, arrivals: 3/s, transactions: {reads: 1, writes: 2}, keys: {space: 1000, table: t}, timeout: 2s}
+  - {name: oh, region: us-east-2, arrivals: 3/s, transactions: {reads: 1, writes: 2}, keys: {space: 1000, table: t}, timeout: 2s}
+faults:
+  - {at: 100s, for: 1s, disk: {role: journal, region: us-west-2, lose: true}}
+  - {at: 122s, for: 1s, disk: {role: journal, region: us-west-2, lose: true}}
+  - {at: 130s, for: 50s, partition: {isolate: [us-west-2]}}
+  - {at: 250s, region-outage: us-east-2}
