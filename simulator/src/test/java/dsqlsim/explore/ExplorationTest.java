@@ -173,7 +173,7 @@ class ExplorationTest {
     @Test
     void whatComesBackSlowlyIsNoFinding() throws Exception {
         String text = SLOW + """
-            faults: [{id: f1, at: 3900ms, for: 100ms, crash: {role: storage, region: us-east-1}}]
+            faults: [{id: f1, at: 4s, for: 10ms, disk: {role: storage, region: us-east-1, lose: true}}]
             settings: {journal.catch-up-rate: x1, storage.replacement-time: 1s}
             """;
         Checked.Result result = Checked.run(text, Budget.SURVIVABLE);

@@ -57,6 +57,7 @@ class MechanismTest {
                 "commit-without-client",
                 "superseded-writer",
                 "clock-gone",
+                "confirmed-by-the-evicted",
                 "clock-steps-back",
                 "left-behind",
                 "proxy-answers",

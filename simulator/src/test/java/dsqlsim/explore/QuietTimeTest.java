@@ -40,7 +40,7 @@ class QuietTimeTest {
     private static String seldom(String text) {
         Draft draft = Draft.of(text);
         int seconds = Integer.parseInt(draft.word("duration").replace("s", ""));
-        draft.put("duration", Math.max(80, seconds) + "s");
+        draft.put("duration", Math.max(90, seconds) + "s");
         for (int i = 0; i < draft.list("workload").size(); i++) {
             draft.list("workload").get(i).remove("clients");
             draft.set("workload." + i + ".arrivals=0.2/s");

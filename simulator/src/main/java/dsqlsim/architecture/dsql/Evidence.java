@@ -223,9 +223,9 @@ final class Evidence {
         return replica.logEpoch() != epoch || !log.holds(sequence) || leaders.has(log.at(sequence));
     }
 
-    /** Whether a replica that follows an epoch has its log up to a sequence number. */
+    /** Whether a replica that follows an epoch has its log up to a sequence number; a learner gets it back before it votes. */
     boolean has(Journal replica, long epoch, long sequence) {
-        return replica.logEpoch() != epoch || replica.log().last() >= sequence;
+        return replica.learner() || replica.logEpoch() != epoch || replica.log().last() >= sequence;
     }
 
     /** A replica answers the leader of an epoch as one who counts. */

@@ -175,14 +175,16 @@ final class Followers {
 
     /** Whether enough others have answered under this epoch since one member lost its grants, and was handed the log. */
     boolean confirmedWithout(int member) {
-        long since = heardOfLossAt[member];
-        int count = 0;
+        int all = 0;
+        int counting = 0;
         for (int i = 0; i < members.length; i++) {
-            if (i != member && self.counts(i) && adopted[i] && confirmedAt[i] > since) {
-                count++;
+            if (i != member && adopted[i] && confirmedAt[i] > heardOfLossAt[member]) {
+                all++;
+                counting += self.counts(i) ? 1 : 0;
             }
         }
-        return count >= enough();
+        // With one that was voted out they are in every quorum of every membership.
+        return counting >= enough() || all > members.length - config.quorum;
     }
 
     /** When enough of them have answered last. */

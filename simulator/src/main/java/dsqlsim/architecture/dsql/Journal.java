@@ -55,8 +55,8 @@ final class Journal extends DsqlNode {
     private long grantOnDiskAt;
 
     private long leaseOnDiskAt;
-    /** Whether that lease is lower than the one before, which covers it until then. */
-    private boolean lowered;
+    /** The highest lease before that one: its grant may still be on its way when it has been lowered, and is granted again. */
+    private long earlierLease;
 
     // ---- volatile
     private final List<Entry> early = new ArrayList<>();
@@ -306,7 +306,7 @@ final class Journal extends DsqlNode {
             return Math.max(world.now(), leaseOnDiskAt);
         }
         rule(m.lowers || m.lease > grantedLease, "keeps-the-leases-it-granted");
-        lowered = m.lease < grantedLease;
+        earlierLease = Math.max(earlierLease, grantedLease);
         grantedLease = m.lease;
         leaseOnDiskAt = world.now() + diskTime(Randomness.key(m.epoch, m.sentAt));
         return leaseOnDiskAt;
@@ -336,7 +336,9 @@ final class Journal extends DsqlNode {
     }
 
     void tellLease(long until) {
-        rule(!up() || until != grantedLease || lowered || leaseOnDiskAt <= world.now(), "has-on-disk-what-it-leased");
+        rule(
+                !up() || until != grantedLease || until <= earlierLease || leaseOnDiskAt <= world.now(),
+                "has-on-disk-what-it-leased");
     }
 
     /** Whether a crash now would leave it with the log of an epoch up to a sequence number, or with that of a later one. */

@@ -34,18 +34,19 @@ final class Standstill {
         return new Waiting(standstill.sentences, standstill.lagging, standstill.possible);
     }
 
-    /** The shards that nobody leads and nobody can: learners do not vote, and learn from a leader only. */
+    /** The shards with too few voters left to elect a leader, or to confirm a learner. */
     static List<String> forGood(Layout layout) {
         List<String> stopped = new ArrayList<>();
         for (int shard = 0; shard < layout.shards; shard++) {
             long learners = Arrays.stream(layout.journals[shard])
                     .filter(Journal::learner)
                     .count();
-            boolean led = Arrays.stream(layout.adjudicators[shard]).anyMatch(each -> each.leader() != null);
-            if (!led && layout.members() - learners < layout.config.quorum) {
-                stopped.add(
-                        "shard " + shard + " has stopped for good: " + learners + " of its " + layout.members()
-                                + " journal replicas have to learn their log anew, and the rest can't elect a leader to teach them");
+            long voters = layout.members() - learners;
+            boolean taught = Arrays.stream(layout.adjudicators[shard])
+                    .anyMatch(each -> each.leader() != null && voters >= layout.inEveryQuorum(each.membership()));
+            if (!taught && voters < layout.config.quorum) {
+                stopped.add("shard " + shard + " has stopped for good: " + learners + " of its " + layout.members()
+                        + " journal replicas have to learn their log anew, and the rest are too few to vouch for it");
             }
         }
         return stopped;
