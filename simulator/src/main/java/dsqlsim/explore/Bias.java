@@ -4,7 +4,7 @@ import dsqlsim.ledger.PlantedBug;
 
 /**
  * The situations that a drawn scenario may lean towards. Some interleavings need several rare things close together, which independent dice
- * hardly ever throw; so the dice of two scenarios in three are loaded.
+ * hardly ever throw; so the dice of five scenarios in six are loaded.
  */
 enum Bias {
     /** Towards nothing. */

@@ -17,6 +17,7 @@ final class SettingsDice {
             "membership.eviction", "without it a lost region stops the other for good",
             "faults.planted-bug", "it is what --bug says");
 
+    private static final String SLOW_DISK = "uniform(1ms, 15ms)";
     private static final String[] LIMITS = {"1s", "1500ms", "2s", "3s"};
 
     private final Dice dice;
@@ -113,7 +114,7 @@ final class SettingsDice {
             settings.put("journal.replicas", zones);
             settings.put("journal.quorum", zones / 2 + 1);
         }
-        perhaps("journal.persist", "0.3ms", "exponential(2ms)", "lognormal(p50 1.5ms, p99 20ms)", "uniform(1ms, 15ms)");
+        perhaps("journal.persist", "0.3ms", "exponential(2ms)", "lognormal(p50 1.5ms, p99 20ms)", SLOW_DISK);
         perhaps("journal.catch-up-rate", "x1.5", "x20");
         seldom("journal.head", "remote");
         perhaps("crossbar.hop", "exponential(1ms)", "lognormal(p50 0.3ms, p99 15ms)");
@@ -247,7 +248,9 @@ final class SettingsDice {
         seldom("network.heartbeats", "apart");
         boolean farther = seldom("network.zone", "0.15ms", "1.5ms");
         farther |= topology.multiRegion() && seldom("network.region", "5ms", "lognormal(p50 40ms, p99 90ms)");
-        farther |= settings.containsKey("journal.head") || bias == Bias.CLOCKS;
+        farther |= settings.containsKey("journal.head")
+                || bias == Bias.CLOCKS
+                || SLOW_DISK.equals(settings.get("journal.persist"));
         if (farther && bias != Bias.MINUTES) {
             settings.put("adjudicator.lease", topology.multiRegion() ? "2s" : "150ms");
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * A system as faults find it: nodes and links, what its design does to itself, clients, operators and names. What a method begins, the
@@ -213,5 +214,16 @@ public final class RunningSystem {
         aim(names != null);
         Runnable end = names == null ? () -> {} : names.apply(what, endpoints);
         return end::run;
+    }
+
+    /** Slows something of each node by a factor, for as long as this injection lasts. */
+    Healing slow(List<Target> targets, double factor, ObjDoubleConsumer<Node> scale) {
+        return each(
+                targets,
+                node -> {
+                    world.slowUntil(node, endsAt);
+                    scale.accept(node, factor);
+                },
+                node -> scale.accept(node, 1 / factor));
     }
 }

@@ -30,10 +30,7 @@ public record Slow(List<Target> targets, double factor) implements Action {
 
     @Override
     public Healing begin(RunningSystem system) {
-        return system.each(
-                targets,
-                node -> system.world().slow(node, factor),
-                node -> system.world().slow(node, 1 / factor));
+        return system.slow(targets, factor, system.world()::slow);
     }
 
     @Override

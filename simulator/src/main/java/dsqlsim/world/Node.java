@@ -43,6 +43,9 @@ public abstract class Node {
     private int diskHolds;
     private boolean lostPower;
     private double slowness = 1;
+    /** When the last fault heals that slows it or its disk. */
+    long slowUntil;
+
     private final List<Event> backlog = new ArrayList<>();
     private final List<Event> diskBacklog = new ArrayList<>();
     Link[] links = new Link[0];
@@ -163,6 +166,11 @@ public abstract class Node {
     /** A service time on this node: longer while a fault slows it. */
     protected final long slowed(long nanos) {
         return slowness == 1 ? nanos : (long) (nanos * slowness);
+    }
+
+    /** How long work takes that a fault slows: what is left of it when that heals goes at the usual pace. */
+    protected final long untilHealed(long slowed, long usual) {
+        return usual + Math.min(slowed - usual, Math.max(0, slowUntil - world.now()));
     }
 
     final boolean diskStalled() {

@@ -268,6 +268,11 @@ public final class World {
         node.scaleSlowness(factor);
     }
 
+    /** A fault slows a node or its disk until a time. */
+    public void slowUntil(Node node, long time) {
+        node.slowUntil = Math.max(node.slowUntil, time);
+    }
+
     public void stallDisk(Node node) {
         node.holdDisk();
     }

@@ -106,6 +106,7 @@ class MechanismTest {
         "region-without-storage, 3950",
         "relearn-crash, 580",
         "slow-confirm, 570",
+        "slow-disk-heals, 295",
         "slow-link-and-votes, 2900",
         "slow-witness, 2330",
         "snapshot-waits-for-a-journal, 3500",

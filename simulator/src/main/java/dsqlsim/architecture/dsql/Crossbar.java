@@ -234,6 +234,7 @@ final class Crossbar extends DsqlNode {
         for (DsqlNode each : subscribers) {
             if (layout.known.hears(each, this)) {
                 each.onMembership(m.membership);
+                atLeast(each.membership().epoch(), m.membership.epoch(), "tells-the-members-with-the-stream");
                 ((Subscriber) each).onRelease(this, m.after, m.upTo, m.entries);
             }
         }

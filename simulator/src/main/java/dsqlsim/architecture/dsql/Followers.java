@@ -359,6 +359,9 @@ final class Followers {
     }
 
     void audit(long epoch) {
+        for (int i = 0; i < members.length; i++) {
+            self.atLeast(Math.max(0, answeredTo[i]), confirmedAt[i], "dates-answers-by-their-questions");
+        }
         boolean few = enough() < Math.min(config.quorum, members.length - config.quorum + 1);
         self.rule(
                 !few || self.layout().evidence.followTogether(self.shard, epoch, self.membership()),

@@ -220,7 +220,8 @@ final class Journal extends DsqlNode {
 
     /** How long one write takes: leases are words beside the log, and entries do not wait for them. */
     private long diskTime(long identity) {
-        return (long) (slowed(config.persist.sample(draw(1, identity))) * diskSlowness);
+        long usual = config.persist.sample(draw(1, identity));
+        return untilHealed((long) (slowed(usual) * diskSlowness), usual);
     }
 
     private void acknowledge(Append m, long through, long at) {

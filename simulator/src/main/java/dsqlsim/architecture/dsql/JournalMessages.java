@@ -161,7 +161,9 @@ final class JournalMessages {
 
         @Override
         protected void deliver() {
+            long granted = to.grantedLease();
             to.onKeepAlive(this);
+            to.rule(to.grantedLease() >= granted || epoch == to.grantedEpoch(), "leases-for-the-newest-leader");
         }
 
         @Override
