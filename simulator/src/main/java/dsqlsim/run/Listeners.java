@@ -77,12 +77,12 @@ final class Listeners {
 
     /**
      * For how long leaders know at least who committed a row: for the conflict window, and a new one not for longer than journals keep
-     * entries. They count from the newest, which may lie ahead by the lease.
+     * entries. They count from the newest, which may lie ahead by the lease: so it is below zero where that is longer than they keep anything.
      */
     private static long remembered(Settings settings) {
         long kept = Math.max(0, settings.nanos("journal.retention") - Clock.APART_NANOS)
                 - settings.nanos("adjudicator.lease");
-        return Math.min(settings.nanos("adjudicator.conflict-window"), Math.max(0, kept));
+        return Math.min(settings.nanos("adjudicator.conflict-window"), kept);
     }
 
     /** Sets the survivors, who are asked what is left of a commit. */

@@ -60,6 +60,7 @@ class MechanismTest {
                 "confirmed-by-the-evicted",
                 "clock-steps-back",
                 "left-behind",
+                "lease-longer-than-retention",
                 "proxy-answers",
                 "end-of-a-log",
                 "lowered-twice",
