@@ -231,7 +231,8 @@ final class LivenessWatch implements Observer {
                 return Long.MAX_VALUE;
             }
             long lasts = each.forNanos();
-            for (InjectionStep step : each.action().steps(scenario.topology(), 0, each.forNanos())) {
+            for (InjectionStep step :
+                    each.action().steps(scenario.topology(), scenario.settings(), 0, each.forNanos())) {
                 lasts = Math.max(lasts, step.afterNanos() + step.lastsNanos()); // A rolling restart goes on after it.
             }
             long end = each.atNanos() + (each.count() - 1) * each.everyNanos() + lasts;

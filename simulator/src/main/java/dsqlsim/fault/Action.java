@@ -1,6 +1,7 @@
 package dsqlsim.fault;
 
 import dsqlsim.architecture.Topology;
+import dsqlsim.ledger.Settings;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -38,7 +39,7 @@ public interface Action {
      * @param key keys every draw
      * @param lastsNanos how long the fault lasts, at most to the end of the run
      */
-    default List<InjectionStep> steps(Topology topology, long key, long lastsNanos) {
+    default List<InjectionStep> steps(Topology topology, Settings settings, long key, long lastsNanos) {
         return List.of(new InjectionStep(0, lastsNanos, this));
     }
 

@@ -3,6 +3,7 @@ package dsqlsim.fault;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Action.Healing;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.ledger.Settings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,17 +18,24 @@ public final class FaultSchedule {
      *
      * @param durationNanos end of the run; nothing is injected at or after it
      */
-    public static List<Occurrence> of(List<Fault> faults, Topology topology, long seed, long durationNanos) {
+    public static List<Occurrence> of(
+            List<Fault> faults, Topology topology, Settings settings, long seed, long durationNanos) {
         List<Occurrence> occurrences = new ArrayList<>();
         for (int i = 0; i < faults.size(); i++) {
-            repeat(i, faults.get(i), topology, seed, durationNanos, occurrences);
+            repeat(i, faults.get(i), topology, settings, seed, durationNanos, occurrences);
         }
         occurrences.sort(Comparator.comparingLong(each -> each.at));
         return occurrences;
     }
 
     private static void repeat(
-            int index, Fault fault, Topology topology, long seed, long end, List<Occurrence> occurrences) {
+            int index,
+            Fault fault,
+            Topology topology,
+            Settings settings,
+            long seed,
+            long end,
+            List<Occurrence> occurrences) {
         long key = Randomness.key(Randomness.key(seed, "fault"), fault.id());
         for (int n = 0; n < fault.count(); n++) {
             long at = fault.atNanos() + n * fault.everyNanos();
@@ -36,7 +44,7 @@ public final class FaultSchedule {
             }
             long lasts = fault.lasts() ? Long.MAX_VALUE - end : fault.forNanos();
             for (Action.InjectionStep step :
-                    fault.action().steps(topology, Randomness.key(key, n), Math.min(lasts, end - at))) {
+                    fault.action().steps(topology, settings, Randomness.key(key, n), Math.min(lasts, end - at))) {
                 boolean whole = step.action() == fault.action();
                 long begin = at + step.afterNanos();
                 long until =

@@ -3,6 +3,7 @@ package dsqlsim.fault;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Action.Healing;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.ledger.Settings;
 import dsqlsim.world.Geography;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
@@ -59,7 +60,7 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
     }
 
     @Override
-    public List<InjectionStep> steps(Topology topology, long key, long lastsNanos) {
+    public List<InjectionStep> steps(Topology topology, Settings settings, long key, long lastsNanos) {
         List<InjectionStep> steps = new ArrayList<>();
         long at = 0;
         for (Target place : placesOf(topology.places())) {

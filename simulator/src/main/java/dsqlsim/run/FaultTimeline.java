@@ -38,8 +38,12 @@ final class FaultTimeline {
 
     /** {@code changed} is told when a fault has done or undone what it does. */
     void schedule(Simulation simulation, Observer observer, Runnable changed) {
-        for (Occurrence each :
-                FaultSchedule.of(scenario.faults(), scenario.topology(), simulation.seed(), scenario.durationNanos())) {
+        for (Occurrence each : FaultSchedule.of(
+                scenario.faults(),
+                scenario.topology(),
+                scenario.settings(),
+                simulation.seed(),
+                scenario.durationNanos())) {
             simulation.at(each.at, new FaultEvent(each.fault, () -> {
                 observer.injected(each.fault, simulation.now());
                 begin(each);

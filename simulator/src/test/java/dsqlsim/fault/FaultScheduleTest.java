@@ -6,15 +6,19 @@ import dsqlsim.architecture.Architectures;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.RandomFaults.RandomKinds;
+import dsqlsim.ledger.Preset;
+import dsqlsim.ledger.Settings;
 import dsqlsim.world.Geography;
 import dsqlsim.world.Geography.Region;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class FaultScheduleTest {
+    private static final Settings USUAL = Settings.of(Preset.AWS, true, Map.of());
     private static final long SECOND = 1_000_000_000L;
     private static final long END = 600 * SECOND;
 
@@ -27,7 +31,7 @@ class FaultScheduleTest {
     @Test
     void aRepeatedFaultIsInjectedAndHealedAgainAndAgain() {
         Fault fault = fault(10, 2, 30, 3, new Crash(List.of(Target.role("storage"))));
-        assertThat(FaultSchedule.of(List.of(fault), SYSTEM, 1, END))
+        assertThat(FaultSchedule.of(List.of(fault), SYSTEM, USUAL, 1, END))
                 .extracting(each -> each.at / SECOND + "-" + each.until / SECOND)
                 .containsExactly("10-12", "40-42", "70-72");
     }
@@ -36,7 +40,7 @@ class FaultScheduleTest {
     void aFaultThatLastsIsNeverHealed() {
         Fault fault = new Fault(
                 "x", "crash", SECOND, Fault.LASTS, 0, 1, Disruption.ZONE, new Crash(List.of(Target.region("east"))), 1);
-        assertThat(FaultSchedule.of(List.of(fault), SYSTEM, 1, END))
+        assertThat(FaultSchedule.of(List.of(fault), SYSTEM, USUAL, 1, END))
                 .singleElement()
                 .satisfies(only -> assertThat(only.until).isEqualTo(Occurrence.NEVER));
     }
@@ -44,7 +48,7 @@ class FaultScheduleTest {
     @Test
     void aRollingRestartTakesOneNodeAtATimeThroughEveryZone() {
         Action rolling = new RollingRestart(Target.role("journal"), 2, 2 * SECOND, 3 * SECOND);
-        List<Occurrence> steps = FaultSchedule.of(List.of(fault(10, 100, 0, 1, rolling)), SYSTEM, 1, END);
+        List<Occurrence> steps = FaultSchedule.of(List.of(fault(10, 100, 0, 1, rolling)), SYSTEM, USUAL, 1, END);
         assertThat(steps).hasSize(2 * 2 * 2);
         for (int i = 1; i < steps.size(); i++) {
             assertThat(steps.get(i).at).isEqualTo(steps.get(i - 1).until + 3 * SECOND);
@@ -56,7 +60,7 @@ class FaultScheduleTest {
 
     @Property(tries = 200)
     void survivableRandomFaultsHitOnePlaceAtATime(@ForAll long seed) {
-        List<Occurrence> drawn = FaultSchedule.of(List.of(random(true)), SYSTEM, seed, END);
+        List<Occurrence> drawn = FaultSchedule.of(List.of(random(true)), SYSTEM, USUAL, seed, END);
         for (int i = 0; i < drawn.size(); i++) {
             for (int j = 0; j < i; j++) {
                 boolean apart = drawn.get(j).until + 20 * SECOND <= drawn.get(i).at;
@@ -69,12 +73,12 @@ class FaultScheduleTest {
     @Property(tries = 50)
     void randomFaultsAreAFunctionOfSeedAndId(@ForAll long seed) {
         List<Fault> faults = List.of(random(false));
-        assertThat(described(FaultSchedule.of(faults, SYSTEM, seed, END)))
-                .isEqualTo(described(FaultSchedule.of(faults, SYSTEM, seed, END)))
-                .isNotEqualTo(described(FaultSchedule.of(faults, SYSTEM, seed + 1, END)));
+        assertThat(described(FaultSchedule.of(faults, SYSTEM, USUAL, seed, END)))
+                .isEqualTo(described(FaultSchedule.of(faults, SYSTEM, USUAL, seed, END)))
+                .isNotEqualTo(described(FaultSchedule.of(faults, SYSTEM, USUAL, seed + 1, END)));
         Fault before = fault(1, 1, 0, 1, new Crash(List.of(Target.region("east"))));
-        List<String> others = described(FaultSchedule.of(List.of(before, random(false)), SYSTEM, seed, END));
-        assertThat(others).containsAll(described(FaultSchedule.of(faults, SYSTEM, seed, END)));
+        List<String> others = described(FaultSchedule.of(List.of(before, random(false)), SYSTEM, USUAL, seed, END));
+        assertThat(others).containsAll(described(FaultSchedule.of(faults, SYSTEM, USUAL, seed, END)));
     }
 
     private static Fault random(boolean survivable) {
