@@ -20,6 +20,8 @@ final class ServedWorkloads {
 
     /** A commit over slow links between regions takes so long. */
     private static final long PATIENT_NANOS = 400_000_000L;
+    /** And one on slow disks within a region. */
+    private static final long PATIENT_IN_A_REGION_NANOS = 30_000_000L;
 
     private final List<WorkloadSpec> workloads;
     private final boolean severalRegions;
@@ -27,6 +29,7 @@ final class ServedWorkloads {
     private final long toNanos;
     private final long begunBeforeNanos;
     private final double rowsMax;
+    private final long roundTripNanos;
     /** Whether one workload may hold all connections that another needs. */
     private final boolean crowded;
 
@@ -42,6 +45,7 @@ final class ServedWorkloads {
         this.toNanos = toNanos;
         begunBeforeNanos = toNanos - (toNanos - fromNanos) / 3;
         Settings settings = scenario.settings();
+        roundTripNanos = 2 * settings.nanos("network.clients");
         rowsMax = Math.min(
                 settings.number("limits.rows"), settings.number("limits.bytes") / settings.number("limits.row-size"));
         crowded = workloads.stream().mapToInt(each -> each.connections().pool()).sum()
@@ -114,10 +118,10 @@ final class ServedWorkloads {
     /** How long a client must wait at least to be served on a good day, in nanoseconds. */
     private long patience(WorkloadSpec workload) {
         long work = workload.transactions().stream()
-                .mapToLong(each -> each.work().median())
+                .mapToLong(each -> each.work().median() + (each.statements() + 2) * roundTripNanos)
                 .max()
                 .orElse(0);
-        return work + (severalRegions ? PATIENT_NANOS : 0);
+        return work + (severalRegions ? PATIENT_NANOS : PATIENT_IN_A_REGION_NANOS);
     }
 
     /** The workloads that were served nothing, in a few words; null when nobody was left out. */
