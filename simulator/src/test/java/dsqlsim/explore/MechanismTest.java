@@ -50,6 +50,7 @@ class MechanismTest {
                 "late-go-ahead",
                 "asks-again",
                 "answer-to-an-earlier-life",
+                "fetched-in-an-earlier-life",
                 "old-snapshot-returns",
                 "stream-before-the-news",
                 "forgets-after-a-gap",

@@ -150,7 +150,7 @@ final class ControlPlane extends DsqlNode {
                 || m.membership.confirmed() && m.membership.epoch() == membership.epoch()) {
             onMembership(new Membership(membership.epoch(), membership.evicted(), true));
         }
-        if (other == membership.evicted()) {
+        if (confirms) {
             readmission.learn(m);
         }
         if (other == peer()) {
@@ -330,6 +330,7 @@ final class ControlPlane extends DsqlNode {
     protected void membershipChanged() {
         knowsSince = world.now();
         proposing = false;
+        caughtUp = false;
         readmission.beginAnew();
         tellParts();
         considerRefusing();
@@ -357,6 +358,9 @@ final class ControlPlane extends DsqlNode {
         }
         if (readmission.isDue(heardAt[gone])) {
             rule(membership.confirmed(), "returns-when-it-knows-it-was-out");
+            rule(
+                    layout.evidence.hasCaughtUp(membership) || !layout.known.leadsAll(region),
+                    "returns-caught-up-or-needed");
             Membership whole = new Membership(own.next(-1), -1, false);
             own.cast(whole);
             ask(whole);
@@ -374,6 +378,7 @@ final class ControlPlane extends DsqlNode {
             return false;
         }
         if (!caughtUp && membership.evicted() == region) {
+            layout.evidence.caughtUp(membership);
             world.observer().happened("region-caught-up", id, -1, membership.epoch(), world.now());
         }
         return true;

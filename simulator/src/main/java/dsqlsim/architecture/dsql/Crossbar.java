@@ -279,6 +279,9 @@ final class Crossbar extends DsqlNode {
     }
 
     void onFetched(Fetched m) {
+        if (m.incarnation != incarnation()) {
+            return; // It asked before its crash, and about another place in the journal.
+        }
         onMembership(m.membership);
         JournalFeed feed = feeds[m.journal.shard];
         feed.reported(m.journal.member, m.epoch, m.through);
@@ -287,19 +290,16 @@ final class Crossbar extends DsqlNode {
             return; // It follows a leader that has been superseded: what it holds beyond others no quorum holds.
         }
         if (feed.lost()) {
-            long start = trusting ? m.from : feed.startAfterAnswerOf(m.journal.member, m.from);
-            if (start < 0) {
+            Fetched start = trusting ? m : feed.startAfter(m);
+            if (start == null) {
                 return;
             }
             long first = layout.evidence.firstAfter(feed.shard, feed.passed());
-            rule(m.goneThrough >= 0 || first == 0 || start <= first, "goes-on-where-it-stopped");
+            rule(start.goneThrough >= 0 || first == 0 || start.from <= first, "goes-on-where-it-stopped");
             atLeast(feed.following(), config.quorum, "goes-on-where-a-quorum-says");
             goOnFrom(feed, start);
         } else if (m.goneThrough >= 0 && m.from > feed.certain() + 1) {
-            goOnFrom(feed, m.from);
-        }
-        if (m.goneThrough >= 0 && m.from == feed.certain() + 1) {
-            skipTo(m.goneThrough);
+            goOnFrom(feed, m);
         }
         for (Entry entry : m.entries) {
             feed.offer(entry, m.epoch);
@@ -307,10 +307,13 @@ final class Crossbar extends DsqlNode {
         progress(feed);
     }
 
-    private void goOnFrom(JournalFeed feed, long sequence) {
+    private void goOnFrom(JournalFeed feed, Fetched start) {
         became("reads-again", "merges", "knows where a journal goes on");
-        feed.startAt(sequence);
-        world.observer().restored(place, feed.shard, sequence - 1, world.now());
+        feed.startAt(start.from);
+        world.observer().restored(place, feed.shard, start.from - 1, world.now());
+        if (start.goneThrough >= 0) {
+            skipTo(start.goneThrough);
+        }
     }
 
     /**

@@ -32,6 +32,11 @@ final class Evidence {
     private final LongMap losses = new LongMap();
 
     private final LongMap confirmedAfter = new LongMap();
+    /** And by the leader of which epoch, and how long the log of that one was. */
+    private final LongMap confirmedUnder = new LongMap();
+
+    private final LongMap confirmedWith = new LongMap();
+
     private final LongMap answeredUnder = new LongMap();
     private final LongMap answeredAt = new LongMap();
     /** And the membership that it knew then. */
@@ -48,6 +53,8 @@ final class Evidence {
     private final LongMap voters = new LongMap();
     /** By node: how far it has followed the membership. */
     private final LongMap learned = new LongMap();
+    /** The last epoch of the membership in which the region that was out had caught up. */
+    private long caughtUpIn;
 
     /** The last commit of each row, of all that any crossbar has merged; and up to when that is. */
     private final ConflictTable commits = new ConflictTable();
@@ -193,8 +200,16 @@ final class Evidence {
     }
 
     /** A learner was told that it counts again. */
-    void confirmed(Journal replica) {
+    void confirmed(Journal replica, long epoch, Log handed) {
+        confirmedUnder.put(replica.id, epoch);
+        confirmedWith.put(replica.id, handed.last());
         confirmedAfter.put(replica.id, losses(replica));
+    }
+
+    /** Whether a replica that counts has the log with which it was confirmed, or a later one. */
+    boolean keepsItsConfirmation(Journal replica) {
+        long epoch = confirmedUnder.get(replica.id);
+        return replica.learner() || replica.logEpoch() >= epoch && has(replica, epoch, confirmedWith.get(replica.id));
     }
 
     /** Whether a replica has lost its grants, and nobody has confirmed it since. */
@@ -296,6 +311,15 @@ final class Evidence {
         boolean later = step > learned.get(node.id);
         learned.put(node.id, step);
         return later;
+    }
+
+    /** The region that is out in a membership holds all that is settled. */
+    void caughtUp(Membership membership) {
+        caughtUpIn = Math.max(caughtUpIn, membership.epoch());
+    }
+
+    boolean hasCaughtUp(Membership membership) {
+        return caughtUpIn >= membership.epoch();
     }
 
     /** Whether two regions have voted for a membership. */

@@ -33,6 +33,8 @@ final class Followers {
     private final long[] reachedAt;
     /** When a detour first reached it after that. */
     private final long[] detourSince;
+    /** And when last. */
+    private final long[] detourAt;
     /** When the keep-alive was sent that was answered last. */
     final long[] answeredTo;
     /** The same of those that it answered as one who counts. */
@@ -63,6 +65,7 @@ final class Followers {
         answeredAt = new long[n];
         reachedAt = new long[n];
         detourSince = new long[n];
+        detourAt = new long[n];
         answeredTo = new long[n];
         confirmedAt = new long[n];
         adoptSentAt = new long[n];
@@ -232,10 +235,10 @@ final class Followers {
 
     /**
      * Those who answer may be too few to commit, and enough to keep all others from leading. The leader must stay if it is the only one who can teach a
-     * learner, and make way if a standby has a way to the voter that is missing: it finds out by asking through each.
+     * learner, and make way if a standby has a way to the voters that are missing: it finds out by asking through each.
      */
     void tryDetours() {
-        if (missing() != 1) {
+        if (missing() <= 0 || missing() == config.quorum) {
             return;
         }
         Journal near = null;
@@ -257,9 +260,15 @@ final class Followers {
 
     /** A standby has a way to a voter. One that has just come back is given time to answer directly. */
     void onDetour(int member) {
+        detourAt[member] = world.now();
         if (detourSince[member] <= reachedAt[member]) {
             detourSince[member] = world.now();
-        } else if (missing() == 1 && isLongAgo(detourSince[member])) {
+        }
+        int reached = 0;
+        for (int i = 0; i < members.length; i++) {
+            reached += detourSince[i] > reachedAt[i] && isLongAgo(detourSince[i]) && !isLongAgo(detourAt[i]) ? 1 : 0;
+        }
+        if (missing() > 0 && reached >= missing()) {
             self.stepDown("a standby has a way to a quorum");
         }
     }

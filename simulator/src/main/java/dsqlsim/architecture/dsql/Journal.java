@@ -55,6 +55,7 @@ final class Journal extends DsqlNode {
     private long grantOnDiskAt;
 
     private long leaseOnDiskAt;
+    private long lossesOnDiskAt;
     /** The highest lease before that one: its grant may still be on its way when it has been lowered, and is granted again. */
     private long earlierLease;
 
@@ -191,7 +192,7 @@ final class Journal extends DsqlNode {
         atLeast(entry.timestamp, log.lastTimestamp() + 1, "log-rises-in-time");
         rule(log.last() < log.first() || log.at(log.last()).epoch <= entry.epoch, "log-rises-in-epochs");
         rule(entry.epoch <= logEpoch, "entries-of-the-epoch-it-follows");
-        log.append(entry, persist(entry.attempt, 1));
+        log.append(entry, persist(entry.attempt));
         long droppedBefore = log.droppedThrough();
         long onDisk =
                 log.persistedThrough(world.now()); // A crash leaves the newest of those, and so where the log ends.
@@ -212,8 +213,8 @@ final class Journal extends DsqlNode {
     }
 
     /** When what is written now will be on disk: writes complete in order. */
-    private long persist(long identity, double share) {
-        diskFreeAt = Math.max(diskFreeAt, world.now() + (long) (diskTime(identity) * share));
+    private long persist(long identity) {
+        diskFreeAt = Math.max(diskFreeAt, world.now() + diskTime(identity));
         grantOnDiskAt = Math.min(grantOnDiskAt, diskFreeAt);
         return diskFreeAt;
     }
@@ -282,14 +283,14 @@ final class Journal extends DsqlNode {
                 heardBackAt = world.now();
                 heardBackFrom = m.leader.region;
             }
-            losses = losses.with(m.losses);
+            learn(m.losses);
             settled = Math.max(settled, m.settled);
             layout.evidence.answers(this, m.epoch);
         }
         long granted = -1;
-        long at = world.now();
+        long at = lossesOnDiskAt;
         if (follow && m.lease > 0 && !learner) {
-            at = grantLease(m);
+            at = Math.max(at, grantLease(m));
             granted = grantedLease;
         }
         KeepAliveDone done = new KeepAliveDone(this, m, granted);
@@ -297,6 +298,15 @@ final class Journal extends DsqlNode {
             send(m.leader, done, at);
         } else {
             world.sendAlongside(this, m.leader, done);
+        }
+    }
+
+    /** Its answers help to confirm a learner, so they wait until it has that one's loss on disk. */
+    private void learn(LossCounts told) {
+        LossCounts all = losses.with(told);
+        if (all != losses) {
+            losses = all;
+            lossesOnDiskAt = world.now() + diskTime(world.now());
         }
     }
 
@@ -392,7 +402,7 @@ final class Journal extends DsqlNode {
         bindingEpoch = m.candidate.journal == this ? bindingEpoch : m.epoch;
         grantedIncarnation = m.incarnation;
         grantOnDiskAt = mine ? grantOnDiskAt : Long.MAX_VALUE; // One who asks again was granted it before.
-        long at = persist(Randomness.key(m.epoch, m.candidate.id), 1);
+        long at = persist(Randomness.key(m.epoch, m.candidate.id));
         send(m.candidate, new Grant(this, m.epoch, logEpoch, log.copy(), grantedLease), at);
     }
 
@@ -410,30 +420,45 @@ final class Journal extends DsqlNode {
             return;
         }
         heard(m.leader);
-        losses = losses.with(m.losses);
+        learn(m.losses);
         // Under a later membership others may lead by now.
         boolean confirmed = m.confirms == losses.of(member) && m.membershipEpoch >= membership.epoch();
-        // Who was away takes all at once. A learner's log may be from before its loss, and lack what it acknowledged.
-        boolean follows = logEpoch == m.epoch && m.log.first() <= log.last() + 1;
-        boolean lacks = (learner ? confirmed : !membership.counts(region) && !adopting()) && m.log.last() > log.last();
-        long at = follows && !lacks ? Math.max(world.now(), Math.max(adoptedAt, diskFreeAt)) : takeOver(m);
-        if (!learner || confirmed || config.bug(PlantedBug.LEARNER_VOTES)) {
-            if (learner) {
-                grantedLease = Math.max(grantedLease, m.lease);
-                rule(m.confirms == layout.evidence.losses(this), "is-confirmed-after-its-last-loss");
-                atLeast(m.membershipEpoch, membership.epoch(), "is-confirmed-by-present-members");
-                int enough = layout.inEveryQuorum(membership);
-                atLeast(layout.evidence.others(this, m.epoch), enough, "counts-again-when-others-confirm");
-                layout.evidence.confirmed(this);
-                became("learner", "member", "a serving leader handed it the log");
-            }
-            learner = false;
-            layout.evidence.answers(this, m.epoch);
-            send(m.leader, new Adopted(member, m.epoch, log.last(), grantedLease), at);
-            reports.report(null, tail(), at);
-        } else {
+        long at = needs(m, confirmed) ? takeOver(m) : Math.max(world.now(), Math.max(adoptedAt, diskFreeAt));
+        if (learner && !confirmed && !config.bug(PlantedBug.LEARNER_VOTES)) {
             send(m.leader, new Learned(member, m.epoch, losses.of(member)), at);
+            return;
         }
+        if (learner) {
+            at = countAgain(m);
+        }
+        layout.evidence.answers(this, m.epoch);
+        send(m.leader, new Adopted(member, m.epoch, log.last(), grantedLease), at);
+        reports.report(null, tail(), at);
+    }
+
+    /** Whether it takes a leader's log as a whole, where appends would not do. */
+    private boolean needs(Adopt m, boolean confirmed) {
+        if (logEpoch != m.epoch || m.log.first() > log.last() + 1) {
+            return true;
+        }
+        if (learner) { // Its log may be from before its loss, and lack what it acknowledged.
+            return confirmed && m.log.last() > log.persistedThrough(Math.max(world.now(), adoptedAt));
+        }
+        return !membership.counts(region) && !adopting() && m.log.last() > log.last();
+    }
+
+    /** A learner is confirmed: answers when that is on disk. */
+    private long countAgain(Adopt m) {
+        rule(m.confirms == layout.evidence.losses(this), "is-confirmed-after-its-last-loss");
+        atLeast(m.membershipEpoch, membership.epoch(), "is-confirmed-by-present-members");
+        int enough = layout.inEveryQuorum(membership);
+        atLeast(layout.evidence.others(this, m.epoch), enough, "counts-again-when-others-confirm");
+        layout.evidence.confirmed(this, m.epoch, m.log);
+        grantedLease = Math.max(grantedLease, m.lease);
+        learner = false;
+        rule(layout.evidence.keepsItsConfirmation(this), "counts-with-the-log-of-its-confirmation");
+        became("learner", "member", "a serving leader handed it the log");
+        return persist(m.epoch);
     }
 
     /** Takes a leader's log over in one durable step, cutting what is not in it. */
@@ -447,7 +472,7 @@ final class Journal extends DsqlNode {
             mergeEntrywise(m.log);
             grantedEpoch = Math.max(grantedEpoch, m.epoch);
             logEpoch = m.epoch;
-            adoptedAt = persist(m.epoch, 1);
+            adoptedAt = persist(m.epoch);
             return adoptedAt;
         }
         if (adoptedAt <= world.now()) {
@@ -465,7 +490,7 @@ final class Journal extends DsqlNode {
         grantedLease = Math.max(grantedLease, m.lease);
         logEpoch = m.epoch;
         diskFreeAt = Math.max(diskFreeAt, world.now() + transfer);
-        adoptedAt = persist(m.epoch, 1);
+        adoptedAt = persist(m.epoch);
         log = m.log.copyPersisted(adoptedAt);
         atLeast(grantedEpoch, logEpoch, "grants-nothing-below-what-it-adopted");
         atLeast(grantedLease, m.lease, "keeps-the-leases-it-is-told");
@@ -476,7 +501,7 @@ final class Journal extends DsqlNode {
     /** The planted way: entries are taken one at a time, and what is in the way stays. */
     private void mergeEntrywise(Log theirs) {
         for (long sequence = Math.max(log.last() + 1, theirs.first()); sequence <= theirs.last(); sequence++) {
-            log.append(theirs.at(sequence), persist(sequence, 1));
+            log.append(theirs.at(sequence), persist(sequence));
         }
     }
 
@@ -517,6 +542,7 @@ final class Journal extends DsqlNode {
     protected void onRestart() {
         diskFreeAt = world.now();
         rule(layout.evidence.hasInherited(this), "holds-what-its-epoch-began-with");
+        rule(layout.evidence.keepsItsConfirmation(this), "counts-with-the-log-of-its-confirmation");
         became("down", learner ? "learner" : "member", "restarted");
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.StreamMessages.Fetched;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 
@@ -21,8 +22,8 @@ final class JournalFeed {
     /** How far a quorum of replicas holds the journal under that epoch. */
     private long quorumThrough;
 
-    /** Where each replica says that what is to come begins, while that is not known; -1 before it says so. */
-    private final long[] startsAt;
+    /** Where each replica says that what is to come begins, while that is not known; null before it says so. */
+    private final Fetched[] starts;
 
     /** Entries at or below this timestamp have been delivered before: they may come again, and are passed over. */
     private long deliveredThrough;
@@ -58,7 +59,7 @@ final class JournalFeed {
         reportedEpoch = new long[members];
         reportedLast = new long[members];
         scratch = new long[members];
-        startsAt = new long[members];
+        starts = new Fetched[members];
     }
 
     /** Starts over: everything at or below a timestamp has been delivered already. */
@@ -67,7 +68,7 @@ final class JournalFeed {
         Arrays.fill(reportedLast, 0);
         Arrays.fill(window, null);
         epoch = 0;
-        Arrays.fill(startsAt, -1);
+        Arrays.fill(starts, null);
         quorumThrough = 0;
         certain = -1;
         passedOver = -1;
@@ -89,23 +90,24 @@ final class JournalFeed {
     /** The next entry to come is the one with this sequence number. */
     void startAt(long sequence) {
         certain = sequence - 1;
+        Arrays.fill(starts, null);
     }
 
     /**
      * A replica says at which sequence number that begins which has not been delivered. One replica may hold what no quorum does:
-     * only what a quorum says under one log epoch is a place to start from. Answers it, or -1 as long as there is none.
+     * only what a quorum says under one log epoch is a place to start from. Answers the earliest, or null as long as there is none.
      */
-    long startAfterAnswerOf(int member, long from) {
-        startsAt[member] = from;
+    Fetched startAfter(Fetched answer) {
+        starts[answer.journal.member] = answer;
         int count = 0;
-        long first = Long.MAX_VALUE;
-        for (int i = 0; i < startsAt.length; i++) {
-            if (startsAt[i] >= 0 && reportedEpoch[i] == epoch) {
+        Fetched first = answer;
+        for (Fetched each : starts) {
+            if (each != null && each.epoch == epoch) {
                 count++;
-                first = Math.min(first, startsAt[i]);
+                first = each.from < first.from ? each : first;
             }
         }
-        return count >= quorum ? first : -1;
+        return count >= quorum ? first : null;
     }
 
     /** The newest log epoch that any replica reported. */

@@ -94,6 +94,14 @@ final class JournalReports {
         self.rule(gone || m.fromSequence > 0 || m.afterTimestamp >= log.droppedThrough(), "says-what-is-gone");
         Entry[] entries = log.slice(from, through);
         self.send(
-                m.asker, new Fetched(self, self.logEpoch(), from, entries, through, gone ? log.droppedThrough() : -1));
+                m.asker,
+                new Fetched(
+                        self,
+                        m.incarnation,
+                        self.logEpoch(),
+                        from,
+                        entries,
+                        through,
+                        gone ? log.droppedThrough() : -1));
     }
 }

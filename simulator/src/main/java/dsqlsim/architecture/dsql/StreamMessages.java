@@ -121,6 +121,7 @@ final class StreamMessages {
         final Crossbar asker;
         final long fromSequence;
         final long afterTimestamp;
+        final int incarnation;
         private final long index;
 
         Fetch(Crossbar asker, long fromSequence, long afterTimestamp, long index) {
@@ -128,6 +129,7 @@ final class StreamMessages {
             this.fromSequence = fromSequence;
             this.afterTimestamp = afterTimestamp;
             this.index = index;
+            this.incarnation = asker.incarnation();
         }
 
         @Override
@@ -148,6 +150,9 @@ final class StreamMessages {
 
     /** Entries that a crossbar asked for. */
     static final class Fetched extends Message<Crossbar> {
+        /** That of the crossbar when it asked. */
+        final int incarnation;
+
         final Journal journal;
         final long epoch;
         final long from;
@@ -158,7 +163,15 @@ final class StreamMessages {
 
         final Membership membership;
 
-        Fetched(Journal journal, long epoch, long from, Entry[] entries, long through, long goneThrough) {
+        Fetched(
+                Journal journal,
+                int incarnation,
+                long epoch,
+                long from,
+                Entry[] entries,
+                long through,
+                long goneThrough) {
+            this.incarnation = incarnation;
             this.journal = journal;
             this.epoch = epoch;
             this.from = from;
