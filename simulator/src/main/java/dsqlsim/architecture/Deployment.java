@@ -82,9 +82,10 @@ public interface Deployment {
      * @param sentences one for each that waits
      * @param lagging copies of the data that are up, and more than a second behind or not to be read
      * @param possible whether the quorums that are there allow all of them to go on
+     * @param stalled whether no place is up to date, though one is whole and the quorums that are there would do for it
      */
-    record Waiting(List<String> sentences, List<String> lagging, boolean possible) {
-        public static final Waiting NOBODY = new Waiting(List.of(), List.of(), true);
+    record Waiting(List<String> sentences, List<String> lagging, boolean possible, boolean stalled) {
+        public static final Waiting NOBODY = new Waiting(List.of(), List.of(), true, false);
 
         public Waiting {
             sentences = List.copyOf(sentences);

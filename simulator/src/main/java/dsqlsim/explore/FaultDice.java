@@ -60,6 +60,15 @@ final class FaultDice {
         return Draft.entries("id", "", "at", FIRST_MS + "ms", "for", lasts, what.getKey(), what.getValue());
     }
 
+    /** Something goes for good while the system recovers from another fault: the rest has to finish that without it. */
+    private Map<String, Object> lastingLoss(Dice one, List<Map<String, Object>> faults) {
+        Map<String, Object> other = one.pick("after", faults);
+        long healed = atMs(other) + (other.get("for") instanceof String lasts ? FaultReductions.millis(lasts) : 0);
+        long at = Math.min(lastMs, healed + one.spread("later", 5, 3_000));
+        Map.Entry<String, Object> what = kinds.loss(one);
+        return Draft.entries("id", "", "at", at + "ms", what.getKey(), what.getValue());
+    }
+
     private static int atMs(Map<String, Object> fault) {
         String at = (String) fault.get("at");
         return Integer.parseInt(at.substring(0, at.length() - 2));
@@ -76,6 +85,12 @@ final class FaultDice {
             add(faults, one, unit, FIRST_MS, lastMs);
         }
         faults.addAll(Combination.draw(bias, dice.of("combination"), topology, null, FIRST_MS, lastMs));
+        if (budget == Budget.ANY
+                && topology.design().family() == Family.DSQL
+                && !faults.isEmpty()
+                && dice.chance("lasting loss", 0.15)) {
+            faults.add(lastingLoss(dice.of("lasting"), faults));
+        }
         accompany(faults, dice, null, FIRST_MS, lastMs);
         return faults;
     }

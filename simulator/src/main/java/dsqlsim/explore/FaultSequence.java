@@ -254,7 +254,9 @@ final class FaultSequence {
         int briefs = dice.between("briefs", 1, 2);
         for (int i = 0; i < briefs && back < toMs - 500; i++) {
             Dice one = dice.of("brief", i);
-            String role = one.pick("role", List.of("adjudicator-leader", "adjudicator", "journal", "control-plane"));
+            String role = one.pick(
+                    "role",
+                    List.of("adjudicator-leader", "adjudicator", "journal", "control-plane", "query-processor"));
             int every = one.spread("every", 250, 1_500) / 10 * 10;
             int brief = Math.min(every - 50, one.spread("brief", 5, 500));
             again(add(back, brief, one.pick("kind", "crash", "pause"), nodes(role, place)), back, every);

@@ -193,7 +193,10 @@ final class LivenessWatch implements Observer {
             return Optional.empty(); // Others wait for people, restores and name servers, longer than such a run.
         }
         long healed = healedAt(scenario);
-        if (healed == Long.MAX_VALUE || healed + comeBackNanos > scenario.durationNanos() - lastNanos) {
+        if (healed == Long.MAX_VALUE) {
+            return stalled(waiting);
+        }
+        if (healed + comeBackNanos > scenario.durationNanos() - lastNanos) {
             return Optional.empty();
         }
         String leftOut = served.leftOut();
@@ -207,6 +210,24 @@ final class LivenessWatch implements Observer {
                         : leftOut + " in the last " + lastNanos / 1e9 + " s"));
         evidence.addAll(waiting.sentences());
         return Optional.of(new Violation(Violation.STUCK, leftOut == null ? "lags" : "no-progress", evidence));
+    }
+
+    /** All is healed for long enough but for one loss that the design survives, and the rest does not go on. */
+    private Optional<Violation> stalled(Waiting waiting) {
+        List<Fault> lasting = scenario.faults().stream().filter(Fault::lasts).toList();
+        long changed = lastChange(scenario);
+        boolean survived = lasting.size() == 1
+                && LossSpan.takesOneAway(
+                        lasting.get(0).action(), scenario.topology().multiRegion())
+                && scenario.settings().nanos("adjudicator.takeover-timeout") <= scenario.durationNanos();
+        if (!survived || !waiting.stalled() || changed + comeBackNanos > scenario.durationNanos() - lastNanos) {
+            return Optional.empty();
+        }
+        List<String> evidence = new ArrayList<>();
+        evidence.add("since " + changed / 1e9 + " s nothing is wrong but "
+                + lasting.get(0).id() + ", yet no place is up to date");
+        evidence.addAll(waiting.sentences());
+        return Optional.of(new Violation(Violation.STUCK, "no-service-by-the-rest", evidence));
     }
 
     /** True if nothing can have gone wrong before its only fault. */
@@ -225,10 +246,16 @@ final class LivenessWatch implements Observer {
 
     /** When the last fault has healed, in nanoseconds; the end of time if one never does. */
     static long healedAt(Scenario scenario) {
+        return scenario.faults().stream().anyMatch(Fault::lasts) ? Long.MAX_VALUE : lastChange(scenario);
+    }
+
+    /** When the last fault has healed, or has begun if it never does. */
+    static long lastChange(Scenario scenario) {
         long healed = 0;
         for (Fault each : scenario.faults()) {
             if (each.lasts()) {
-                return Long.MAX_VALUE;
+                healed = Math.max(healed, each.atNanos());
+                continue;
             }
             long lasts = each.forNanos();
             for (InjectionStep step :

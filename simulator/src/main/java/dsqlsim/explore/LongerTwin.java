@@ -48,7 +48,7 @@ final class LongerTwin {
         }
 
         static boolean comesBack(String text, Scenario scenario, Budget budget) throws InvalidScenario {
-            long healed = LivenessWatch.healedAt(scenario) / 1_000_000;
+            long healed = LivenessWatch.lastChange(scenario) / 1_000_000;
             long rest = LongerTwin.durationMs(scenario) - healed;
             Draft twin = Draft.of(text).put("duration", LongerTwin.durationMs(scenario) + "ms");
             twin.list("faults")

@@ -12,7 +12,7 @@ public abstract class Message<N extends Node> extends Event {
     protected N to;
     Link link;
     private long departAt;
-    private int fromIncarnation;
+    private int fromDrops;
     private int toIncarnation;
 
     /** Handles this message at the node it was sent to. */
@@ -70,7 +70,7 @@ public abstract class Message<N extends Node> extends Event {
         link = on;
         to = receiver;
         departAt = departure;
-        fromIncarnation = on.from.incarnation;
+        fromDrops = on.from.drops;
         toIncarnation = receiver.incarnation;
     }
 
@@ -86,7 +86,7 @@ public abstract class Message<N extends Node> extends Event {
             link.lost(this);
             return;
         }
-        if (sender.incarnation != fromIncarnation && sender.endOf(fromIncarnation) < departAt) {
+        if (sender.dropped(fromDrops, departAt)) {
             link.lost(this);
             return;
         }

@@ -34,8 +34,10 @@ public abstract class Node {
     protected final long randomKey;
 
     int incarnation;
-    /** When each incarnation but the last ended. */
-    private long[] endedAt = new long[2];
+    /** How often it has dropped what it was about to send. */
+    int drops;
+    /** And when. */
+    private long[] droppedAt = new long[2];
 
     private int downHolds;
     private int pauseHolds;
@@ -116,10 +118,8 @@ public abstract class Node {
     final void holdDown(boolean power) {
         if (downHolds++ == 0) {
             lostPower = power;
-            if (incarnation == endedAt.length) {
-                endedAt = Arrays.copyOf(endedAt, incarnation * 2);
-            }
-            endedAt[incarnation++] = world.now();
+            incarnation++;
+            dropUnsent();
             backlog.clear();
             diskBacklog.clear();
             onCrash();
@@ -132,9 +132,17 @@ public abstract class Node {
         }
     }
 
-    /** When an incarnation ended that is over. */
-    final long endOf(int over) {
-        return endedAt[over];
+    /** What was to leave later never does: the work that it waited for is lost. */
+    protected final void dropUnsent() {
+        if (drops == droppedAt.length) {
+            droppedAt = Arrays.copyOf(droppedAt, drops * 2);
+        }
+        droppedAt[drops++] = world.now();
+    }
+
+    /** Whether a message was dropped that was handed over after so many drops, to leave at a time. */
+    final boolean dropped(int before, long departAt) {
+        return drops != before && droppedAt[before] < departAt;
     }
 
     final void holdStill() {

@@ -236,7 +236,7 @@ class ExplorationTest {
     void aCopyThatStaysBehindIsAFinding() throws Exception {
         LivenessWatch watch = new LivenessWatch(Checked.read(SLOW));
         assertThat(watch.stuck(Waiting.NOBODY)).isEmpty();
-        assertThat(watch.stuck(new Waiting(List.of(), List.of("crossbar.us-east-1a"), true))
+        assertThat(watch.stuck(new Waiting(List.of(), List.of("crossbar.us-east-1a"), true, false))
                         .orElseThrow()
                         .kind())
                 .isEqualTo("liveness/lags");

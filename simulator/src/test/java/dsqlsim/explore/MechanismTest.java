@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.WorkloadResult;
@@ -51,6 +52,7 @@ class MechanismTest {
                 "asks-again",
                 "answer-to-an-earlier-life",
                 "fetched-in-an-earlier-life",
+                "followed-while-evicted",
                 "old-snapshot-returns",
                 "stream-before-the-news",
                 "forgets-after-a-gap",
@@ -129,6 +131,39 @@ class MechanismTest {
         RunResult result = run(read(name, List.of()));
         assertThat(result.safety()).noneMatch(each -> each.verdict() == SafetyVerdict.VIOLATED);
         assertThat(result.workloads().get(0).transactions().succeeded()).isGreaterThan(least);
+    }
+
+    /** The same while one thing stays away, for the users of the last workload. */
+    @ParameterizedTest
+    @CsvSource({
+        "fetches-from-the-dead, 370",
+        "needed-without-a-snapshot, 800",
+        "needed-for-one-shard, 650",
+        "candidates-of-old-members, 1100",
+        "last-acknowledgement-lost, 800"
+    })
+    void theRestGoesOn(String name, long least) throws Exception {
+        RunResult result = run(read(name, List.of()));
+        assertThat(result.safety()).noneMatch(each -> each.verdict() == SafetyVerdict.VIOLATED);
+        assertThat(Iterables.getLast(result.workloads()).transactions().succeeded())
+                .isGreaterThan(least);
+    }
+
+    @Test
+    void aLostDiskAcknowledgesNothingThatItWasWriting() throws Exception {
+        assertThat(run(read("lost-while-it-adopts", List.of()))
+                        .workloads()
+                        .get(0)
+                        .latency()
+                        .get("commit")
+                        .max())
+                .isLessThan(1);
+    }
+
+    @Test
+    void aRegionIsNotVotedInWhileItsLogIsOnTheWay() throws Exception {
+        assertThat(run(read("log-on-its-way", List.of())).events())
+                .noneMatch(each -> each.type().equals("readmitted"));
     }
 
     @Test

@@ -80,7 +80,7 @@ final class Acknowledgements {
             awaitingClock.poll();
             long now = world.now();
             self.rule(self.clock.usable(), "acknowledges-by-a-usable-clock");
-            self.atLeast(earliest, next.entry.timestamp + 1, "acknowledges-what-is-past");
+
             world.observer().commitWaited(self.shard, next.durableAt - next.appendedAt, now - next.durableAt, now);
             answer(next);
         }
@@ -92,6 +92,7 @@ final class Acknowledgements {
             return;
         }
         self.atLeast(leader.durable(), pending.entry.sequence, "acknowledges-what-is-durable");
+        self.atLeast(self.clock.earliest(), pending.entry.timestamp + 1, "acknowledges-what-is-past");
         boolean past = pending.entry.timestamp < world.now();
         self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
         noteFirst();

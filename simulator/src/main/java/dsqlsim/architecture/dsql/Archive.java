@@ -56,7 +56,7 @@ final class Archive {
     }
 
     /** A region that was away, or whose storage stood still for long, takes another region's snapshot, for its own has a gap. */
-    private void goOnFrom(Archive newer) {
+    void goOnFrom(Archive newer) {
         if (newer == this || newer.complete <= complete && usable()) {
             return;
         }

@@ -79,6 +79,11 @@ final class ControlPlane extends DsqlNode {
         return world.now() - heardAt[other] <= config.detect;
     }
 
+    /** Whether its region turns clients away. */
+    boolean refuses() {
+        return refusing;
+    }
+
     /** When it learned of the present membership. */
     long knowsSince() {
         return knowsSince;
@@ -101,6 +106,10 @@ final class ControlPlane extends DsqlNode {
 
     private void beat() {
         considerSleep();
+        if (membership.evicted() == region && layout.known.hasGap(region)) {
+            // It may be voted in, and be left alone, before any stream moves again.
+            layout.archives[region].goOnFrom(layout.known.newestArchive(this));
+        }
         caughtUp = isComplete();
         for (ControlPlane each : layout.controlPlanes) {
             if (each != this) {
@@ -359,7 +368,7 @@ final class ControlPlane extends DsqlNode {
         if (readmission.isDue(heardAt[gone])) {
             rule(membership.confirmed(), "returns-when-it-knows-it-was-out");
             rule(
-                    layout.evidence.hasCaughtUp(membership) || !layout.known.leadsAll(region),
+                    layout.evidence.hasCaughtUp(membership) || layout.known.leaderless(region) != 0,
                     "returns-caught-up-or-needed");
             Membership whole = new Membership(own.next(-1), -1, false);
             own.cast(whole);

@@ -270,9 +270,10 @@ final class Crossbar extends DsqlNode {
                 for (Journal each : members) {
                     send(each, new Fetch(this, 0, feed.passed(), fetches++));
                 }
-            } else if (feed.holder() >= 0) {
-                rule(feed.isCurrent(feed.holder()), "fetches-from-the-newest-log");
-                send(members[feed.holder()], new Fetch(this, feed.certain() + 1, feed.passed(), fetches++));
+            } else {
+                int holder = feed.nextHolder();
+                rule(feed.isCurrent(holder), "fetches-from-the-newest-log");
+                send(members[holder], new Fetch(this, feed.certain() + 1, feed.passed(), fetches++));
             }
             fetchTimer.ensure(FETCH_AGAIN);
         }

@@ -12,6 +12,7 @@ import dsqlsim.architecture.dsql.JournalMessages.AppendedAtHead;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAlive;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAliveDone;
 import dsqlsim.architecture.dsql.JournalMessages.Promise;
+import dsqlsim.architecture.dsql.MembershipMessages.MembershipNews;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.World;
@@ -126,7 +127,12 @@ final class Journal extends DsqlNode {
 
     /** Whether it follows a leader that it hears, and holds all that is settled. */
     boolean caughtUp() {
-        return up() && !paused() && !learner && world.now() - heardAt < config.detect && log.last() >= settled;
+        return up()
+                && !paused()
+                && !adopting()
+                && !learner
+                && world.now() - heardAt < config.detect
+                && log.last() >= settled;
     }
 
     void scaleDiskSlowness(double factor) {
@@ -376,7 +382,8 @@ final class Journal extends DsqlNode {
             return;
         }
         if (m.membershipEpoch < membership.epoch()) {
-            return; // It comes late, or from one who is about to hear that the members have changed.
+            send(m.candidate, new MembershipNews(membership)); // Its own control plane may be down.
+            return;
         }
         boolean mine = m.epoch == grantedEpoch && m.candidate.id == grantedTo && m.incarnation == grantedIncarnation;
         boolean twice = config.bug(PlantedBug.EPOCH_GRANTED_TWICE) && m.epoch == grantedEpoch;
@@ -568,6 +575,8 @@ final class Journal extends DsqlNode {
 
     /** The disk is gone: from now a learner, until a serving leader has handed it everything. */
     void loseDisk() {
+        dropUnsent();
+        diskFreeAt = world.now();
         log = new Log();
         earlier.clear();
         adoptedAt = world.now();

@@ -30,6 +30,10 @@ final class JournalFeed {
 
     private long passedOver = -1;
     private boolean late;
+    /** The replica that was asked last for entries, and after which. */
+    private int asked = -1;
+
+    private long askedAfter;
 
     /** Bodies of the entries after {@link #certain}, by sequence modulo the array's length. */
     private Entry[] window = new Entry[64];
@@ -273,13 +277,31 @@ final class JournalFeed {
         return next == null || next.sequence != certain + 1;
     }
 
-    /** A replica that holds what this feed lacks, or -1. */
-    int holder() {
+    /** The replica to ask for what a {@linkplain #hungry hungry} feed lacks: the one that holds most, and while nothing comes the others in turn. */
+    int nextHolder() {
+        asked = askedAfter == certain && asked >= 0 ? holderAfter(asked) : bestHolder();
+        askedAfter = certain;
+        return asked;
+    }
+
+    private int holderAfter(int member) {
+        for (int i = 1; i < reportedLast.length; i++) {
+            int next = (member + i) % reportedLast.length;
+            if (isHolder(next)) {
+                return next;
+            }
+        }
+        return member;
+    }
+
+    private boolean isHolder(int member) {
+        return reportedEpoch[member] == epoch && reportedLast[member] > certain;
+    }
+
+    private int bestHolder() {
         int best = -1;
         for (int i = 0; i < reportedLast.length; i++) {
-            if (reportedEpoch[i] == epoch
-                    && reportedLast[i] > certain
-                    && (best < 0 || reportedLast[i] > reportedLast[best])) {
+            if (isHolder(i) && (best < 0 || reportedLast[i] > reportedLast[best])) {
                 best = i;
             }
         }

@@ -211,6 +211,12 @@ final class Leader {
         }
     }
 
+    private void serveIfFollowed() {
+        if (!serving && followers.adoptions() >= config.quorum) {
+            serve();
+        }
+    }
+
     private void serve() {
         self.atLeast(followers.adoptions(), config.quorum, "serves-with-a-quorum");
         self.atLeast(self.layout().evidence.followers(self.shard, epoch), config.quorum, "serves-who-follow-it");
@@ -264,9 +270,7 @@ final class Leader {
         if (last < log.last()) {
             followers.resend(this, members[member], last);
         }
-        if (!serving && followers.adoptions() >= config.quorum) {
-            serve();
-        }
+        serveIfFollowed();
         advance();
         certifier.retry();
     }
@@ -296,6 +300,7 @@ final class Leader {
             self.stepDown("its region was voted out");
             return;
         }
+        serveIfFollowed(); // A replica that took its log over while it was out counts now.
         advance();
         advanceLease();
         for (Journal each : members) {
@@ -447,13 +452,21 @@ final class Leader {
             followers.granted[i] = m.lowered ? m.granted : Math.max(followers.granted[i], m.granted);
             advanceLease();
         }
-        if (followers.adopted[i]
-                && m.last < log.last()
-                && m.last == followers.lastSeen[i]
-                && acknowledgements.appendedBefore(m.last + 1, m.sentAt)) {
-            followers.resend(this, members[i], m.last);
+        if (followers.adopted[i] && m.last == followers.lastSeen[i]) {
+            repair(m);
         }
         followers.lastSeen[i] = m.last;
+    }
+
+    /** A replica's log has not grown since its last answer: an append may have been lost, or the acknowledgement of the last. */
+    private void repair(KeepAliveDone m) {
+        if (m.last < log.last() && acknowledgements.appendedBefore(m.last + 1, m.sentAt)) {
+            followers.resend(this, members[m.member], m.last);
+        } else if (followers.acknowledged[m.member] < m.last
+                && durable < m.last
+                && acknowledgements.appendedBefore(m.last, m.sentAt - config.electionMin)) {
+            followers.resend(this, members[m.member], m.last - 1);
+        }
     }
 
     private void advanceLease() {
@@ -471,6 +484,7 @@ final class Leader {
     void audit() {
         self.rule(keepAliveTimer.isSet(), "sends-keep-alives");
         self.rule(self.membership().counts(self.region) || !config.eviction, "serves-as-a-member");
+        self.rule(serving || followers.adoptions() < config.quorum, "serves-once-a-quorum-follows");
         followers.audit(epoch);
         acknowledgements.audit();
         promising.audit();

@@ -130,33 +130,33 @@ final class LocalKnowledge {
         return true;
     }
 
-    /** Whether each of a region's journal replicas could vote now. */
-    boolean journalsVote(int region) {
+    /** The shards whose journal replica in a region could vote now, one bit each. */
+    long voting(int region) {
+        long shards = 0;
         for (Journal[] shard : layout.journals) {
             for (Journal each : shard) {
-                if (each.region == region && (!each.up() || each.paused() || each.adopting())) {
-                    return false;
+                if (each.region == region && each.up() && !each.paused() && !each.adopting() && !each.learner()) {
+                    shards |= 1L << each.shard;
                 }
             }
         }
-        return journalsCount(region);
+        return shards;
     }
 
-    /** Whether every shard has a leader in a region that a quorum follows. */
-    boolean leadsAll(int region) {
+    /** The shards without a leader in a region that a quorum follows, one bit each. */
+    long leaderless(int region) {
+        long shards = -1L >>> Long.SIZE - layout.shards;
         for (Adjudicator[] shard : layout.adjudicators) {
-            boolean led = false;
             for (Adjudicator each : shard) {
-                led |= each.region == region
+                if (each.region == region
                         && !each.paused()
                         && each.leader() != null
-                        && each.leader().hasQuorum();
-            }
-            if (!led) {
-                return false;
+                        && each.leader().hasQuorum()) {
+                    shards &= ~(1L << each.shard);
+                }
             }
         }
-        return true;
+        return shards;
     }
 
     /** By shard: who of a region should lead it now, the preferred adjudicator or another that is up; null where another region should. */
@@ -335,6 +335,18 @@ final class LocalKnowledge {
             }
         }
         return newest;
+    }
+
+    /** Whether journals have dropped what a region's snapshot lacks, as they may while it is voted out. */
+    boolean hasGap(int region) {
+        for (Journal[] shard : layout.journals) {
+            for (Journal each : shard) {
+                if (each.log().droppedThrough() > layout.archives[region].complete()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Whether a node could read from another region now, whose control plane stands for it. */

@@ -14,8 +14,8 @@ final class MembershipMessages {
         final long echo;
         final Membership membership;
         final boolean caughtUp;
-        /** Whether all journal replicas of its region could vote for a leader. */
-        final boolean mayVote;
+        /** The shards whose replica in its region could vote for a leader, one bit each. */
+        final long voting;
         /** By shard: the standby of the sender's region that should lead it; null where none should. */
         final Adjudicator[] heirs;
 
@@ -31,7 +31,7 @@ final class MembershipMessages {
             this.echo = echo;
             this.membership = membership;
             this.caughtUp = caughtUp;
-            this.mayVote = sender.layout().known.journalsVote(sender.region);
+            this.voting = sender.layout().known.voting(sender.region);
             this.heirs = heirs;
         }
 

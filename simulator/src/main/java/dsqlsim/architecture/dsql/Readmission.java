@@ -13,7 +13,7 @@ final class Readmission {
     private long stableSince = -1;
     private long allLedAt;
     private boolean caughtUp;
-    private boolean mayVote;
+    private long voting;
 
     Readmission(ControlPlane self) {
         this.self = self;
@@ -24,12 +24,12 @@ final class Readmission {
     void beginAnew() {
         stableSince = -1;
         caughtUp = false;
-        mayVote = false;
+        voting = 0;
     }
 
     void learn(Heartbeat ofTheEvicted) {
         caughtUp = ofTheEvicted.caughtUp;
-        mayVote = ofTheEvicted.mayVote;
+        voting = ofTheEvicted.voting;
     }
 
     /** Asked with every heartbeat while a region is out, which was last heard at a time. */
@@ -39,13 +39,15 @@ final class Readmission {
             stableSince = -1;
             return false;
         }
-        if (stableSince < 0 || self.layout().known.leadsAll(self.region)) {
+        long leaderless = self.layout().known.leaderless(self.region);
+        if (stableSince < 0 || leaderless == 0) {
             allLedAt = now;
         }
         if (stableSince < 0) {
             stableSince = now;
         }
-        boolean needed = mayVote && now - allLedAt >= Math.max(config.stableTime, config.detect + config.electionMax);
+        boolean needed = (leaderless & ~voting) == 0
+                && now - allLedAt >= Math.max(config.stableTime, config.detect + config.electionMax);
         return needed || caughtUp && now - stableSince >= config.stableTime;
     }
 }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Says who waits for whom at this moment, and whether the quorums that are there allow it to go on: for runs that stand still. */
 final class Standstill {
@@ -28,13 +30,14 @@ final class Standstill {
             standstill.shard(shard);
         }
         standstill.parts();
+        standstill.hosts();
         standstill.streams();
         standstill.storage();
         standstill.snapshots();
-        return new Waiting(standstill.sentences, standstill.lagging, standstill.possible);
+        return new Waiting(standstill.sentences, standstill.lagging, standstill.possible, standstill.stalled());
     }
 
-    /** The shards with too few voters left to elect a leader, or to confirm a learner. */
+    /** The shards with too few voters left to elect a leader, or to confirm a learner; and a region that is left without all data. */
     static List<String> forGood(Layout layout) {
         List<String> stopped = new ArrayList<>();
         for (int shard = 0; shard < layout.shards; shard++) {
@@ -47,6 +50,18 @@ final class Standstill {
             if (!taught && voters < layout.config.quorum) {
                 stopped.add("shard " + shard + " has stopped for good: " + learners + " of its " + layout.members()
                         + " journal replicas have to learn their log anew, and the rest are too few to vouch for it");
+            }
+        }
+        for (int region = 0; region < layout.fullRegions; region++) {
+            ControlPlane plane = layout.controlPlanes[region];
+            boolean alone = IntStream.range(0, layout.fullRegions)
+                            .filter(each -> layout.controlPlanes[each].up())
+                            .count()
+                    == 1;
+            if (alone && plane.up() && layout.known.hasGap(region)) {
+                stopped.add(
+                        layout.geography.regionName(region)
+                                + " can't go on alone: journals dropped commits while it was away, and only the other region has them");
             }
         }
         return stopped;
@@ -78,7 +93,7 @@ final class Standstill {
             ControlPlane plane = layout.controlPlanes[region];
             for (DsqlNode each : layout.partsOf(region)) {
                 boolean old = each.membership().epoch() < plane.membership().epoch();
-                if (old && each.up() && !each.paused() && plane.knowsSince() < now - BEHIND) {
+                if (old && runs(each) && plane.knowsSince() < now - BEHIND) {
                     lagging.add(each.name);
                     say(
                             "%s does not know of membership epoch %d",
@@ -86,6 +101,63 @@ final class Standstill {
                 }
             }
         }
+    }
+
+    /** Query processors that turn clients away a second after their region was voted in. */
+    private void hosts() {
+        for (int region = 0; region < layout.hosts.length; region++) {
+            ControlPlane plane = layout.controlPlanes[region];
+            for (QueryProcessor each :
+                    Stream.of(layout.hosts[region]).flatMap(Stream::of).toList()) {
+                if (runs(each) && each.refusing() && !plane.refuses() && plane.knowsSince() < now - BEHIND) {
+                    lagging.add(each.name);
+                    say("%s turns clients away, and its region does not", each.name);
+                }
+            }
+        }
+    }
+
+    // ---- while something stays away
+
+    private boolean stalled() {
+        return IntStream.range(0, layout.fullRegions).noneMatch(this::isUpToDate)
+                && IntStream.range(0, layout.fullRegions).anyMatch(this::isWhole)
+                && Stream.of(layout.journals).allMatch(this::hasQuorum);
+    }
+
+    private boolean isUpToDate(int region) {
+        return Stream.of(layout.storage)
+                .allMatch(partition -> Stream.of(partition[region])
+                        .anyMatch(each -> each.serves() && each.watermark() > now - BEHIND));
+    }
+
+    /** Whether a region is a member that has all data, and all of whose parts run in some zone. */
+    private boolean isWhole(int region) {
+        return isMember(region)
+                && !layout.known.hasGap(region)
+                && Stream.of(layout.crossbars[region])
+                        .anyMatch(crossbar -> runs(crossbar)
+                                && layout.partsOf(region).stream()
+                                        .filter(each -> each.zone == crossbar.zone)
+                                        .allMatch(Standstill::runs));
+    }
+
+    private boolean isMember(int region) {
+        return Stream.of(layout.controlPlanes)
+                .allMatch(each -> each.membership().counts(region));
+    }
+
+    /** A region that was voted out is voted in when it is needed, which takes all control planes. */
+    private boolean hasQuorum(Journal[] replicas) {
+        boolean readmits = Stream.of(layout.controlPlanes).allMatch(Standstill::runs);
+        return Stream.of(replicas)
+                        .filter(each -> runs(each) && !each.learner() && (readmits || isMember(each.region)))
+                        .count()
+                >= layout.config.quorum;
+    }
+
+    private static boolean runs(DsqlNode node) {
+        return node.up() && !node.paused();
     }
 
     // ---- shards
@@ -125,7 +197,7 @@ final class Standstill {
             long next = each.log().last() + 1;
             boolean behind = next <= leader.durable()
                     && (next < leader.log().first() || leader.log().at(next).timestamp < now - BEHIND);
-            if (each.up() && !each.paused() && (each.learner() || behind)) {
+            if (runs(each) && (each.learner() || behind)) {
                 lagging.add(each.name);
                 say("%s %s", each.name, each.learner() ? "has not learned its log anew" : "lacks entries of its log");
             }
@@ -156,7 +228,7 @@ final class Standstill {
         int needed = layout.config.quorum;
         // A region that was voted out is voted in again when it is needed.
         long voters = Arrays.stream(layout.journals[shard])
-                .filter(each -> each.up() && !each.paused() && !each.learner())
+                .filter(each -> runs(each) && !each.learner())
                 .count();
         possible &= voters >= needed;
         return able + " of " + layout.journals[shard].length + " replicas can answer and " + needed
