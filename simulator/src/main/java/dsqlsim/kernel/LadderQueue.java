@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * <p>A ladder queue (Tang, Goh and Thng 2005). What is far away lies unsorted in {@code far}. What is nearer lies in buckets of
  * rungs, each rung the subdivision of one bucket of the rung above. Only the bucket that is due is sorted, into {@code due}.
  * What is due at this very instant needs no sorting at all: it was scheduled later than all else of this instant and waits in
- * {@code immediate}, first in, first out.
+ * {@code immediate}, first in, first out. And what is due soon goes into a {@link TimingWheel}, if that takes it.
  */
 final class LadderQueue {
     /** A bucket with more events than this is cut into a rung of its own. */
@@ -20,6 +20,7 @@ final class LadderQueue {
 
     private final Slots slots;
     private final SortedRun due;
+    private final TimingWheel wheel;
     private Rung[] rungs = new Rung[0];
     private int depth;
 
@@ -35,6 +36,7 @@ final class LadderQueue {
     LadderQueue(Slots slots) {
         this.slots = slots;
         this.due = new SortedRun(slots);
+        this.wheel = new TimingWheel(slots);
     }
 
     /** Adds a slot that is due now and ranks behind everything that is pending. */
@@ -46,6 +48,13 @@ final class LadderQueue {
             slots.next[immediateLast] = slot;
         }
         immediateLast = slot;
+    }
+
+    /** Adds a slot that is due after now and ranks behind everything that is pending, of which there is little. */
+    void addAmongFew(int slot, long time, long now) {
+        if (!wheel.offer(slot, time, now)) {
+            add(slot);
+        }
     }
 
     /** Adds a slot; its time is not before that of the slot polled last. */
@@ -70,11 +79,17 @@ final class LadderQueue {
 
     /** Takes the first slot that is due at or before the horizon, or returns 0. {@code now} is the time of the slot polled last. */
     int poll(long now, long horizon) {
-        boolean any = due.count() != 0 || refill();
-        if (immediate != 0 && (!any || due.firstTime() > now)) {
+        long inLadder = due.count() != 0 || refill() ? due.firstTime() : Long.MAX_VALUE;
+        long inWheel = wheel.firstTime();
+        long next = Math.min(inLadder, inWheel);
+        if (immediate != 0 && next > now) {
             return pollImmediate(now, horizon);
         }
-        return any && due.firstTime() <= horizon ? due.removeFirst() : 0;
+        if (next > Math.min(horizon, Simulation.LAST_NANOS)) {
+            return 0;
+        }
+        boolean fromWheel = inWheel < inLadder || inWheel == inLadder && !due.startsBefore(wheel.first());
+        return fromWheel ? wheel.removeFirst() : due.removeFirst();
     }
 
     private int pollImmediate(long now, long horizon) {
@@ -307,6 +322,10 @@ final class LadderQueue {
         /** When the last event of the run is due; only if there is one. */
         long lastTime() {
             return time[0];
+        }
+
+        boolean startsBefore(int other) {
+            return isEarlier(count - 1, slots.time[other], other);
         }
 
         int removeFirst() {

@@ -13,6 +13,9 @@ public final class Simulation {
     /** The end of time, 146 years: far enough from the range of {@code long} for sums of two times. */
     public static final long LAST_NANOS = 1L << 62;
 
+    /** Up to so many pending events the near future is seldom crowded. */
+    private static final int FEW = 900;
+
     final Slots slots = new Slots();
     private final LadderQueue queue = new LadderQueue(slots);
     private final long seed;
@@ -45,6 +48,8 @@ public final class Simulation {
         int slot = reserve(timeNanos, event);
         if (timeNanos == now) {
             queue.addImmediate(slot);
+        } else if (pending < FEW) {
+            queue.addAmongFew(slot, timeNanos, now);
         } else {
             queue.add(slot);
         }
