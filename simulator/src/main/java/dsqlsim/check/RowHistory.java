@@ -21,16 +21,31 @@ final class RowHistory {
     static final long KEPT_NANOS = 30_000_000_000L;
 
     private static final int NEARBY = 16;
+    /** So many versions are in the cache anyway. */
+    private static final int CACHED = 4096;
 
     /** By row: the newest version. */
     private final RowTable newest = new RowTable(1);
 
     private final CommittedVersions versions = new CommittedVersions();
     private final IntQueue replaced = new IntQueue();
+    /** Keeps the compiler from leaving out {@link #prefetch}. */
+    long prefetched;
 
     /** The newest version of a row, or {@link #NONE}. */
     int newest(int rowNumber) {
         return (int) newest.get(rowNumber);
+    }
+
+    /** Brings the newest versions of rows into the processor's cache: asked for together, they take the time of one. */
+    void prefetch(int[] rowNumbers) {
+        if (versions.size() > CACHED) {
+            long sum = 0;
+            for (int row : rowNumbers) {
+                sum += timestamp(newest(row));
+            }
+            prefetched = sum;
+        }
     }
 
     /** The first row from a number on that has a version, or -1. */
@@ -111,11 +126,12 @@ final class RowHistory {
     int again(int node) {
         int down = older(node);
         int up = newer(node);
+        long start = start(node); // None of its versions is older.
         for (int steps = 1; steps <= NEARBY && (down > NONE || up > NONE); steps++) {
             if (down > NONE && writer(down) == writer(node) || up > NONE && writer(up) == writer(node)) {
                 return steps;
             }
-            down = down > NONE ? older(down) : NONE;
+            down = down > NONE && timestamp(down) >= start ? older(down) : NONE;
             up = up > NONE ? newer(up) : NONE;
         }
         return 0;

@@ -60,6 +60,7 @@ final class SnapshotIsolation implements Checker {
     @Override
     public void decided(int shard, long sequence, long timestamp, long attempt, int[] written, long now) {
         decisions = true;
+        rows.prefetch(written);
         for (int row : written) {
             add(row, timestamp, attempt, now);
         }
@@ -74,6 +75,7 @@ final class SnapshotIsolation implements Checker {
             return;
         }
         findings.examined();
+        rows.prefetch(attempt.plan.rows);
         if (RowHistory.wrote(attempt)) {
             wrote(attempt);
             skew.committed(attempt);

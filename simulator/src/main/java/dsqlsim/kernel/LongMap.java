@@ -7,12 +7,13 @@ public final class LongMap {
     /** The answer of {@link #get} and {@link #remove} for a key that is not there. Values must differ from it. */
     public static final long ABSENT = Long.MIN_VALUE;
 
-    private long[] keys = new long[64];
-    private long[] values = new long[64];
+    /** Each key, and beside it its value: one cache line has both. */
+    private long[] cells = new long[128];
+
     private int size;
 
     public LongMap() {
-        Arrays.fill(values, ABSENT);
+        Arrays.fill(cells, ABSENT);
     }
 
     public int size() {
@@ -20,7 +21,7 @@ public final class LongMap {
     }
 
     public long get(long key) {
-        return values[find(key)];
+        return cells[find(key) + 1];
     }
 
     public boolean contains(long key) {
@@ -30,12 +31,12 @@ public final class LongMap {
     /** Sets the value of a key. */
     public void put(long key, long value) {
         int slot = find(key);
-        if (values[slot] == ABSENT) {
-            keys[slot] = key;
+        if (cells[slot + 1] == ABSENT) {
+            cells[slot] = key;
             size++;
         }
-        values[slot] = value;
-        if (2 * size > keys.length) {
+        cells[slot + 1] = value;
+        if (4 * size > cells.length) {
             grow();
         }
     }
@@ -43,7 +44,7 @@ public final class LongMap {
     /** Takes a key out and answers its value. */
     public long remove(long key) {
         int slot = find(key);
-        long value = values[slot];
+        long value = cells[slot + 1];
         if (value != ABSENT) {
             size--;
             close(slot);
@@ -52,49 +53,45 @@ public final class LongMap {
     }
 
     public void clear() {
-        Arrays.fill(values, ABSENT);
+        Arrays.fill(cells, ABSENT);
         size = 0;
     }
 
     private int find(long key) {
-        int mask = keys.length - 1;
+        int mask = cells.length - 1;
         int slot = home(key);
-        while (values[slot] != ABSENT && keys[slot] != key) {
-            slot = slot + 1 & mask;
+        while (cells[slot + 1] != ABSENT && cells[slot] != key) {
+            slot = slot + 2 & mask;
         }
         return slot;
     }
 
     private int home(long key) {
         long mixed = key * 0x9E3779B97F4A7C15L;
-        return (int) (mixed >>> 32) & keys.length - 1;
+        return (int) (mixed >>> 32) & cells.length - 2;
     }
 
     /** Empties a slot and moves back what had been pushed past it. */
     private void close(int slot) {
-        int mask = keys.length - 1;
+        int mask = cells.length - 1;
         int hole = slot;
-        for (int i = slot + 1 & mask; values[i] != ABSENT; i = i + 1 & mask) {
-            if ((i - home(keys[i]) & mask) >= (i - hole & mask)) {
-                keys[hole] = keys[i];
-                values[hole] = values[i];
+        for (int i = slot + 2 & mask; cells[i + 1] != ABSENT; i = i + 2 & mask) {
+            if ((i - home(cells[i]) & mask) >= (i - hole & mask)) {
+                cells[hole] = cells[i];
+                cells[hole + 1] = cells[i + 1];
                 hole = i;
             }
         }
-        values[hole] = ABSENT;
+        cells[hole + 1] = ABSENT;
     }
 
     private void grow() {
-        long[] oldKeys = keys;
-        long[] oldValues = values;
-        keys = new long[2 * oldKeys.length];
-        values = new long[keys.length];
-        Arrays.fill(values, ABSENT);
-        for (int i = 0; i < oldKeys.length; i++) {
-            if (oldValues[i] != ABSENT) {
-                int slot = find(oldKeys[i]);
-                keys[slot] = oldKeys[i];
-                values[slot] = oldValues[i];
+        long[] old = cells;
+        cells = new long[2 * old.length];
+        clear();
+        for (int i = 0; i < old.length; i += 2) {
+            if (old[i + 1] != ABSENT) {
+                put(old[i], old[i + 1]);
             }
         }
     }

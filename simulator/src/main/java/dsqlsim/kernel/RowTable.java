@@ -17,6 +17,11 @@ public final class RowTable {
     /** So many rows of a page are listed at most. */
     private static final int LISTED = PAGE / 8;
 
+    /** All rows become one array when one in so many is used, unless they are more than so many. */
+    private static final int DENSE_FROM = 64;
+
+    private static final int DENSE_MAX = 1 << 22;
+
     private static final int GROUP_BITS = 5;
     private static final int KEY = 63 - PAGE_BITS;
     private static final long NUMBER = (1L << KEY) - 1;
@@ -24,7 +29,15 @@ public final class RowTable {
     private static final long UNUSED = Long.MAX_VALUE;
 
     private final int width;
+    /** All rows below {@link #denseRows}, one after the other. */
+    private long[] dense = {};
+
+    private int denseRows;
+    /** The others, by page; how many pages there are up to the last one, and how many rows were listed in them. */
     private long[][] pages = new long[16][];
+
+    private int pageCount;
+    private int listed;
     /** That of the row that was found or reached last. */
     private long[] page;
 
@@ -36,6 +49,10 @@ public final class RowTable {
     /** Another table with the same numbers. */
     public RowTable copy() {
         RowTable copy = new RowTable(width);
+        copy.dense = dense.clone();
+        copy.denseRows = denseRows;
+        copy.pageCount = pageCount;
+        copy.listed = listed;
         copy.pages = pages.clone();
         for (int i = 0; i < pages.length; i++) {
             copy.pages[i] = pages[i] == null ? null : pages[i].clone();
@@ -45,6 +62,10 @@ public final class RowTable {
 
     /** The first number of a row. */
     public long get(int row) {
+        return row < denseRows ? dense[width * row] : getInPage(row);
+    }
+
+    private long getInPage(int row) {
         int number = row >>> PAGE_BITS;
         long[] in = number < pages.length ? pages[number] : null;
         int place = in == null ? NOWHERE : search(in, row & PAGE - 1);
@@ -53,6 +74,15 @@ public final class RowTable {
 
     /** Where the numbers of a row stand until another is looked for, or {@link #NOWHERE}. */
     public int find(int row) {
+        return row < denseRows ? inDense(row) : findInPage(row);
+    }
+
+    private int inDense(int row) {
+        page = dense;
+        return width * row;
+    }
+
+    private int findInPage(int row) {
         int number = row >>> PAGE_BITS;
         page = number < pages.length ? pages[number] : null;
         return page == null ? NOWHERE : Math.max(NOWHERE, search(page, row & PAGE - 1));
@@ -60,7 +90,16 @@ public final class RowTable {
 
     /** The same; a row of which nothing has been set gets its place now. */
     public int reach(int row) {
+        return row < denseRows ? inDense(row) : reachInPage(row);
+    }
+
+    private int reachInPage(int row) {
         int number = row >>> PAGE_BITS;
+        pageCount = Math.max(pageCount, number + 1);
+        if (pageCount <= DENSE_MAX / PAGE && listed >= pageCount * (PAGE / DENSE_FROM)) {
+            joinPages();
+            return inDense(row);
+        }
         if (number >= pages.length) {
             pages = Arrays.copyOf(pages, Math.max(number + 1, 2 * pages.length));
         }
@@ -70,6 +109,21 @@ public final class RowTable {
         page = pages[number];
         int place = search(page, row & PAGE - 1);
         return place >= 0 ? place : insert(number, -1 - place, row & PAGE - 1);
+    }
+
+    private void joinPages() {
+        denseRows = pageCount * PAGE;
+        dense = Arrays.copyOf(dense, width * denseRows);
+        for (int number = 0; number < pages.length; number++) {
+            long[] in = pages[number];
+            for (int i = 0; in != null && i < in.length && in[i] != UNUSED; i += width) {
+                int place = width * (number << PAGE_BITS | (int) (in[i] >>> KEY));
+                System.arraycopy(in, i, dense, place, width);
+                dense[place] &= NUMBER;
+            }
+        }
+        Arrays.fill(pages, null);
+        listed = 0;
     }
 
     /** The first number at a place that was found. */
@@ -94,6 +148,15 @@ public final class RowTable {
 
     /** The first row from one on whose first number is not 0, or -1. */
     public int next(int from) {
+        for (int row = from; row < denseRows; row++) {
+            if (dense[width * row] != 0) {
+                return row;
+            }
+        }
+        return nextInPage(Math.max(from, denseRows));
+    }
+
+    private int nextInPage(int from) {
         for (int number = from >>> PAGE_BITS; number < pages.length; number++) {
             long[] in = pages[number];
             if (in != null) {
@@ -114,12 +177,24 @@ public final class RowTable {
      * share all but the last five bits with it.
      */
     public void forget(int which, long below) {
+        for (int from = 0; from < dense.length; from += width << GROUP_BITS) {
+            forgetDense(from, from + (width << GROUP_BITS), which, below);
+        }
         long[] kept = new long[width * PAGE];
         for (int number = 0; number < pages.length; number++) {
             if (pages[number] != null) {
                 pages[number] = without(pages[number], which, below, kept);
             }
         }
+    }
+
+    private void forgetDense(int from, int to, int which, long below) {
+        for (int i = from; i < to; i += width) {
+            if (dense[i] != 0 && dense[i + which] >= below) {
+                return;
+            }
+        }
+        Arrays.fill(dense, from, to, 0);
     }
 
     private long[] without(long[] old, int which, long below, long[] kept) {
@@ -174,6 +249,7 @@ public final class RowTable {
     }
 
     private int insert(int number, int place, int key) {
+        listed++;
         int length = page.length;
         if (page[length - width] != UNUSED) {
             if (length >= width * LISTED) {

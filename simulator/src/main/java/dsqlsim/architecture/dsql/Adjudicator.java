@@ -147,7 +147,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
 
     /** Leads from the start of the run: the journal was founded with this leader. */
     void leadFromStart(long lease) {
-        table = new ConflictTable();
+        table = new ConflictTable(layout.shards);
         leader = new Leader(this, 1, new Log(), 0, 0);
         leadership = Leadership.ADOPTS;
         leader.foundedWith(lease);
@@ -164,7 +164,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         if (leader != null) {
             stepDown("another led since");
         }
-        table = new ConflictTable();
+        table = new ConflictTable(layout.shards);
         if (config.bug(PlantedBug.REPLAY_OWN_JOURNAL_ONLY)) {
             for (long sequence = log.first(); sequence <= log.last(); sequence++) {
                 record(log.at(sequence));

@@ -9,16 +9,22 @@ final class ConflictTable {
     /** One more than the timestamp; 0 where none is known. */
     private final RowTable rows = new RowTable(1);
 
+    private final int shards;
     private long forgottenThrough = -1;
+
+    /** A table for the rows of one among so many shards. */
+    ConflictTable(int shards) {
+        this.shards = shards;
+    }
 
     /** The last commit timestamp of a row, or -1. */
     long last(int row) {
-        return rows.get(row) - 1;
+        return rows.get(row / shards) - 1;
     }
 
     /** Notes a commit, unless a later one is known. */
     void record(int row, long timestamp) {
-        int place = rows.reach(row);
+        int place = rows.reach(row / shards);
         rows.set(place, Math.max(rows.at(place), timestamp + 1));
     }
 

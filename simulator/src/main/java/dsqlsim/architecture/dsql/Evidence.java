@@ -57,7 +57,7 @@ final class Evidence {
     private long caughtUpIn;
 
     /** The last commit of each row, of all that any crossbar has merged; and up to when that is. */
-    private final ConflictTable commits = new ConflictTable();
+    private final ConflictTable commits = new ConflictTable(1);
 
     private long mergedThrough;
 
