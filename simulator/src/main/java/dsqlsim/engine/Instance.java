@@ -253,7 +253,7 @@ public abstract class Instance extends Node {
         if (writing) {
             nanos += config.writeTime.sample(draw(6, Randomness.key(attempt, statement)));
         }
-        return processors.admit(world.now(), slowed(nanos));
+        return doneAt(processors, nanos);
     }
 
     /** The bits of one of this node's own draws. */

@@ -2,6 +2,7 @@ package dsqlsim.world;
 
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.Station;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -173,12 +174,23 @@ public abstract class Node {
 
     /** A service time on this node: longer while a fault slows it. */
     protected final long slowed(long nanos) {
-        return slowness == 1 ? nanos : (long) (nanos * slowness);
+        return slowed(nanos, 1);
     }
 
-    /** How long work takes that a fault slows: what is left of it when that heals goes at the usual pace. */
-    protected final long untilHealed(long slowed, long usual) {
-        return usual + Math.min(slowed - usual, Math.max(0, slowUntil - world.now()));
+    /** The same for a disk that is slower by a factor of its own. */
+    protected final long slowed(long nanos, double disk) {
+        return untilHealed(nanos, slowness * disk, world.now());
+    }
+
+    /** When a piece of work is done that queues for servers, and usually takes so long. */
+    protected final long doneAt(Station servers, long nanos) {
+        long now = world.now();
+        return servers.admit(now, slowness == 1 ? nanos : untilHealed(nanos, slowness, now + servers.backlog(now)));
+    }
+
+    /** What is left of a piece of work when the fault heals that slows it goes at the usual pace. */
+    private long untilHealed(long usual, double factor, long begins) {
+        return factor == 1 ? usual : usual + Math.min((long) (usual * factor) - usual, Math.max(0, slowUntil - begins));
     }
 
     final boolean diskStalled() {

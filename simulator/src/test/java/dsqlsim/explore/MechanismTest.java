@@ -137,6 +137,10 @@ class MechanismTest {
     @ParameterizedTest
     @CsvSource({
         "fetches-from-the-dead, 370",
+        "hosts-miss-the-news, 230",
+        "slowness-heals, 3500",
+        "slow-witness-during-return, 250",
+        "journal-misses-a-readmission, 550",
         "needed-without-a-snapshot, 800",
         "needed-for-one-shard, 650",
         "candidates-of-old-members, 1100",

@@ -90,7 +90,7 @@ final class StorageCopy extends Node {
     }
 
     private void answer(LogWriter to, long about) {
-        long persist = slowed((long) (config.persist.sample(draw(1, about)) * diskSlowness));
+        long persist = slowed(config.persist.sample(draw(1, about)), diskSlowness);
         world.send(
                 this,
                 to.node(),

@@ -356,8 +356,8 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             }
             return;
         }
-        long check = slowed(config.checkTime.sample(draw(2, m.attempt)));
-        long at = check == 0 ? world.now() : station.admit(world.now(), check);
+        long check = config.checkTime.sample(draw(2, m.attempt));
+        long at = check == 0 ? world.now() : doneAt(station, check);
         at += config.voteTime.sample(draw(3, Randomness.key(m.attempt, m.round)));
         if (at == world.now()) {
             decide(m);

@@ -355,9 +355,17 @@ final class CommitMessages {
         private final Adjudicator leader;
         private final long epoch;
 
-        LeaderNews(Adjudicator leader, long epoch) {
+        private final boolean again;
+
+        LeaderNews(Adjudicator leader, long epoch, boolean again) {
             this.leader = leader;
             this.epoch = epoch;
+            this.again = again;
+        }
+
+        @Override
+        protected boolean ephemeral() {
+            return again;
         }
 
         @Override

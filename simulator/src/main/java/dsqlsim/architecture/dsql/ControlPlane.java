@@ -32,6 +32,8 @@ final class ControlPlane extends DsqlNode {
     private long awakeAt;
 
     private long knowsSince;
+    /** How far the other full region is behind: nobody can catch up further than that. */
+    private long peerLag;
 
     private boolean caughtUp;
     private boolean refusing;
@@ -164,6 +166,7 @@ final class ControlPlane extends DsqlNode {
         }
         if (other == peer()) {
             handingBack.learn(m.heirs);
+            peerLag = m.lag;
         }
         considerRefusing();
     }
@@ -378,12 +381,12 @@ final class ControlPlane extends DsqlNode {
         }
     }
 
-    /** By the region's own telemetry: its journals hold all that is settled, and every storage replica serves and is close behind the clock. */
+    /** By the region's own telemetry: its journals hold all that is settled, and every storage replica serves and is close behind the other region. */
     private boolean isComplete() {
         if (witness()) {
             return true;
         }
-        if (!layout.known.isComplete(region, clock.earliest() - CAUGHT_UP_WITHIN)) {
+        if (!layout.known.isComplete(region, clock.earliest() - peerLag - CAUGHT_UP_WITHIN)) {
             return false;
         }
         if (!caughtUp && membership.evicted() == region) {

@@ -25,6 +25,7 @@ final class Crossbar extends DsqlNode {
     private static final long FETCH_AGAIN = 50_000_000L;
     private static final long STALL = 250_000_000L;
     private static final long SWEEP_EVERY = 1_000_000_000L;
+    private static final long TELL_EVERY = 1_000_000_000L;
 
     private final JournalFeed[] feeds;
     private final int place;
@@ -104,16 +105,19 @@ final class Crossbar extends DsqlNode {
         if (m.promise.epoch > feed.leaderEpoch || feed.leader == null) {
             feed.leader = m.promise.leader;
             feed.leaderEpoch = m.promise.epoch;
-            tellHosts(feed);
+            tellHosts(feed, false);
+        } else if (feed.leaderEpoch > 1 && world.now() / TELL_EVERY > feed.toldAt / TELL_EVERY) {
+            tellHosts(feed, true); // A host may have been down, or cut off.
         }
         feed.reported(m.journal.member, m.promise.epoch, m.through);
         feed.promised(m.promise.epoch, m.promise.afterSequence, m.promise.floor);
         progress(feed);
     }
 
-    private void tellHosts(JournalFeed feed) {
+    private void tellHosts(JournalFeed feed, boolean again) {
+        feed.toldAt = world.now();
         for (QueryProcessor host : layout.hosts[region][zone]) {
-            send(host, new LeaderNews(feed.leader, feed.leaderEpoch));
+            send(host, new LeaderNews(feed.leader, feed.leaderEpoch, again));
         }
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.MembershipMessages.Membership;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Message;
 
@@ -15,14 +16,14 @@ final class ElectionMessages {
         /** A candidate that restarted is another one, which may not lead under an epoch of the one before. */
         final int incarnation;
         /** The membership that the candidate knows: one that was voted out and is back had stood while it was alone. */
-        final long membershipEpoch;
+        final Membership membership;
 
         Candidacy(Adjudicator candidate, long epoch, long handedOverFrom) {
             this.candidate = candidate;
             this.epoch = epoch;
             this.handedOverFrom = handedOverFrom;
             this.incarnation = candidate.incarnation();
-            this.membershipEpoch = candidate.membership().epoch();
+            this.membership = candidate.membership();
         }
 
         @Override
@@ -145,7 +146,7 @@ final class ElectionMessages {
         final long lease;
         final int confirms;
         /** The membership under which others confirmed that. */
-        final long membershipEpoch;
+        final Membership membership;
 
         final long attempt;
         final LossCounts losses;
@@ -158,7 +159,7 @@ final class ElectionMessages {
             this.lease = lease;
             this.confirms = confirms;
             this.losses = leader.election.losses();
-            this.membershipEpoch = leader.membership().epoch();
+            this.membership = leader.membership();
             this.attempt = attempt;
         }
 

@@ -227,8 +227,7 @@ final class Journal extends DsqlNode {
 
     /** How long one write takes: leases are words beside the log, and entries do not wait for them. */
     private long diskTime(long identity) {
-        long usual = config.persist.sample(draw(1, identity));
-        return untilHealed((long) (slowed(usual) * diskSlowness), usual);
+        return slowed(config.persist.sample(draw(1, identity)), diskSlowness);
     }
 
     private void acknowledge(Append m, long through, long at) {
@@ -378,10 +377,11 @@ final class Journal extends DsqlNode {
     // ---- election
 
     void onCandidacy(Candidacy m) {
+        onMembership(m.membership);
         if (learner || !membership.counts(m.candidate.region) && config.eviction) {
             return;
         }
-        if (m.membershipEpoch < membership.epoch()) {
+        if (m.membership.epoch() < membership.epoch()) {
             send(m.candidate, new MembershipNews(membership)); // Its own control plane may be down.
             return;
         }
@@ -398,7 +398,7 @@ final class Journal extends DsqlNode {
         }
         layout.known.granted(this);
         rule(!learner, "learners-do-not-vote");
-        atLeast(m.membershipEpoch, membership.epoch(), "votes-for-who-knows-the-members");
+        atLeast(m.membership.epoch(), membership.epoch(), "votes-for-who-knows-the-members");
         rule(mine || handedOver || !hears(m.candidate), "deposes-no-living-leader");
         rule(m.epoch > grantedEpoch || mine, "an-epoch-for-one-candidate");
         atLeast(m.epoch, logEpoch, "grants-no-epoch-below-its-log");
@@ -419,6 +419,7 @@ final class Journal extends DsqlNode {
     }
 
     void onAdopt(Adopt m) {
+        onMembership(m.membership);
 
         if (!membership.counts(m.leader.region) && config.eviction || m.epoch < grantedEpoch && config.fencing) {
             return;
@@ -429,7 +430,7 @@ final class Journal extends DsqlNode {
         heard(m.leader);
         learn(m.losses);
         // Under a later membership others may lead by now.
-        boolean confirmed = m.confirms == losses.of(member) && m.membershipEpoch >= membership.epoch();
+        boolean confirmed = m.confirms == losses.of(member) && m.membership.epoch() >= membership.epoch();
         long at = needs(m, confirmed) ? takeOver(m) : Math.max(world.now(), Math.max(adoptedAt, diskFreeAt));
         if (learner && !confirmed && !config.bug(PlantedBug.LEARNER_VOTES)) {
             send(m.leader, new Learned(member, m.epoch, losses.of(member)), at);
@@ -457,7 +458,7 @@ final class Journal extends DsqlNode {
     /** A learner is confirmed: answers when that is on disk. */
     private long countAgain(Adopt m) {
         rule(m.confirms == layout.evidence.losses(this), "is-confirmed-after-its-last-loss");
-        atLeast(m.membershipEpoch, membership.epoch(), "is-confirmed-by-present-members");
+        atLeast(m.membership.epoch(), membership.epoch(), "is-confirmed-by-present-members");
         int enough = layout.inEveryQuorum(membership);
         atLeast(layout.evidence.others(this, m.epoch), enough, "counts-again-when-others-confirm");
         layout.evidence.confirmed(this, m.epoch, m.log);

@@ -56,6 +56,8 @@ final class JournalFeed {
     Adjudicator leader;
 
     long leaderEpoch;
+    /** When the zone's query processors were told so last. */
+    long toldAt;
 
     JournalFeed(int shard, int members, int quorum) {
         this.shard = shard;

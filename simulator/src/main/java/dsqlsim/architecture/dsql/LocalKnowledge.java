@@ -80,6 +80,18 @@ final class LocalKnowledge {
         return true;
     }
 
+    /** By how much the foremost merged stream of a region is behind the clock of its control plane; 0 in a witness. */
+    long lag(ControlPlane asker) {
+        if (asker.region >= layout.fullRegions) {
+            return 0;
+        }
+        long released = 0;
+        for (Crossbar each : layout.crossbars[asker.region]) {
+            released = Math.max(released, each.released());
+        }
+        return Math.max(0, asker.clock.earliest() - released);
+    }
+
     /** Whether a region could do its work without the others: its journals are up and have their logs, and each partition is fed and served in some zone. */
     boolean couldServe(int region) {
         for (Journal[] shard : layout.journals) {

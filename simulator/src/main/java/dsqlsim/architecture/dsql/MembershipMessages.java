@@ -16,6 +16,8 @@ final class MembershipMessages {
         final boolean caughtUp;
         /** The shards whose replica in its region could vote for a leader, one bit each. */
         final long voting;
+        /** By how much its region's merged stream is behind its clock, in nanoseconds. */
+        final long lag;
         /** By shard: the standby of the sender's region that should lead it; null where none should. */
         final Adjudicator[] heirs;
 
@@ -32,6 +34,7 @@ final class MembershipMessages {
             this.membership = membership;
             this.caughtUp = caughtUp;
             this.voting = sender.layout().known.voting(sender.region);
+            this.lag = sender.layout().known.lag(sender);
             this.heirs = heirs;
         }
 

@@ -105,16 +105,16 @@ final class QueryProcessor extends DsqlNode {
     }
 
     long serviceTime(long attempt, int step) {
-        return slowed(config.statementTime.sample(draw(5, Randomness.key(attempt, step))));
+        return config.statementTime.sample(draw(5, Randomness.key(attempt, step)));
     }
 
     long writeTime(long attempt, int statement) {
-        return slowed(config.writeTime.sample(draw(6, Randomness.key(attempt, statement))));
+        return config.writeTime.sample(draw(6, Randomness.key(attempt, statement)));
     }
 
     /** How long a piece of work takes with what waits before it in the zone's pool, in nanoseconds. */
     long worksFor(long service) {
-        return pool == null ? service : pool.admit(world.now(), service) - world.now();
+        return pool == null ? slowed(service) : doneAt(pool, service) - world.now();
     }
 
     /** The zone whose replica is asked: its own, or the next one that has not just failed to answer. */

@@ -217,8 +217,8 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
                                 < Math.max(clock.earliest(), layout.evidence.mergedThrough() - config.ahead)
                                         - config.retention,
                 "keeps-versions-for-the-retention");
-        long service = slowed(config.readTime.sample(m.identity()));
-        long departure = elsewhere || service == 0 ? now : station.admit(now, service);
+        long service = config.readTime.sample(m.identity());
+        long departure = elsewhere || service == 0 ? now : doneAt(station, service);
         send(m.session.host, new ReadDone(m, this, version, elsewhere, tooOld), departure);
     }
 

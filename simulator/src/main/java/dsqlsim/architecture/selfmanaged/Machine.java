@@ -198,7 +198,7 @@ final class Machine extends Instance {
 
     private long toDisk(long lsn) {
         long persist = own.persist.sample(draw(8, Randomness.key(timeline, lsn)));
-        diskFreeAt = Math.max(diskFreeAt, world.now() + (long) (slowed(persist) * diskSlowness));
+        diskFreeAt = Math.max(diskFreeAt, world.now() + slowed(persist, diskSlowness));
         return diskFreeAt;
     }
 

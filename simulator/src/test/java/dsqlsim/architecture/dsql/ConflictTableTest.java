@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class ConflictTableTest {
-    private final ConflictTable table = new ConflictTable();
+    private final ConflictTable table = new ConflictTable(1);
 
     @Test
     void aRowNobodyWroteHasNoCommit() {
