@@ -7,10 +7,16 @@
   <description>Benchmarks of the kernel and of the whole model; built only with -Pbench.</description>
   <properties>
     <jmh.version>1.37</jmh.version>
+    <ssj.version>3.3.2</ssj.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-simulator</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
+    <dependency>
+      <groupId>ca.umontreal.iro.simul</groupId><artifactId>ssj</artifactId><version>${ssj.version}</version>
+      <!-- Its event lists alone are used. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

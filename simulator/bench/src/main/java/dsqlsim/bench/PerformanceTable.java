@@ -24,6 +24,13 @@ public final class PerformanceTable {
     private static final String NAIVE = "naive program";
     private static final String[] SCENARIOS = {"plain", "speed", "cold-rows", "many-shards", "idle", "start"};
 
+    /** The compilers that the launcher chooses for short runs, and for long ones. */
+    private static final List<String> QUICK =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1", "-XX:CompileThresholdScaling=2");
+
+    private static final List<String> OPTIMISING =
+            List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600", "-XX:MaxInlineLevel=6");
+
     private PerformanceTable() {}
 
     /** Takes the number of rounds, 3 if none is given. */
@@ -39,7 +46,8 @@ public final class PerformanceTable {
                 System.err.println("round " + (round + 1) + " of " + rounds + ": " + each.getKey());
                 each.getValue()[round] = each.getKey().equals(NAIVE)
                         ? MeasuredProcess.of(NaiveCommits.class, List.of(), "2000000")
-                        : MeasuredProcess.of(SimulatedRun.class, List.of(), each.getKey());
+                        : MeasuredProcess.of(
+                                SimulatedRun.class, isIdle(each.getKey()) ? QUICK : OPTIMISING, each.getKey());
             }
         }
         double naive = median(all.get(NAIVE));
@@ -47,9 +55,13 @@ public final class PerformanceTable {
         all.forEach((name, measured) -> System.out.println(row(name, measured, naive)));
     }
 
+    private static boolean isIdle(String name) {
+        return name.equals("idle") || name.equals("start");
+    }
+
     private static String row(String name, MeasuredProcess[] measured, double naive) {
         double perSecond = median(measured);
-        boolean idle = name.equals("idle") || name.equals("start");
+        boolean idle = isIdle(name);
         return String.format(
                 Locale.ROOT,
                 "| `%s` | %.1f s | %,.0f %s | %s |",

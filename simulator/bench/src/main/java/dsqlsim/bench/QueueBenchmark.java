@@ -19,8 +19,12 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import umontreal.ssj.simevents.Simulator;
+import umontreal.ssj.simevents.eventlist.BinaryTree;
+import umontreal.ssj.simevents.eventlist.EventList;
+import umontreal.ssj.simevents.eventlist.SplayTree;
 
-/** Nanoseconds per event of PHOLD, on the kernel and on a priority queue. */
+/** Nanoseconds per event of PHOLD, on the kernel, on a priority queue, and on two event lists of the simulator SSJ. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -35,11 +39,15 @@ public class QueueBenchmark {
 
     private PholdModel kernel;
     private PriorityQueuePhold priorityQueue;
+    private SsjPhold splayTree;
+    private SsjPhold binaryTree;
 
     @Setup
     public void fill() {
         kernel = new PholdModel(inFlight);
         priorityQueue = new PriorityQueuePhold(inFlight);
+        splayTree = new SsjPhold(new SplayTree(), inFlight);
+        binaryTree = new SsjPhold(new BinaryTree(), inFlight);
     }
 
     @Benchmark
@@ -52,6 +60,63 @@ public class QueueBenchmark {
     @OperationsPerInvocation(EVENTS)
     public long priorityQueue() {
         return priorityQueue.run(EVENTS);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(EVENTS)
+    public long ssjSplayTree() {
+        return splayTree.run(EVENTS);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(EVENTS)
+    public long ssjBinaryTree() {
+        return binaryTree.run(EVENTS);
+    }
+
+    /** The same model, with the same draws, on SSJ. */
+    private static final class SsjPhold {
+        private final Simulator simulator = new Simulator();
+        private final Distribution delay = Distribution.exponential(PholdModel.MEAN_NANOS);
+        private final int[] visits = new int[PholdModel.PROCESSES];
+        private long draws;
+        private long left;
+
+        SsjPhold(EventList list, int inFlight) {
+            simulator.init(list);
+            for (int i = 0; i < inFlight; i++) {
+                new SsjVisit().next();
+            }
+        }
+
+        long run(long events) {
+            left = events;
+            simulator.start();
+            return draws;
+        }
+
+        private final class SsjVisit extends umontreal.ssj.simevents.Event {
+            private int process;
+
+            SsjVisit() {
+                super(simulator);
+            }
+
+            void next() {
+                long bits = Randomness.key(42, draws++);
+                process = (int) bits & (PholdModel.PROCESSES - 1);
+                schedule((double) (PholdModel.LOOKAHEAD_NANOS + delay.sample(bits)));
+            }
+
+            @Override
+            public void actions() {
+                visits[process]++;
+                next();
+                if (--left == 0) {
+                    simulator.stop();
+                }
+            }
+        }
     }
 
     /** The same model on a {@link PriorityQueue} of fresh objects, as one would write it first. */
