@@ -76,6 +76,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        LongRun.endWithParent();
         System.exit(run(null, arguments));
     }
 

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
@@ -164,6 +165,11 @@ public final class RunCommand implements Callable<Integer> {
         transactions.require(scenarios, verify);
         baseline.require(scenarios);
         requireFolders(scenarios);
+        OptionalInt handedOn =
+                LongRun.handOn(scenarios, spec.commandLine().getParseResult().originalArgs());
+        if (handedOn.isPresent()) {
+            return handedOn.getAsInt();
+        }
         int worst = 0;
         for (Scenario scenario : scenarios) {
             int status = run(scenario, scenarios.size() > 1);

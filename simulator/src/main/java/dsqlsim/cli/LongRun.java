@@ -1,0 +1,106 @@
+package dsqlsim.cli;
+
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * A run that is so long that Java's optimising compiler earns what it costs. The launcher starts without that compiler, and can't read
+ * scenarios; so a command that turns out to be long calls the launcher again, and waits for it.
+ */
+final class LongRun {
+    /** Set by the launcher while the choice is open. */
+    private static final String LAUNCHER = "dsqlsim.launcher";
+    /** Set for the second process, whose standard input the first holds open. */
+    private static final String CHILD = "DSQLSIM_CHILD";
+
+    /** From so many rows and statements on it pays: a quarter of a minute, as measured with the benchmarks. */
+    private static final double STEPS = 1.5e6;
+    /** A second in which nothing happens to a shard costs as much as so many. */
+    private static final double IDLE_STEPS = 15;
+    /** A guess at how long a client waits for a transaction, in nanoseconds. */
+    private static final double ANSWER_NANOS = 2e7;
+
+    private LongRun() {}
+
+    /** Has a command done by another process if that pays, and answers its exit status. */
+    static OptionalInt handOn(List<Scenario> scenarios, List<String> arguments) throws InterruptedException {
+        String launcher = System.getProperty(LAUNCHER);
+        if (launcher == null || !isLong(scenarios) || arguments.stream().anyMatch(LongRun::namesAStream)) {
+            return OptionalInt.empty();
+        }
+        List<String> command = new ArrayList<>(List.of("bash", launcher));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectInput(Redirect.PIPE);
+        builder.environment().put("DSQLSIM_COMPILER", "optimising");
+        builder.environment().put(CHILD, "1");
+        try {
+            return OptionalInt.of(builder.start().waitFor());
+        } catch (IOException e) {
+            return OptionalInt.empty(); // This process comes to the same result, a little later.
+        }
+    }
+
+    /** Ends this process when the one ends that started it, even by a signal that can't be caught. */
+    static void endWithParent() {
+        if (System.getenv(CHILD) != null) {
+            Thread watch = new Thread(LongRun::awaitParent, "parent");
+            watch.setDaemon(true);
+            watch.start();
+        }
+    }
+
+    private static void awaitParent() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        System.exit(Main.INTERNAL_ERROR);
+    }
+
+    /** A pipe can't be read twice, and a descriptor is not inherited. */
+    private static boolean namesAStream(String argument) {
+        String path = argument.startsWith("--") ? argument.substring(argument.indexOf('=') + 1) : argument;
+        File file = new File(path);
+        return path.startsWith("/dev/")
+                || path.startsWith("/proc/")
+                || file.exists() && !file.isFile() && !file.isDirectory();
+    }
+
+    static boolean isLong(List<Scenario> scenarios) {
+        double steps = 0;
+        for (Scenario each : scenarios) {
+            steps += each.repeat() * steps(each);
+        }
+        return steps >= STEPS;
+    }
+
+    private static double steps(Scenario scenario) {
+        double transactions = 0;
+        double steps = IDLE_STEPS * scenario.topology().shards();
+        for (WorkloadSpec each : scenario.workloads()) {
+            transactions += perSecond(each.arrivals());
+            steps += perSecond(each.arrivals())
+                    * (each.rowsMax() + each.transactions().get(0).statements());
+        }
+        double seconds = scenario.durationNanos() / 1e9;
+        return steps
+                * (scenario.stopAttempts() > 0 ? Math.min(seconds, scenario.stopAttempts() / transactions) : seconds);
+    }
+
+    private static double perSecond(ArrivalsSpec arrivals) {
+        if (arrivals instanceof ArrivalsSpec.Closed closed) {
+            return closed.count() * 1e9 / (closed.think().mean() + ANSWER_NANOS);
+        }
+        return arrivals instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : 0;
+    }
+}

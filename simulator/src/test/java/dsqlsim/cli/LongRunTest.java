@@ -1,0 +1,44 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.scenario.Library;
+import dsqlsim.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class LongRunTest {
+    private static List<Scenario> regionLoss(String... overrides) throws Exception {
+        return List.of(Library.load("region-loss", List.of(overrides)));
+    }
+
+    @Test
+    void hoursAndManyRepetitionsAreLong() throws Exception {
+        assertThat(LongRun.isLong(regionLoss())).isFalse();
+        assertThat(LongRun.isLong(regionLoss("duration=2h"))).isTrue();
+        assertThat(LongRun.isLong(regionLoss("repeat=100"))).isTrue();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void theLauncherIsCalledAgainUnlessAStreamWouldBeLost(@TempDir Path folder) throws Exception {
+        Path launcher = Files.writeString(
+                folder.resolve("launcher"), "[ \"$DSQLSIM_COMPILER/$2\" = 'optimising/a b' ] && exit 3");
+        List<Scenario> hours = regionLoss("duration=2h");
+        assertThat(LongRun.handOn(hours, List.of("run", "a b"))).isEmpty();
+        System.setProperty("dsqlsim.launcher", launcher.toString());
+        try {
+            assertThat(LongRun.handOn(hours, List.of("run", "a b"))).hasValue(3);
+            assertThat(LongRun.handOn(hours, List.of("run", "/dev/stdin"))).isEmpty();
+            assertThat(LongRun.handOn(hours, List.of("run", "a b", "--json=/dev/fd/63")))
+                    .isEmpty();
+        } finally {
+            System.clearProperty("dsqlsim.launcher");
+        }
+    }
+}
