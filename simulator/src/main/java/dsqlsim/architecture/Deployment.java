@@ -47,9 +47,6 @@ public interface Deployment {
     /** The durable state of a node is gone. Does nothing to a node that has none. */
     void loseDisk(Node node);
 
-    /** The disk of a node is slower by a factor. */
-    void slowDisk(Node node, double factor);
-
     /** Marks leaders that a fault has just stopped or cut off, so that their replacement can be timed. */
     default void noteLostLeaders() {}
 

@@ -70,7 +70,7 @@ public record DiskFault(List<Target> targets, DiskTrouble wrong, double factor) 
     public Healing begin(RunningSystem system) {
         return switch (wrong) {
             case STALL -> system.each(targets, system.world()::stallDisk, system.world()::unstallDisk);
-            case SLOW -> system.slow(targets, factor, system.deployment()::slowDisk);
+            case SLOW -> system.slow(targets, factor, true);
             case LOSE -> system.each(targets, system.deployment()::loseDisk, node -> {});
         };
     }

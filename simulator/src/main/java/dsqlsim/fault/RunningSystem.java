@@ -11,6 +11,7 @@ import dsqlsim.workload.Clients;
 import dsqlsim.world.Geography;
 import dsqlsim.world.LinkRule;
 import dsqlsim.world.Node;
+import dsqlsim.world.Slowdown;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjDoubleConsumer;
 
 /**
  * A system as faults find it: nodes and links, what its design does to itself, clients, operators and names. What a method begins, the
@@ -216,14 +216,9 @@ public final class RunningSystem {
         return end::run;
     }
 
-    /** Slows something of each node by a factor, for as long as this injection lasts. */
-    Healing slow(List<Target> targets, double factor, ObjDoubleConsumer<Node> scale) {
-        return each(
-                targets,
-                node -> {
-                    world.slowUntil(node, endsAt);
-                    scale.accept(node, factor);
-                },
-                node -> scale.accept(node, 1 / factor));
+    /** Slows each node, or its disk alone, by a factor for as long as this injection lasts. */
+    Healing slow(List<Target> targets, double factor, boolean diskOnly) {
+        Slowdown by = new Slowdown(factor, diskOnly, endsAt);
+        return each(targets, node -> world.slow(node, by), node -> world.unslow(node, by));
     }
 }

@@ -30,7 +30,7 @@ public record Slow(List<Target> targets, double factor) implements Action {
 
     @Override
     public Healing begin(RunningSystem system) {
-        return system.slow(targets, factor, system.world()::slow);
+        return system.slow(targets, factor, false);
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Some numbers for each row, 0 until they are set. Neighbouring rows share a page. One of which few are used lists those alone, in order; one
- * of which many are is an array: so it is small for a hundred million rows of which few are touched, and fast for a million that all are.
+ * of which many are is an array, as is a whole table that fills up: so it is small for a hundred million rows of which few are touched, and fast for a million that all are.
  *
  * <p>The first number of a row is below 2^54, as nanoseconds of half a year are: it shares its cell with the row's place in the page.
  */

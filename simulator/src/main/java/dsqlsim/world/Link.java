@@ -98,6 +98,10 @@ final class Link {
             arrival = impaired(message, draw, departAt, arrival);
             if (arrival < 0) {
                 lost(message);
+                if (from.outside()
+                        || to.outside()) { // Nobody sends it again: both ends give the connection up in the end.
+                    world.simulation().after(world.connectionTimeout(), new Deferred(BREAKS, message::brokeOff));
+                }
                 return;
             }
         } else {

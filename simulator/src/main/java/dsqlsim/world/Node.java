@@ -1,5 +1,6 @@
 package dsqlsim.world;
 
+import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Station;
@@ -45,9 +46,7 @@ public abstract class Node {
     private long pausedAt = -1;
     private int diskHolds;
     private boolean lostPower;
-    private double slowness = 1;
-    /** When the last fault heals that slows it or its disk. */
-    long slowUntil;
+    final List<Slowdown> slowdowns = new ArrayList<>();
 
     private final List<Event> backlog = new ArrayList<>();
     private final List<Event> diskBacklog = new ArrayList<>();
@@ -77,7 +76,7 @@ public abstract class Node {
 
     /** True while no fault holds this node or slows it. */
     final boolean undisturbed() {
-        return downHolds + pauseHolds + diskHolds == 0 && slowness == 1;
+        return downHolds + pauseHolds + diskHolds == 0 && slowdowns.isEmpty();
     }
 
     public final boolean paused() {
@@ -168,29 +167,34 @@ public abstract class Node {
         }
     }
 
-    final void scaleSlowness(double factor) {
-        slowness *= factor;
-    }
-
     /** A service time on this node: longer while a fault slows it. */
     protected final long slowed(long nanos) {
-        return slowed(nanos, 1);
+        return slowdowns.isEmpty() ? nanos : takes(nanos, false, world.now());
     }
 
-    /** The same for a disk that is slower by a factor of its own. */
-    protected final long slowed(long nanos, double disk) {
-        return untilHealed(nanos, slowness * disk, world.now());
+    /** The same for a write to its disk. */
+    public final long slowedOnDisk(long nanos) {
+        return slowdowns.isEmpty() ? nanos : takes(nanos, true, world.now());
     }
 
     /** When a piece of work is done that queues for servers, and usually takes so long. */
     protected final long doneAt(Station servers, long nanos) {
         long now = world.now();
-        return servers.admit(now, slowness == 1 ? nanos : untilHealed(nanos, slowness, now + servers.backlog(now)));
+        return servers.admit(now, slowdowns.isEmpty() ? nanos : takes(nanos, false, now + servers.backlog(now)));
     }
 
-    /** What is left of a piece of work when the fault heals that slows it goes at the usual pace. */
-    private long untilHealed(long usual, double factor, long begins) {
-        return factor == 1 ? usual : usual + Math.min((long) (usual * factor) - usual, Math.max(0, slowUntil - begins));
+    /** How long work takes that begins at a time: at one pace until the next fault heals, and what is left at the next. */
+    private long takes(double usual, boolean disk, long begins) {
+        double factor = 1;
+        long lasts = Long.MAX_VALUE;
+        for (Slowdown each : slowdowns) {
+            if (each.endsAt() > begins && (disk || !each.diskOnly())) {
+                factor *= each.factor();
+                lasts = Math.min(lasts, each.endsAt() - begins);
+            }
+        }
+        long whole = (long) Math.min(usual * factor, (double) Distribution.MAX_NANOS);
+        return whole <= lasts ? whole : lasts + takes(usual - lasts / factor, disk, begins + lasts);
     }
 
     final boolean diskStalled() {

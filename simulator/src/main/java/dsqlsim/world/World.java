@@ -264,13 +264,12 @@ public final class World {
         node.releaseStill();
     }
 
-    public void slow(Node node, double factor) {
-        node.scaleSlowness(factor);
+    public void slow(Node node, Slowdown by) {
+        node.slowdowns.add(by);
     }
 
-    /** A fault slows a node or its disk until a time. */
-    public void slowUntil(Node node, long time) {
-        node.slowUntil = Math.max(node.slowUntil, time);
+    public void unslow(Node node, Slowdown by) {
+        node.slowdowns.remove(by);
     }
 
     public void stallDisk(Node node) {

@@ -11,6 +11,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.txn.Observer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,7 @@ class MechanismTest {
         "clients-cut-off-wait-for-ever, 12000",
         "clock-of-one-host, 1960",
         "clocks-of-a-region, 860",
+        "connection-in-a-cut-off-zone, 700",
         "connections-nobody-has, 22000",
         "control-plane-and-the-other-journal-away, 2300",
         "control-plane-away, 1150",
@@ -93,6 +95,7 @@ class MechanismTest {
         "deaf-control-plane, 5600",
         "evicted-region-is-needed, 1100",
         "evicted-then-witness-disk, 1100",
+        "hosts-without-a-crossbar, 240",
         "leader-heard-by-a-learner, 290",
         "leader-without-a-way-to-the-witness, 570",
         "learner-for-ever, 890",
@@ -109,8 +112,10 @@ class MechanismTest {
         "readmitted-without-storage, 225",
         "region-without-storage, 3950",
         "relearn-crash, 580",
+        "sessions-leak, 4000",
         "slow-confirm, 570",
         "slow-disk-heals, 295",
+        "slow-disk-heals-everywhere, 240",
         "slow-link-and-votes, 2900",
         "slow-witness, 2330",
         "snapshot-waits-for-a-journal, 3500",
@@ -118,6 +123,7 @@ class MechanismTest {
         "stale-wins, 430",
         "storage-away-then-the-other-region-lost, 32000",
         "storage-restarts, 1480",
+        "two-slowdowns, 240",
         "vote-never-decided, 980",
         "voter-voided, 210",
         "votes-by-where-leaders-should-be, 280",
@@ -165,8 +171,24 @@ class MechanismTest {
     }
 
     @Test
-    void aRegionIsNotVotedInWhileItsLogIsOnTheWay() throws Exception {
-        assertThat(run(read("log-on-its-way", List.of())).events())
+    void connectionsThatAreTooOldAreClosed() throws Exception {
+        int[] opened = {0};
+        Observer counting = new Observer() {
+            @Override
+            public void connecting(int workload, int region, int endpoint, long connection, long now) {
+                opened[0]++;
+            }
+        };
+        assertThat(Checked.run(read("connections-grow-old", List.of()), Budget.ANY, counting)
+                        .violations())
+                .isEmpty();
+        assertThat(opened[0]).isGreaterThan(25);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log-on-its-way", "survivor-reads-again"})
+    void aRegionIsNotVotedInBeforeItHasCaughtUp(String name) throws Exception {
+        assertThat(run(read(name, List.of())).events())
                 .noneMatch(each -> each.type().equals("readmitted"));
     }
 

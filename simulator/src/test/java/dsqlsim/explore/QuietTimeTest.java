@@ -41,6 +41,7 @@ class QuietTimeTest {
         Draft draft = Draft.of(text);
         int seconds = Integer.parseInt(draft.word("duration").replace("s", ""));
         draft.put("duration", Math.max(90, seconds) + "s");
+        draft.list("faults").forEach(each -> each.putIfAbsent("for", "3s")); // It is never quiet while one lasts.
         for (int i = 0; i < draft.list("workload").size(); i++) {
             draft.list("workload").get(i).remove("clients");
             draft.set("workload." + i + ".arrivals=0.2/s");

@@ -112,13 +112,11 @@ class ActionTest {
 
     @Test
     void designsDoToThemselvesWhatIsTheirs() {
-        new DiskFault(List.of(LEADER), DiskFault.DiskTrouble.SLOW, 4)
-                .begin(system)
-                .heal();
+
         new DiskFault(List.of(LEADER), DiskFault.DiskTrouble.LOSE, 0)
                 .begin(system)
                 .heal();
-        assertThat(asked).containsExactly("slowDisk a 4.0", "slowDisk a 0.25", "loseDisk a");
+        assertThat(asked).containsExactly("loseDisk a");
         asked.clear();
         new ConnectionFailure(List.of(Target.region("west")), 0.3, "drop").begin(system);
         assertThat(asked).containsExactly("dropConnections [false, true] 0.3");

@@ -12,14 +12,15 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class RowTableTest {
-    /** Rows of a page that fills up, and of many that do not. */
+    /** Rows of a page that fills up, and of others: so few that the table becomes one array, or far too many. */
     @Provide
     Arbitrary<List<Integer>> rows() {
-        return Arbitraries.oneOf(
-                        Arbitraries.integers().between(500, 700),
-                        Arbitraries.integers().between(0, 100_000_000))
-                .list()
-                .ofMaxSize(900);
+        return Arbitraries.of(3_000, 30_000, 100_000_000)
+                .flatMap(last -> Arbitraries.oneOf(
+                                Arbitraries.integers().between(500, 700),
+                                Arbitraries.integers().between(0, last))
+                        .list()
+                        .ofMaxSize(900));
     }
 
     @Property(tries = 200)

@@ -134,12 +134,20 @@ class NodeTest {
 
     @Test
     void slownessMultipliesAndIsTakenBack() {
-        world.slow(stand.b, 3);
-        world.slow(stand.b, 2);
-        assertThat(stand.b.slowed(MS)).isEqualTo(6 * MS);
-        world.slow(stand.b, 1 / 3.0);
-        world.slow(stand.b, 0.5);
+        Slowdown all = new Slowdown(3, false, Long.MAX_VALUE);
+        world.slow(stand.b, all);
+        world.slow(stand.b, new Slowdown(2, true, Long.MAX_VALUE));
+        assertThat(stand.b.slowed(MS)).isEqualTo(3 * MS);
+        assertThat(stand.b.slowedOnDisk(MS)).isEqualTo(6 * MS);
+        world.unslow(stand.b, all);
         assertThat(stand.b.slowed(MS)).isEqualTo(MS);
+    }
+
+    @Test
+    void whatIsLeftOfWorkGoesFasterWithEachHealing() {
+        world.slow(stand.b, new Slowdown(10, false, 20 * MS));
+        world.slow(stand.b, new Slowdown(2, false, 22 * MS));
+        assertThat(stand.b.slowed(3 * MS)).isEqualTo((20 + 2 + 1) * MS);
     }
 
     @Test

@@ -20,10 +20,7 @@ record Brownout(Target place) implements Action {
 
     @Override
     public Healing begin(RunningSystem system) {
-        return system.each(
-                targets(),
-                node -> system.world().slow(node, 3),
-                node -> system.world().slow(node, 1.0 / 3));
+        return system.slow(targets(), 3, false);
     }
 
     @Override

@@ -270,8 +270,7 @@ public final class OneServer implements Architecture {
         @Override
         public void loseDisk(Node node) {}
 
-        @Override
-        public void slowDisk(Node node, double factor) {}
+        
 
         @Override
         public Found find(long attempt, int journal, long sequence, long commit) {

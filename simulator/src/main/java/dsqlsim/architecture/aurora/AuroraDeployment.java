@@ -111,13 +111,6 @@ final class AuroraDeployment implements Deployment, Survivors {
     }
 
     @Override
-    public void slowDisk(Node node, double factor) {
-        if (node instanceof StorageCopy copy) {
-            copy.scaleDisk(factor);
-        }
-    }
-
-    @Override
     public void noteLostLeaders() {
         for (AuroraCluster cluster : clusters) {
             for (DbInstance each : cluster.instances) {

@@ -32,7 +32,6 @@ final class StorageCopy extends Node {
     private long last;
     private boolean lost;
 
-    private double diskSlowness = 1;
     private int asked;
 
     StorageCopy(World world, AuroraConfig config, Volume volume, String name, int zone, int number) {
@@ -55,10 +54,6 @@ final class StorageCopy extends Node {
     /** True if it has what it had acknowledged. */
     boolean whole() {
         return !lost;
-    }
-
-    void scaleDisk(double factor) {
-        diskSlowness *= factor;
     }
 
     // ---- the log
@@ -90,7 +85,7 @@ final class StorageCopy extends Node {
     }
 
     private void answer(LogWriter to, long about) {
-        long persist = slowed(config.persist.sample(draw(1, about)), diskSlowness);
+        long persist = slowedOnDisk(config.persist.sample(draw(1, about)));
         world.send(
                 this,
                 to.node(),

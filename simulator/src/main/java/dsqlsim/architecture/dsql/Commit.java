@@ -182,6 +182,7 @@ final class Commit {
             return;
         }
         if (session.host.clock.earliest() > validUntil) {
+            session.waitedInVain();
             session.unknown();
             return;
         }

@@ -107,7 +107,7 @@ final class Crossbar extends DsqlNode {
             feed.leaderEpoch = m.promise.epoch;
             tellHosts(feed, false);
         } else if (feed.leaderEpoch > 1 && world.now() / TELL_EVERY > feed.toldAt / TELL_EVERY) {
-            tellHosts(feed, true); // A host may have been down, or cut off.
+            tellHosts(feed, true); // A host may have been down or cut off, or its own crossbar is.
         }
         feed.reported(m.journal.member, m.promise.epoch, m.through);
         feed.promised(m.promise.epoch, m.promise.afterSequence, m.promise.floor);
@@ -116,8 +116,12 @@ final class Crossbar extends DsqlNode {
 
     private void tellHosts(JournalFeed feed, boolean again) {
         feed.toldAt = world.now();
-        for (QueryProcessor host : layout.hosts[region][zone]) {
-            send(host, new LeaderNews(feed.leader, feed.leaderEpoch, again));
+        for (QueryProcessor[] hosts : layout.hosts[region]) {
+            for (QueryProcessor host : hosts) {
+                if (again || host.zone == zone) {
+                    send(host, new LeaderNews(feed.leader, feed.leaderEpoch, again));
+                }
+            }
         }
     }
 

@@ -174,13 +174,6 @@ final class DsqlDeployment implements Deployment, Survivors {
     }
 
     @Override
-    public void slowDisk(Node node, double factor) {
-        if (node instanceof Journal journal) {
-            journal.scaleDiskSlowness(factor);
-        }
-    }
-
-    @Override
     public void noteLostLeaders() {
         for (Adjudicator[] shard : layout.adjudicators) {
             for (Adjudicator each : shard) {

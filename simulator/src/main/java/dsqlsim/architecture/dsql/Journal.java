@@ -73,7 +73,6 @@ final class Journal extends DsqlNode {
 
     private int heardBackFrom = -1;
     private long settled;
-    private double diskSlowness = 1;
 
     Journal(World world, Layout layout, String name, int region, int zone, int shard, int member) {
         super(world, layout, "journal", name, region, zone, shard);
@@ -133,10 +132,6 @@ final class Journal extends DsqlNode {
                 && !learner
                 && world.now() - heardAt < config.detect
                 && log.last() >= settled;
-    }
-
-    void scaleDiskSlowness(double factor) {
-        diskSlowness *= factor;
     }
 
     // ---- appends
@@ -227,7 +222,7 @@ final class Journal extends DsqlNode {
 
     /** How long one write takes: leases are words beside the log, and entries do not wait for them. */
     private long diskTime(long identity) {
-        return slowed(config.persist.sample(draw(1, identity)), diskSlowness);
+        return slowedOnDisk(config.persist.sample(draw(1, identity)));
     }
 
     private void acknowledge(Append m, long through, long at) {

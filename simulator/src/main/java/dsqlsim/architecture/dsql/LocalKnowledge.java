@@ -85,7 +85,8 @@ final class LocalKnowledge {
         if (asker.region >= layout.fullRegions) {
             return 0;
         }
-        long released = 0;
+        long released = layout.archives[asker.region].complete(); // Crossbars that restart go back further.
+
         for (Crossbar each : layout.crossbars[asker.region]) {
             released = Math.max(released, each.released());
         }
@@ -239,6 +240,11 @@ final class LocalKnowledge {
             }
         }
         return null;
+    }
+
+    /** Whether its endpoint has a way to a host: one that is cut off misses its health checks. */
+    boolean isInService(QueryProcessor host) {
+        return host.world().reachable(layout.routers[host.region], host);
     }
 
     /** A host lends a query processor to a connection; the time that this takes is the endpoint's. */

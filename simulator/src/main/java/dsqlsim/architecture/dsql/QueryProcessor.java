@@ -7,6 +7,7 @@ import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Station;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.txn.Outcome;
+import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ final class QueryProcessor extends DsqlNode {
     /** When clients that wait for an answer have sent their packet again to a host that is back, and are reset. */
     private static final long RETRANSMITTED_AFTER = 200_000_000L;
 
+    private static final long CLOSE_AGAIN = 1_000_000_000L;
     static final long SUSPECT_FOR = 1_000_000_000L;
 
     /** Whom this zone's partition map names as leader of each shard, and under which epoch. */
@@ -39,6 +41,7 @@ final class QueryProcessor extends DsqlNode {
     private long refusalToldAt = -1;
     final TimerLane readLane;
     final TimerLane commitLane;
+    private final Timer ageTimer = new Timer(this, Kinds.TIMER, this::closeOld);
 
     QueryProcessor(World world, Layout layout, String name, int region, int zone, Station pool) {
         super(world, layout, "query-processor", name, region, zone, -1);
@@ -85,8 +88,33 @@ final class QueryProcessor extends DsqlNode {
     /** Lends a query processor to a connection. */
     Session lend(Connection connection, ClientSite site) {
         Session session = new Session(this, connection, site);
-        sessions.add(session);
+        add(session);
         return session;
+    }
+
+    void add(Session session) {
+        sessions.add(session);
+        if (config.connectionMaxAge != Long.MAX_VALUE) {
+            ageTimer.ensure(Math.max(0, session.closesAt() - world.now()));
+        }
+    }
+
+    /** Closes the connections that are too old; a running transaction may still end. */
+    private void closeOld() {
+        long next = Long.MAX_VALUE;
+        for (int i = sessions.size() - 1; i >= 0; i--) {
+            Session session = sessions.get(i);
+            long left = session.closesAt() - world.now();
+            if (left <= 0 && session.connection.attempt == null) {
+                sessions.remove(i);
+                session.die(false);
+            } else {
+                next = Math.min(next, left > 0 ? left : CLOSE_AGAIN);
+            }
+        }
+        if (!sessions.isEmpty()) {
+            ageTimer.set(next);
+        }
     }
 
     void take(Session session) {

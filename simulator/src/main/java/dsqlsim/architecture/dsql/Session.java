@@ -58,6 +58,8 @@ final class Session implements ServerEnd {
     private boolean misled;
 
     private boolean dead;
+    /** From when on it begins no transaction, and is closed as soon as none runs. */
+    private long closesAt;
 
     Session(QueryProcessor host, Connection connection, ClientSite site) {
         this.host = host;
@@ -67,6 +69,7 @@ final class Session implements ServerEnd {
         this.layout = host.layout;
         this.world = host.world();
         this.commit = new Commit(this);
+        this.closesAt = world.now() + Math.min(config.connectionMaxAge, Long.MAX_VALUE - world.now());
     }
 
     @Override
@@ -95,6 +98,10 @@ final class Session implements ServerEnd {
         return start;
     }
 
+    long closesAt() {
+        return closesAt;
+    }
+
     /** Whether a transaction runs. */
     boolean busy() {
         return start >= 0 || commit.running();
@@ -106,6 +113,11 @@ final class Session implements ServerEnd {
         reset();
         attempt = next;
         plan = next.plan;
+        if (world.now() >= closesAt) {
+            host.take(this);
+            die(false);
+            return;
+        }
         if (host.refusing()) {
             reject(Outcome.FAILED_UNAVAILABLE);
             return;
@@ -151,7 +163,7 @@ final class Session implements ServerEnd {
         boolean running = start >= 0;
         boolean committing = commit.running();
         host = other;
-        other.sessions.add(this);
+        other.add(this);
         if (running && committing) {
             unknown();
         } else if (running) {
@@ -191,6 +203,13 @@ final class Session implements ServerEnd {
             reset();
             host.take(this);
             world.simulation().after(0, new Broken(this));
+        }
+    }
+
+    /** Nobody answered. On a host that is cut off nobody will: its client does better with a new connection. */
+    void waitedInVain() {
+        if (!layout.known.isInService(host)) {
+            closesAt = world.now();
         }
     }
 
@@ -254,6 +273,7 @@ final class Session implements ServerEnd {
             return;
         }
         if (world.now() - readingSince > config.readGiveUp) {
+            waitedInVain();
             reject(Outcome.FAILED_UNAVAILABLE);
             return;
         }

@@ -74,13 +74,6 @@ final class LwwDeployment implements Deployment, Survivors {
     }
 
     @Override
-    public void slowDisk(Node node, double factor) {
-        if (node instanceof Replica replica) {
-            replica.replication.scaleDiskSlowness(factor);
-        }
-    }
-
-    @Override
     public Injections injections() {
         return layout.injections;
     }

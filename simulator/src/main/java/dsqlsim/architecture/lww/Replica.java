@@ -78,11 +78,6 @@ final class Replica extends Node {
         return Randomness.key(Randomness.key(randomKey, purpose), identity);
     }
 
-    /** A service time: longer while a fault slows this node. */
-    long atItsPace(long nanos) {
-        return slowed(nanos);
-    }
-
     long requestTime(long attempt, int step) {
         return slowed(config.requestTime.sample(draw(2, Randomness.key(attempt, step))));
     }

@@ -40,7 +40,7 @@ final class Replication {
     private final long[] heardAt;
     private final Timer heartbeat;
     private long diskFreeAt;
-    private double diskSlowness = 1;
+
     private long readyAt;
     private long beats;
 
@@ -91,10 +91,6 @@ final class Replication {
         return logs[origin];
     }
 
-    void scaleDiskSlowness(double factor) {
-        diskSlowness *= factor;
-    }
-
     // ---- entries
 
     /** The sequence that the next own entry gets. */
@@ -127,7 +123,7 @@ final class Replication {
     private void toDisk(Replica from, int origin, long after, LogEntry[] entries) {
         arrived[origin] = after + entries.length;
         long persist = config.persist.sample(at.draw(4, Randomness.key(origin, arrived[origin])));
-        diskFreeAt = Math.max(diskFreeAt, at.now() + (long) (at.atItsPace(persist) * diskSlowness));
+        diskFreeAt = Math.max(diskFreeAt, at.now() + at.slowedOnDisk(persist));
         at.schedule(diskFreeAt, new ReplicaEvent(at, true, LwwKinds.PERSISTED) {
             @Override
             void happen() {

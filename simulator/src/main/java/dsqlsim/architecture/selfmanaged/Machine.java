@@ -46,7 +46,7 @@ final class Machine extends Instance {
     private long shownLsn;
 
     private long diskFreeAt;
-    private double diskSlowness = 1;
+
     private boolean acknowledged;
 
     Machine(World world, SelfManagedConfig config, String role, String name, int region, int zone) {
@@ -96,10 +96,6 @@ final class Machine extends Instance {
 
     long drawn(long purpose, long identity) {
         return draw(purpose, identity);
-    }
-
-    void scaleDiskSlowness(double factor) {
-        diskSlowness *= factor;
     }
 
     // ---- what it becomes
@@ -198,7 +194,7 @@ final class Machine extends Instance {
 
     private long toDisk(long lsn) {
         long persist = own.persist.sample(draw(8, Randomness.key(timeline, lsn)));
-        diskFreeAt = Math.max(diskFreeAt, world.now() + slowed(persist, diskSlowness));
+        diskFreeAt = Math.max(diskFreeAt, world.now() + slowedOnDisk(persist));
         return diskFreeAt;
     }
 

@@ -116,13 +116,6 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     }
 
     @Override
-    public void slowDisk(Node node, double factor) {
-        if (node instanceof Machine machine) {
-            machine.scaleDiskSlowness(factor);
-        }
-    }
-
-    @Override
     public void noteLostLeaders() {
         Machine primary = site.primary;
         if (primary.up() && primary.paused()) {
