@@ -4,6 +4,7 @@ import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.Connection;
 import dsqlsim.engine.SqlMessages.ConnectionBroken;
 import dsqlsim.engine.SqlMessages.SqlReply;
+import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.kernel.Station;
@@ -114,6 +115,11 @@ public abstract class Instance extends Node {
     /** How long a client takes to find out that this machine is gone, when nobody is left to tell it. */
     protected long silence(Connection connection) {
         return world.connectionTimeout();
+    }
+
+    /** Has something happen when a client gives up waiting for this database. */
+    final void afterSilence(Connection connection, Event then) {
+        world.simulation().after(silence(connection), then);
     }
 
     /** An answer to what a session of this database had forwarded. */

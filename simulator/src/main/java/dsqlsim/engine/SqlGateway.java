@@ -62,8 +62,9 @@ public final class SqlGateway extends SessionGateway {
         Instance to = target(connection, end.reading);
         if (to != null && to.up()) {
             world.send(site, to, new SqlOpen(connection, connection.attempt, end, site));
-        } else if (to == null || !to.lostPower()) {
-            long after = to == null ? AT_ONCE : 2 * world.nominalDelay(site, to);
+        } else {
+            long after =
+                    to == null ? AT_ONCE : to.lostPower() ? to.silence(connection) : 2 * world.nominalDelay(site, to);
             world.simulation().after(after, new ConnectionRefused(connection, connection.attempt, site.id));
         }
     }

@@ -145,6 +145,11 @@ public final class SqlMessages {
         }
 
         @Override
+        protected void brokeOff() {
+            to.afterSilence(connection, new ConnectionRefused(connection, attempt, site.id));
+        }
+
+        @Override
         protected void deliver() {
             if (end.current() == null && connection.attempt == attempt) {
                 SqlSession session = to.accept(connection, site, null);
@@ -176,6 +181,11 @@ public final class SqlMessages {
         NotTaken(Connection connection, Attempt attempt) {
             this.connection = connection;
             this.attempt = attempt;
+        }
+
+        @Override
+        protected void brokeOff() {
+            connection.client.rejected(connection, attempt, Outcome.FAILED_UNAVAILABLE);
         }
 
         @Override

@@ -306,10 +306,11 @@ public final class SqlSession extends Locker implements ServerEnd {
     }
 
     private void checkPeer() {
-        if (instance.reaches(peer)) {
+        boolean orphaned = origin != null && (origin.over() || connection.attempt != attempt);
+        if (instance.reaches(peer) && !orphaned) {
             keepAlive();
         } else {
-            close();
+            instance.drop(this);
         }
     }
 

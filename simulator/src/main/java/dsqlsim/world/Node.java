@@ -180,11 +180,16 @@ public abstract class Node {
     /** When a piece of work is done that queues for servers, and usually takes so long. */
     protected final long doneAt(Station servers, long nanos) {
         long now = world.now();
-        return servers.admit(now, slowdowns.isEmpty() ? nanos : takes(nanos, false, now + servers.backlog(now)));
+        if (slowdowns.isEmpty()) {
+            return servers.admit(now, nanos);
+        }
+        long waits = servers.backlog(now);
+        long left = Math.max(0, Distribution.MAX_NANOS - waits); // No queue reaches the end of time.
+        return servers.admit(now, Math.min(left, takes(nanos, false, now + waits)));
     }
 
     /** How long work takes that begins at a time: at one pace until the next fault heals, and what is left at the next. */
-    private long takes(double usual, boolean disk, long begins) {
+    private long takes(long usual, boolean disk, long begins) {
         double factor = 1;
         long lasts = Long.MAX_VALUE;
         for (Slowdown each : slowdowns) {
@@ -194,7 +199,7 @@ public abstract class Node {
             }
         }
         long whole = (long) Math.min(usual * factor, (double) Distribution.MAX_NANOS);
-        return whole <= lasts ? whole : lasts + takes(usual - lasts / factor, disk, begins + lasts);
+        return whole <= lasts ? whole : lasts + takes(usual - (long) (lasts / factor), disk, begins + lasts);
     }
 
     final boolean diskStalled() {

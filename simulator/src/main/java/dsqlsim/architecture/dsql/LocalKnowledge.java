@@ -230,7 +230,7 @@ final class LocalKnowledge {
         for (int i = 0; i < zones.length; i++) {
             QueryProcessor best = null;
             for (QueryProcessor each : zones[(firstZone + i) % zones.length]) {
-                boolean reached = !asker.up() || asker.world().reachable(asker, each);
+                boolean reached = !asker.up() || answers(each, asker);
                 if (each != asker && each.begins() && reached && (best == null || each.sessions() < best.sessions())) {
                     best = each;
                 }
@@ -244,7 +244,11 @@ final class LocalKnowledge {
 
     /** Whether its endpoint has a way to a host: one that is cut off misses its health checks. */
     boolean isInService(QueryProcessor host) {
-        return host.world().reachable(layout.routers[host.region], host);
+        return answers(host, layout.routers[host.region]);
+    }
+
+    private static boolean answers(QueryProcessor host, DsqlNode asker) {
+        return asker.world().reachable(asker, host) && !asker.world().isCut(host, asker);
     }
 
     /** A host lends a query processor to a connection; the time that this takes is the endpoint's. */

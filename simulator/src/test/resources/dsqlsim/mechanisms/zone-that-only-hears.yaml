@@ -1,0 +1,9 @@
+# Nothing leaves a zone: the endpoint went on lending its hosts.
+dsqlsim: 1
+name: zone-that-only-hears
+duration: 40s
+topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 2}
+workload:
+  - {name: w1, region: us-east-1, arrivals: 10/s, transactions: {reads: 1, writes: 2}, keys: {space: 5000, table: t}, connections: {pool: 1}}
+faults:
+  - {at: 10s, partition: {isolate: [us-east-1a], direction: outbound}}
