@@ -1,8 +1,7 @@
 package dsqlsim.cli;
 
+import dsqlsim.run.RunSize;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.workload.ArrivalsSpec;
-import dsqlsim.workload.WorkloadSpec;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,10 +23,6 @@ final class LongRun {
 
     /** From so many rows and statements on it pays: a quarter of a minute, as measured with the benchmarks. */
     private static final double STEPS = 1.5e6;
-    /** A second in which nothing happens to a shard costs as much as so many. */
-    private static final double IDLE_STEPS = 15;
-    /** A guess at how long a client waits for a transaction, in nanoseconds. */
-    private static final double ANSWER_NANOS = 2e7;
 
     private LongRun() {}
 
@@ -79,28 +74,8 @@ final class LongRun {
     static boolean isLong(List<Scenario> scenarios) {
         double steps = 0;
         for (Scenario each : scenarios) {
-            steps += each.repeat() * steps(each);
+            steps += each.repeat() * RunSize.steps(each);
         }
         return steps >= STEPS;
-    }
-
-    private static double steps(Scenario scenario) {
-        double transactions = 0;
-        double steps = IDLE_STEPS * scenario.topology().shards();
-        for (WorkloadSpec each : scenario.workloads()) {
-            transactions += perSecond(each.arrivals());
-            steps += perSecond(each.arrivals())
-                    * (each.rowsMax() + each.transactions().get(0).statements());
-        }
-        double seconds = scenario.durationNanos() / 1e9;
-        return steps
-                * (scenario.stopAttempts() > 0 ? Math.min(seconds, scenario.stopAttempts() / transactions) : seconds);
-    }
-
-    private static double perSecond(ArrivalsSpec arrivals) {
-        if (arrivals instanceof ArrivalsSpec.Closed closed) {
-            return closed.count() * 1e9 / (closed.think().mean() + ANSWER_NANOS);
-        }
-        return arrivals instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : 0;
     }
 }
