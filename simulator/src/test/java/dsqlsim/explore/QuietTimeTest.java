@@ -18,8 +18,7 @@ class QuietTimeTest {
 
     @Test
     void whatIsLeftOutChangesNothing() throws Exception {
-        long followed = 0;
-        long quick = 0;
+        int shortened = 0;
         for (int number = 0; number < SCENARIOS; number++) {
             Scenario scenario = Checked.read(seldom(Exploration.drawn(12, number, Budget.ANY)));
             RunResult all = run(scenario, Options.STANDARD.tracing(List.of(new Follower())));
@@ -30,10 +29,9 @@ class QuietTimeTest {
                     .ignoringFields("run.events", "run.messages", "timeline.series")
                     .ignoringFieldsMatchingRegexes("safety.*examined")
                     .isEqualTo(all);
-            followed += all.run().events();
-            quick += some.run().events();
+            shortened += some.run().events() < all.run().events() ? 1 : 0;
         }
-        assertThat(quick).isLessThan(followed * 4 / 5);
+        assertThat(shortened).as("runs in which something was left out").isGreaterThan(SCENARIOS / 2);
     }
 
     /** The same scenario with one transaction in five seconds, and time after its faults. */

@@ -270,8 +270,6 @@ public final class OneServer implements Architecture {
         @Override
         public void loseDisk(Node node) {}
 
-        
-
         @Override
         public Found find(long attempt, int journal, long sequence, long commit) {
             return server.up() ? Found.PRESENT : Found.UNAVAILABLE;
