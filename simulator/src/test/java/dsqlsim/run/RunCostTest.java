@@ -43,6 +43,14 @@ class RunCostTest {
         assertThat(cost(100_000_000).bytes).isLessThan(7_500);
     }
 
+    @Test
+    void aQuietSecondIsSomeFourHundredEvents() throws InvalidScenario {
+        Scenario quiet = ScenarioReader.read(
+                "quiet", SCENARIO.formatted(10), List.of("duration=10m", "workload.clients.arrivals=0.001/s"));
+        RunResult result = Experiment.run(quiet, quiet.topology().design(), 1, Options.STANDARD);
+        assertThat(result.run().events() / 600).isLessThan(500);
+    }
+
     private record Cost(double events, double bytes) {}
 
     /** Per transaction, of a run with so many rows. */
