@@ -205,6 +205,18 @@ class MechanismTest {
     }
 
     @Test
+    void aRegionThatIsLeftWithoutAllDataIsToldOf() throws Exception {
+        assertThat(run(read("alone-without-all-data", List.of())).warnings())
+                .anyMatch(each -> each.startsWith("us-east-2 can't go on alone"));
+    }
+
+    @Test
+    void briefOutagesStayBriefInALongRun() throws Exception {
+        assertThat(run(read("a-tenth-of-an-hour", List.of())).workloads().get(0).availabilityTime())
+                .isBetween(0.88, 0.92);
+    }
+
+    @Test
     void aShardThatHasStoppedForGoodIsToldOf() throws Exception {
         assertThat(run(read("two-disks", List.of())).warnings())
                 .anyMatch(each -> each.startsWith("shard 0 has stopped for good: 2 of its 3"));
