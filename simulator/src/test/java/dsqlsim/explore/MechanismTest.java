@@ -206,8 +206,9 @@ class MechanismTest {
 
     @Test
     void aRegionThatIsLeftWithoutAllDataIsToldOf() throws Exception {
-        assertThat(run(read("alone-without-all-data", List.of())).warnings())
-                .anyMatch(each -> each.startsWith("us-east-2 can't go on alone"));
+        RunResult result = run(read("alone-without-all-data", List.of()));
+        assertThat(result.faults().get(1).rpo().unavailable()).isGreaterThan(50);
+        assertThat(result.warnings()).anyMatch(each -> each.startsWith("us-east-2 can't go on alone"));
     }
 
     @Test

@@ -89,7 +89,7 @@ final class DsqlDeployment implements Deployment, Survivors {
             }
         }
         if (best != null && holds(best, attempt, sequence)) {
-            return Found.PRESENT;
+            return isWithinReach(journal, attempt, sequence, commit) ? Found.PRESENT : Found.UNAVAILABLE;
         }
         boolean mayBeCut = voters(journal) >= layout.config.quorum;
         for (Journal each : layout.journals[journal]) {
@@ -99,6 +99,23 @@ final class DsqlDeployment implements Deployment, Survivors {
             }
         }
         return Found.LOST;
+    }
+
+    /** Whether a commit is still in a log that is up, or in the snapshot of a region that has power. */
+    private boolean isWithinReach(int journal, long attempt, long sequence, long commit) {
+        for (Journal each : layout.journals[journal]) {
+            if (each.up() && each.log().holds(sequence) && holds(each, attempt, sequence)) {
+                return true;
+            }
+        }
+        for (int region = 0; region < layout.archives.length; region++) {
+            for (Crossbar each : layout.crossbars[region]) {
+                if ((each.up() || !each.lostPower()) && layout.archives[region].complete() >= commit) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** How many replicas may elect a leader: with fewer than a quorum nobody can replace what any of them holds. */
@@ -123,6 +140,9 @@ final class DsqlDeployment implements Deployment, Survivors {
     public boolean retains(int journal, long sequence) {
         long first = 1;
         for (Journal each : layout.journals[journal]) {
+            if (each.up() && each.membership().evicted() >= 0) {
+                return true; // What journals drop now is in one region only, which may yet be lost.
+            }
             if (each.up()) {
                 first = Math.max(first, each.log().first());
             }
