@@ -126,12 +126,11 @@ final class RowHistory {
     int again(int node) {
         int down = older(node);
         int up = newer(node);
-        long start = start(node); // None of its versions is older.
         for (int steps = 1; steps <= NEARBY && (down > NONE || up > NONE); steps++) {
             if (down > NONE && writer(down) == writer(node) || up > NONE && writer(up) == writer(node)) {
                 return steps;
             }
-            down = down > NONE && timestamp(down) >= start ? older(down) : NONE;
+            down = down > NONE ? older(down) : NONE;
             up = up > NONE ? newer(up) : NONE;
         }
         return 0;

@@ -39,7 +39,7 @@ public final class RunningSystem {
     private final PowerSupply power;
     private long key;
     private long draws;
-    private long endsAt;
+    private long endsAt = FaultSchedule.Occurrence.NEVER;
     private boolean aimed;
     private boolean hit;
 

@@ -1,7 +1,7 @@
 package dsqlsim.world;
 
 /**
- * A fault's hold on the pace of a node.
+ * A factor by which a fault makes the work of a node take longer, until a time.
  *
  * @param factor how many times as long work takes
  * @param diskOnly whether that is true of its disk alone

@@ -233,6 +233,24 @@ class ExplorationTest {
     }
 
     @Test
+    void aRestThatCouldGoOnAndDoesNotIsAFinding() throws Exception {
+        String text = """
+            dsqlsim: 1
+            name: rest
+            duration: 8s
+            topology: {architecture: dsql-single-region, shards: 1}
+            workload: [{name: w, region: us-east-1, arrivals: 10/s, transactions: {writes: 1}}]
+            faults: [{id: f1, at: 1s, zone-outage: us-east-1a}]
+            settings: {adjudicator.election-timeout: %s}
+            """;
+        assertThat(Checked.run(text.formatted("100ms..200ms"), Budget.ANY).violations())
+                .isEmpty();
+        assertThat(Checked.run(text.formatted("50s..60s"), Budget.ANY).violations())
+                .extracting(Violation::kind)
+                .contains("liveness/no-service-by-the-rest");
+    }
+
+    @Test
     void aCopyThatStaysBehindIsAFinding() throws Exception {
         LivenessWatch watch = new LivenessWatch(Checked.read(SLOW));
         assertThat(watch.stuck(Waiting.NOBODY)).isEmpty();

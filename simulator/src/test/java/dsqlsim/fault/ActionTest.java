@@ -111,6 +111,14 @@ class ActionTest {
     }
 
     @Test
+    void aSlowDiskIsSlowUntilItIsHealed() {
+        Healing healing = new DiskFault(List.of(LEADER), DiskFault.DiskTrouble.SLOW, 4).begin(system);
+        assertThat(a.slowedOnDisk(SECOND)).isEqualTo(4 * SECOND);
+        healing.heal();
+        assertThat(a.slowedOnDisk(SECOND)).isEqualTo(SECOND);
+    }
+
+    @Test
     void designsDoToThemselvesWhatIsTheirs() {
 
         new DiskFault(List.of(LEADER), DiskFault.DiskTrouble.LOSE, 0)

@@ -150,7 +150,7 @@ final class StreamMessages {
 
     /** Entries that a crossbar asked for. */
     static final class Fetched extends Message<Crossbar> {
-        /** That of the crossbar when it asked. */
+        /** The crossbar's incarnation when it asked. */
         final int incarnation;
 
         final Journal journal;
