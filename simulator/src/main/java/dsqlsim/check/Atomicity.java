@@ -1,5 +1,6 @@
 package dsqlsim.check;
 
+import dsqlsim.kernel.ExpiringMap;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
@@ -10,7 +11,7 @@ import java.util.Set;
 /**
  * All or nothing: wherever an attempt's writes are shown they are all shown, the same, at one timestamp, once
  * ({@code partial}), and those of an attempt that was refused are shown nowhere ({@code aborted-visible}). Looks back over
- * the last {@link #REMEMBERED} attempts that wrote.
+ * the last {@link #REMEMBERED} attempts that wrote at least.
  */
 final class Atomicity implements Checker {
     private static final int REMEMBERED = 1 << 17;
@@ -19,11 +20,7 @@ final class Atomicity implements Checker {
     private final Findings findings = new Findings(
             "atomicity", "each transaction took effect as a whole or not at all", "Transactions took effect in part.");
     /** Attempt to what its effect was: a hash of when and which rows; or that it was refused. */
-    private final LongMap effects = new LongMap();
-
-    private long[] recent = new long[1 << 10];
-    private int next;
-    private boolean full;
+    private final ExpiringMap effects = new ExpiringMap(REMEMBERED); private long attempts;
 
     @Override
     public Set<Hears> hears() {
@@ -66,7 +63,7 @@ final class Atomicity implements Checker {
     private void effect(long attempt, long effect) {
         long known = effects.get(attempt);
         if (known == LongMap.ABSENT) {
-            remember(attempt, effect);
+            effects.put(attempt, effect, attempts++);
         } else if (known != effect) {
             boolean refused = known == REFUSED || effect == REFUSED;
             findings.found(
@@ -78,17 +75,7 @@ final class Atomicity implements Checker {
         }
     }
 
-    private void remember(long attempt, long effect) {
-        if (full) {
-            effects.remove(recent[next]);
-        } else if (next == recent.length) {
-            recent = Arrays.copyOf(recent, 2 * next);
-        }
-        recent[next] = attempt;
-        next = next + 1 & REMEMBERED - 1;
-        full |= next == 0;
-        effects.put(attempt, effect);
-    }
+    
 
     /** Never {@link #REFUSED} nor {@link LongMap#ABSENT}; the order of the rows does not matter. */
     private static long hash(long timestamp, int[] rows, int from) {

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.kernel.LongQueue;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
@@ -199,116 +200,40 @@ public final class DurabilityAudit {
         return journals.get(number + 1);
     }
 
-    /** The acknowledged commits of one journal, oldest acknowledgement first: a ring that is emptied from the front. */
-    static final class AcknowledgedCommits {
-        private long[] attempts = new long[64];
-        private long[] sequences = new long[64];
-        private long[] commits = new long[64];
-        private long[] acknowledgedAt = new long[64];
-        private int[] workloads = new int[64];
-        /** Where in {@link #rows} those written by each commit begin; they end where the next one's do. */
-        private long[] rowsFrom = new long[64];
+    /** The acknowledged commits of one journal, oldest acknowledgement first. */
+static final class AcknowledgedCommits {
+// The fields of a commit; the first is its attempt.
+private static final int SEQUENCE = 1; private static final int COMMIT = 2; private static final int ACKNOWLEDGED_AT = 3; private static final int ROWS_FROM = 4; private static final int FIELDS = 5;
 
-        private int head;
-        private int size;
+private final LongQueue commits = new LongQueue();
+/** The rows written, one commit's after the other's; the upper half of each is its workload. */
+private final LongQueue rows = new LongQueue();
 
-        /** The rows written, one commit's after the other's: a ring, too. */
-        private int[] rows = new int[64];
+int size() { return (int) ((commits.end() - commits.first()) / FIELDS); }
 
-        private long rowsEnd;
+void add(Attempt attempt) { commits.add(attempt.id); commits.add(attempt.sequence); commits.add(attempt.commit); commits.add(attempt.endedAt); commits.add(rows.end());
+ for (int i = attempt.plan.reads; i < attempt.plan.rows.length; i++) { rows.add((long) attempt.plan.workload << Integer.SIZE | attempt.plan.rows[i]); } }
 
-        int size() {
-            return size;
-        }
+/** Forgets the oldest. */
+void remove() { rows.dropFirst(writes(0)); commits.dropFirst(FIELDS); }
 
-        void add(Attempt attempt) {
-            if (size == attempts.length) {
-                grow();
-            }
-            int at = slot(size++);
-            attempts[at] = attempt.id;
-            sequences[at] = attempt.sequence;
-            commits[at] = attempt.commit;
-            acknowledgedAt[at] = attempt.endedAt;
-            workloads[at] = attempt.plan.workload;
-            rowsFrom[at] = rowsEnd;
-            for (int i = attempt.plan.reads; i < attempt.plan.rows.length; i++) {
-                if (rowsEnd - rowsFrom[head] == rows.length) {
-                    growRows();
-                }
-                rows[(int) rowsEnd++ & rows.length - 1] = attempt.plan.rows[i];
-            }
-        }
+long attempt(int index) { return field(index, 0); }
 
-        /** Forgets the oldest. */
-        void remove() {
-            head = slot(1);
-            size--;
-        }
+long sequence(int index) { return field(index, SEQUENCE); }
 
-        long attempt(int index) {
-            return attempts[slot(index)];
-        }
+long commit(int index) { return field(index, COMMIT); }
 
-        long sequence(int index) {
-            return sequences[slot(index)];
-        }
+long acknowledgedAt(int index) { return field(index, ACKNOWLEDGED_AT); }
 
-        long commit(int index) {
-            return commits[slot(index)];
-        }
+int workload(int index) { return (int) (rows.get(field(index, ROWS_FROM)) >>> Integer.SIZE); }
 
-        long acknowledgedAt(int index) {
-            return acknowledgedAt[slot(index)];
-        }
+/** The rows that a commit wrote. */
+int[] rows(int index) { int[] written = new int[writes(index)]; for (int i = 0; i < written.length; i++) { written[i] = (int) rows.get(field(index, ROWS_FROM) + i); } return written; }
 
-        int workload(int index) {
-            return workloads[slot(index)];
-        }
+private int writes(int index) { return (int) ((index + 1 < size() ? field(index + 1, ROWS_FROM) : rows.end()) - field(index, ROWS_FROM)); }
 
-        /** The rows that a commit wrote. */
-        int[] rows(int index) {
-            long from = rowsFrom[slot(index)];
-            long to = index + 1 < size ? rowsFrom[slot(index + 1)] : rowsEnd;
-            int[] written = new int[(int) (to - from)];
-            for (int i = 0; i < written.length; i++) {
-                written[i] = rows[(int) (from + i) & rows.length - 1];
-            }
-            return written;
-        }
-
-        private int slot(int index) {
-            return head + index & attempts.length - 1;
-        }
-
-        private void grow() {
-            attempts = unroll(attempts);
-            sequences = unroll(sequences);
-            commits = unroll(commits);
-            acknowledgedAt = unroll(acknowledgedAt);
-            rowsFrom = unroll(rowsFrom);
-            int[] wider = new int[2 * size];
-            System.arraycopy(workloads, head, wider, 0, size - head);
-            System.arraycopy(workloads, 0, wider, size - head, head);
-            workloads = wider;
-            head = 0;
-        }
-
-        private void growRows() {
-            int[] wider = new int[2 * rows.length];
-            for (long i = rowsFrom[head]; i < rowsEnd; i++) {
-                wider[(int) i & wider.length - 1] = rows[(int) i & rows.length - 1];
-            }
-            rows = wider;
-        }
-
-        private long[] unroll(long[] ring) {
-            long[] wider = new long[2 * size];
-            System.arraycopy(ring, head, wider, 0, size - head);
-            System.arraycopy(ring, 0, wider, size - head, head);
-            return wider;
-        }
-    }
+private long field(int index, int which) { return commits.get(commits.first() + (long) index * FIELDS + which); }
+}
 
     /** Audits what was acknowledged and measures nothing: for runs of which only the verdicts of the checks are wanted. */
     public static final class AuditAlone implements Observer {

@@ -47,7 +47,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     ConflictTable table;
 
     /** The commits of the conflict window that touch this shard, in the order of the merged stream. */
-    private final ArrayDeque<Entry> followed = new ArrayDeque<>();
+    private EntryQueue followed = new EntryQueue();
 
     /** By shard: the last entry of its journal that came, and when that was committed. */
     private final long[] lastSequence;
@@ -171,8 +171,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             }
         }
         unknownThrough = forgotten;
-        for (Entry entry : followed) {
-            record(entry);
+        for (long i = followed.first(); i <= followed.last(); i++) { record(followed.at(i));
         }
         long floor = Math.max(log.lastTimestamp(), config.bug(PlantedBug.FLOOR_IGNORES_LEASE) ? 0 : lease);
         leader = new Leader(this, epoch, log.copy(), floor, lease);
@@ -283,9 +282,9 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             stepDown("a later leader has committed");
         }
         followed.add(entry);
-        while (followed.peek().timestamp < entry.timestamp - config.conflictWindow - config.ahead
-                && followed.peek().timestamp < clock.earliest() - config.conflictWindow) {
-            forgotten = followed.poll().timestamp;
+        while (followed.firstTimestamp() < entry.timestamp - config.conflictWindow - config.ahead
+                && followed.firstTimestamp() < clock.earliest() - config.conflictWindow) {
+            forgotten = followed.dropFirst();
             rule(
                     !clock.usable() || forgotten < clock.earliest() - config.conflictWindow,
                     "remembers-the-conflict-window");
@@ -407,7 +406,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             leader = null;
         }
         table = null;
-        followed.clear();
+        followed = new EntryQueue();
         Arrays.fill(lastSequence, 0);
         station.clear(world.now());
         underCheck = new LongObjectMap<>();

@@ -31,8 +31,7 @@ final class Certifier {
     private final ReservationTime reservationTime;
     private final ConflictCheck conflicts;
     private final Coordination coordination;
-    private final ExpiringMap<Entry> committed;
-    private final ExpiringMap<Vote> refused;
+    private final GivenVerdicts verdicts;
     private List<Certify> aside = new ArrayList<>();
     private List<Certify> retrying = new ArrayList<>();
 
@@ -57,15 +56,14 @@ final class Certifier {
         reservationTime = new ReservationTime(self);
         conflicts = new ConflictCheck(self, leader, reservations);
         coordination = new Coordination(self, leader, this, reservations);
-        committed = new ExpiringMap<>(span);
-        refused = new ExpiringMap<>(span);
+        verdicts = new GivenVerdicts(span);
     }
 
     /** Knows the transactions of an adopted log again. */
     void remember(Log log) {
         forgotten = log.droppedThrough();
         for (long sequence = log.first(); sequence <= log.last(); sequence++) {
-            committed.put(log.at(sequence).attempt, log.at(sequence), world.now());
+            noteCommitted(log.at(sequence));
         }
     }
 
@@ -80,16 +78,16 @@ final class Certifier {
 
     /** The entry of a transaction that is in the log, or null. */
     Entry committed(long attempt) {
-        return committed.get(attempt);
+        return verdicts.committed(attempt);
     }
 
     void noteCommitted(Entry entry) {
-        committed.put(entry.attempt, entry, world.now());
+        verdicts.commit(entry, world.now());
     }
 
     /** Whether this leader refused a transaction for good. */
     boolean hasRefused(long attempt) {
-        return refused.get(attempt) != null;
+        return verdicts.refused(attempt) != null;
     }
 
     /** Whether rows are reserved for one try of a transaction, or for a later one that came sooner. */
@@ -99,7 +97,7 @@ final class Certifier {
     }
 
     void noteRefused(Vote no) {
-        refused.put(no.attempt, no, world.now());
+        verdicts.refuse(no.attempt, no.refusal, world.now());
     }
 
     // ---- one request
@@ -183,14 +181,14 @@ final class Certifier {
     }
 
     private boolean answeredBefore(Certify m) {
-        Entry entry = committed.get(m.attempt);
+        Entry entry = verdicts.committed(m.attempt);
         if (entry != null && !config.bug(PlantedBug.RETRY_APPLIED_TWICE)) {
             leader.acknowledgements().later(m, entry);
             return true;
         }
-        Vote earlier = refused.get(m.attempt);
+        Outcome earlier = verdicts.refused(m.attempt);
         if (earlier != null) {
-            answer(m, earlier.refusal);
+            answer(m, earlier);
             return true;
         }
         if (m.round > 1 && m.start < forgotten && !config.bug(PlantedBug.REFUSES_WHAT_IT_FORGOT)) {
@@ -233,7 +231,7 @@ final class Certifier {
     }
 
     private void refuse(Certify m, Outcome why) {
-        self.rule(committed.get(m.attempt) == null, "refuses-nothing-committed");
+        self.rule(verdicts.committed(m.attempt) == null, "refuses-nothing-committed");
         Vote no = new Vote(m, shard, leader.epoch(), 0, 0, false, why);
         if (m.single()) {
             noteRefused(no);

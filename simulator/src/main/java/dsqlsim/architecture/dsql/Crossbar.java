@@ -33,7 +33,7 @@ final class Crossbar extends DsqlNode {
     private StorageReplica[] replicas = {};
 
     /** Entries released lately, in merged order, for subscribers that missed some. */
-    private final ArrayDeque<Entry> history = new ArrayDeque<>();
+    private EntryQueue history = new EntryQueue();
 
     private long historyFrom = -1;
     private long released;
@@ -219,8 +219,8 @@ final class Crossbar extends DsqlNode {
     /** What no snapshot has storage can get from nobody else, however long all of it was away. */
     private void forget() {
         long before = Math.min(released - config.journalRetention, layout.archives[region].complete());
-        while (!history.isEmpty() && history.peek().timestamp <= before) {
-            long forgotten = history.poll().timestamp;
+        while (history.size() > 0 && history.firstTimestamp() <= before) {
+            long forgotten = history.dropFirst();
             atLeast(layout.archives[region].complete(), forgotten, "forgets-what-its-snapshot-has");
             // What it skipped when it read a journal again may lie after what it forgets now.
             historyFrom = Math.max(historyFrom, forgotten);
@@ -254,16 +254,7 @@ final class Crossbar extends DsqlNode {
             return; // Its connection ended with it: the answer would look like a gap to who is there now.
         }
         long since = Math.max(m.since, historyFrom);
-        int count = 0;
-        for (Iterator<Entry> newest = history.descendingIterator();
-                newest.hasNext() && newest.next().timestamp > since; ) {
-            count++;
-        }
-        Entry[] entries = new Entry[count];
-        for (Iterator<Entry> newest = history.descendingIterator(); count > 0; ) {
-            entries[--count] = newest.next();
-        }
-        send(m.asker, new Replay(this, since, released, entries));
+        long known = history.last(); while (known >= history.first() && history.timestamp(known) > since) { known--; } send(m.asker, new Replay(this, since, released, history.slice(known + 1, history.last())));
     }
 
     // ---- what is missing
@@ -346,7 +337,7 @@ final class Crossbar extends DsqlNode {
     @Override
     protected void onCrash() {
         became("merges", "down", "crashed");
-        history.clear();
+        history = new EntryQueue();
         for (JournalFeed feed : feeds) {
             feed.restart(0);
         }

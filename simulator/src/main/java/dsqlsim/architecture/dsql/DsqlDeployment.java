@@ -133,7 +133,7 @@ final class DsqlDeployment implements Deployment, Survivors {
 
     private static boolean holds(Journal journal, long attempt, long sequence) {
         Log log = journal.log();
-        return sequence < log.first() || log.holds(sequence) && log.at(sequence).attempt == attempt;
+        return sequence < log.first() || log.holds(sequence) && log.attempt(sequence) == attempt;
     }
 
     @Override

@@ -20,6 +20,9 @@ final class Entry {
     /** Which shards its rows belong to, one bit each. */
     final long shards;
 
+/** Where it is kept. */
+final EntryPage page; final int index;
+
     Entry(
             int shard,
             long epoch,
@@ -29,7 +32,7 @@ final class Entry {
             int[] rows,
             int[] locks,
             long shards,
-            Layout layout) {
+            EntryPage page, int index) { this.page = page; this.index = index;
         this.shard = shard;
         this.epoch = epoch;
         this.sequence = sequence;
@@ -40,8 +43,11 @@ final class Entry {
         this.shards = shards;
         long bits = 0;
         for (int row : rows) {
-            bits |= 1L << (layout.partitionOf(row) & 63);
+            bits |= 1L << (page.layout.partitionOf(row) & 63);
         }
         this.partitions = bits;
     }
+
+/** Whether another is the same entry: an old one is made anew from its page for each who asks. */
+boolean is(Entry other) { return other != null && page == other.page && index == other.index; }
 }

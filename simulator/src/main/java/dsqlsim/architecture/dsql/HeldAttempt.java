@@ -68,7 +68,7 @@ final class HeldAttempt {
 
     private Entry find(Log log) {
         for (long i = log.last(); i >= log.first() && i > log.last() - ENTRIES_MAX; i--) {
-            if (log.at(i).attempt == attempt.id) {
+            if (log.attempt(i) == attempt.id) {
                 return log.at(i);
             }
         }

@@ -180,8 +180,7 @@ final class Journal extends DsqlNode {
     private void accept(Entry entry) {
         rule(early.isEmpty() || earlyUnder == logEpoch, "keeps-nothing-of-another-log");
         if (entry.sequence == log.last() + 1) {
-            store(entry);
-            drainEarly();
+            store(entry); if (!early.isEmpty()) { drainEarly(); }
         } else if (entry.sequence > log.last()) {
             early.add(entry);
             earlyUnder = logEpoch;

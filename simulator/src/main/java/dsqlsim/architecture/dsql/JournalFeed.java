@@ -180,7 +180,7 @@ final class JournalFeed {
 
     /** Whether an entry waits here for its quorum. */
     boolean holds(Entry entry) {
-        return window[(int) (entry.sequence & (window.length - 1))] == entry;
+        return entry.is(window[(int) (entry.sequence & (window.length - 1))]);
     }
 
     private void widen() {

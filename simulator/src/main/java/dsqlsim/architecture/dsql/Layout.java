@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.EntryPage.Entries;
 import dsqlsim.architecture.ClientSites;
 import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.dsql.MembershipMessages.Membership;
@@ -51,7 +52,7 @@ final class Layout {
     final LocalKnowledge known = new LocalKnowledge(this);
     final Evidence evidence = new Evidence(this);
 
-    final Injections injections = new Injections();
+    final Entries entries = new Entries(this); final Injections injections = new Injections();
     /** How long a client holds a silent connection for alive, in nanoseconds. */
     long connectionTimeout;
 

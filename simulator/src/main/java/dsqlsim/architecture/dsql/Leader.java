@@ -115,7 +115,7 @@ final class Leader {
 
     /** The commit timestamp up to which a quorum holds its log, or held what has been dropped since; or -1. */
     long decidedThrough() {
-        return log.holds(durable) ? log.at(durable).timestamp : log.droppedThrough();
+        return log.holds(durable) ? log.timestamp(durable) : log.droppedThrough();
     }
 
     boolean serving() {
@@ -325,7 +325,7 @@ final class Leader {
 
     /** Appends a decided transaction; durable once a quorum of replicas holds it. */
     Entry append(Certify request, long timestamp) {
-        Entry entry = new Entry(
+        Entry entry = self.layout().entries.create(
                 self.shard,
                 epoch,
                 log.last() + 1,
@@ -333,8 +333,7 @@ final class Leader {
                 request.attempt,
                 request.rows,
                 request.locks,
-                request.shards,
-                self.layout());
+                request.shards);
         self.rule(deciding(), "appends-while-it-serves");
         self.rule(self.clock.usable(), "appends-by-a-usable-clock");
         self.atLeast(timestamp, floor + 1, "appends-above-its-floor");

@@ -1,169 +1,101 @@
 package dsqlsim.architecture.dsql;
 
-import java.util.Arrays;
+import dsqlsim.kernel.LongQueue;
 
 /**
  * The entries a journal replica or leader holds: a run of sequence numbers without gaps, of which the oldest are dropped once they
- * are in the snapshot. Each entry carries the true time at which it is on disk here.
+ * are in the snapshot. It knows the true time at which each is on disk here.
  */
 final class Log {
-    private static final Entry[] NONE = {};
+private final EntryQueue entries;
+/** When the newest entries are on disk, in their order; all before them are from {@link #restPersistedAt} on. */
+private final LongQueue persistedAt;
+private final long restPersistedAt;
+/** From then on all are on disk. */
+private long allPersistedAt;
+private long droppedThrough = -1;
+private long lastTimestamp = -1;
 
-    private Entry[] entries;
-    private long[] persistedAt;
-    private int head;
-    private int size;
-    private long first = 1;
-    private long droppedThrough = -1;
-    /** From then on all are on disk. */
-    private long allPersistedAt;
+Log() {
+ entries = new EntryQueue();
+ persistedAt = new LongQueue();
+ restPersistedAt = 0;
+}
 
-    Log() {
-        this(16);
-    }
+private Log(Log other, LongQueue persistedAt, long restPersistedAt, long allPersistedAt) {
+ this.entries = other.entries.copy();
+ this.droppedThrough = other.droppedThrough;
+ this.lastTimestamp = other.lastTimestamp;
+ this.persistedAt = persistedAt;
+ this.restPersistedAt = restPersistedAt;
+ this.allPersistedAt = allPersistedAt;
+}
 
-    private Log(int capacity) {
-        entries = new Entry[capacity];
-        persistedAt = new long[capacity];
-    }
+/** Sequence number of the oldest entry kept. */
+long first() { return entries.first(); }
 
-    /** Sequence number of the oldest entry kept. */
-    long first() {
-        return first;
-    }
+/** Sequence number of the newest entry; one less than {@link #first} when empty. */
+long last() { return entries.last(); }
 
-    /** Sequence number of the newest entry; one less than {@link #first} when empty. */
-    long last() {
-        return first + size - 1;
-    }
+long lastTimestamp() { return lastTimestamp; }
 
-    long lastTimestamp() {
-        return size == 0 ? -1 : at(last()).timestamp;
-    }
+/** Over how much time the entries after a sequence number were committed, in nanoseconds. */
+long spanAfter(long sequence) { return sequence >= last() ? 0 : lastTimestamp - timestamp(Math.max(first(), sequence + 1)); }
 
-    /** Over how much time the entries after a sequence number were committed, in nanoseconds. */
-    long spanAfter(long sequence) {
-        return sequence >= last() ? 0 : lastTimestamp() - at(Math.max(first, sequence + 1)).timestamp;
-    }
+boolean holds(long sequence) { return sequence >= first() && sequence <= last(); }
 
-    boolean holds(long sequence) {
-        return sequence >= first && sequence <= last();
-    }
+/** Whether it holds an entry, or has dropped what was at its place. */
+boolean has(Entry entry) { return entry.sequence < first() || entry.sequence <= last() && entries.isAt(entry.sequence, entry); }
 
-    /** Whether it holds an entry, or has dropped what was at its place. */
-    boolean has(Entry entry) {
-        return entry.sequence < first || holds(entry.sequence) && at(entry.sequence) == entry;
-    }
+Entry at(long sequence) { return entries.at(sequence); }
 
-    Entry at(long sequence) {
-        return entries[index(sequence)];
-    }
+long timestamp(long sequence) { return entries.timestamp(sequence); }
 
-    void append(Entry entry, long persisted) {
-        if (size == entries.length) {
-            grow();
-        }
-        int i = (head + size) & (entries.length - 1);
-        entries[i] = entry;
-        persistedAt[i] = persisted;
-        allPersistedAt = Math.max(allPersistedAt, persisted);
-        size++;
-    }
+long attempt(long sequence) { return entries.attempt(sequence); }
 
-    /** The newest sequence number that is on disk at a time. */
-    long persistedThrough(long time) {
-        long sequence = last();
-        while (time < allPersistedAt && sequence >= first && persistedAt[index(sequence)] > time) {
-            sequence--;
-        }
-        return sequence;
-    }
+void append(Entry entry, long persisted) {
+ entries.add(entry);
+ lastTimestamp = entry.timestamp;
+ persistedAt.add(persisted);
+ allPersistedAt = Math.max(allPersistedAt, persisted);
+}
 
-    void cutAfter(long sequence) {
-        while (last() > sequence && size > 0) {
-            size--;
-            entries[(head + size) & (entries.length - 1)] = null;
-        }
-    }
+/** The newest sequence number that is on disk at a time. */
+long persistedThrough(long time) { return time >= allPersistedAt ? last() : last() - notPersistedAt(time); }
 
-    /** Drops entries committed at or before a timestamp, up to a sequence number, but for the newest. */
-    void dropUpTo(long timestamp, long sequence) {
-        while (size > 1 && first <= sequence && entries[head].timestamp <= timestamp) {
-            droppedThrough = entries[head].timestamp;
-            entries[head] = null;
-            head = (head + 1) & (entries.length - 1);
-            size--;
-            first++;
-        }
-    }
+private long notPersistedAt(long time) {
+ int count = 0;
+ while (count < dated() && persistedAt.get(persistedAt.end() - 1 - count) > time) { count++; }
+ return count == dated() && restPersistedAt > time ? entries.size() : count;
+}
 
-    /** The commit timestamp up to which entries have been dropped, or -1. */
-    long droppedThrough() {
-        return droppedThrough;
-    }
+/** Of how many entries it knows when they are on disk. */
+private long dated() { return persistedAt.end() - persistedAt.first(); }
 
-    /** The first sequence number after a commit timestamp; one more than {@link #last} when there is none. */
-    long firstAfter(long timestamp) {
-        long low = first;
-        long high = last() + 1;
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            if (at(middle).timestamp > timestamp) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
-    }
+void cutAfter(long sequence) {
+ long before = last();
+ entries.cutAfter(sequence);
+ persistedAt.dropLast((int) Math.min(dated(), before - last()));
+ lastTimestamp = entries.size() == 0 ? -1 : timestamp(last());
+}
 
-    /** The entries from a sequence number to another, both included, but for those that have been dropped. */
-    Entry[] slice(long after, long to) {
-        long from = Math.max(after, first);
-        if (to < from) {
-            return NONE;
-        }
-        Entry[] slice = new Entry[(int) (to - from + 1)];
-        for (int i = 0; i < slice.length; i++) {
-            slice[i] = at(from + i);
-        }
-        return slice;
-    }
+/** Drops entries committed at or before a timestamp, up to a sequence number that is on disk, but for the newest. */
+void dropUpTo(long timestamp, long sequence) {
+ while (entries.size() > 1 && first() <= sequence && entries.firstTimestamp() <= timestamp) { droppedThrough = entries.dropFirst(); }
+ persistedAt.dropFirst((int) Math.max(0, dated() - Math.max(1, last() - sequence)));
+}
 
-    Log copy() {
-        Log copy = new Log(entries.length);
-        System.arraycopy(entries, 0, copy.entries, 0, entries.length);
-        System.arraycopy(persistedAt, 0, copy.persistedAt, 0, entries.length);
-        copy.head = head;
-        copy.size = size;
-        copy.first = first;
-        copy.allPersistedAt = allPersistedAt;
-        copy.droppedThrough = droppedThrough;
-        return copy;
-    }
+/** The commit timestamp up to which entries have been dropped, or -1. */
+long droppedThrough() { return droppedThrough; }
 
-    /** A copy whose entries are all on disk from a time on. */
-    Log copyPersisted(long time) {
-        Log copy = copy();
-        Arrays.fill(copy.persistedAt, time);
-        copy.allPersistedAt = time;
-        return copy;
-    }
+/** The first sequence number after a commit timestamp; one more than {@link #last} when there is none. */
+long firstAfter(long timestamp) { long low = first(); long high = last() + 1; while (low < high) { long middle = (low + high) >>> 1; if (timestamp(middle) > timestamp) { high = middle; } else { low = middle + 1; } } return low; }
 
-    private int index(long sequence) {
-        return (head + (int) (sequence - first)) & (entries.length - 1);
-    }
+/** The entries from a sequence number to another, both included, but for those that have been dropped. */
+Entry[] slice(long from, long to) { return entries.slice(Math.max(from, first()), to); }
 
-    private void grow() {
-        Entry[] wider = new Entry[entries.length * 2];
-        long[] times = new long[wider.length];
-        for (int i = 0; i < size; i++) {
-            int from = (head + i) & (entries.length - 1);
-            wider[i] = entries[from];
-            times[i] = persistedAt[from];
-        }
-        entries = wider;
-        persistedAt = times;
-        head = 0;
-    }
+Log copy() { return new Log(this, persistedAt.copy(), restPersistedAt, allPersistedAt); }
+
+/** A copy whose entries are all on disk from a time on. */
+Log copyPersisted(long time) { return new Log(this, new LongQueue(), time, time); }
 }

@@ -77,7 +77,7 @@ final class PartitionHistory {
                 return;
             }
             if (position < history.end()) {
-                if (history.at(position) == entry) {
+                if (history.at(position).is(entry)) {
                     position++;
                     return;
                 }

@@ -23,6 +23,6 @@ final class Rows {
     }
 
     static Entry entryOf(int shard, long epoch, long sequence, long timestamp, int... rows) {
-        return new Entry(shard, epoch, sequence, timestamp, 1000 * epoch + sequence, rows, NONE, 1, layout(Map.of()));
+        return layout(Map.of()).entries.create(shard, epoch, sequence, timestamp, 1000 * epoch + sequence, rows, NONE, 1);
     }
 }
