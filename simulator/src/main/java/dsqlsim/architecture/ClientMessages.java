@@ -97,13 +97,15 @@ public final class ClientMessages {
 
     /** A question or answer between a client and its session. */
     public abstract static class Exchange<N extends Node, S extends ServerEnd> extends Message<N> {
-        protected final S session;
+        protected S session;
         /** The attempt that it is about; null when the connection carried none. */
-        public final Attempt attempt;
+        public Attempt attempt;
 
-        protected final int statement;
+        protected int statement;
 
-        Exchange(S session, Attempt attempt, int statement) {
+        Exchange() {}
+
+final void about(S session, Attempt attempt, int statement) {
             this.session = session;
             this.attempt = attempt;
             this.statement = statement;
@@ -117,12 +119,14 @@ public final class ClientMessages {
 
     /** A client's question to its session, whatever the design: the message that carries it is the design's own. */
     public abstract static class Question<N extends Node, S extends ServerEnd> extends Exchange<N, S> {
-        protected final ClientRequest what;
+        protected ClientRequest what;
 
-        protected Question(S session, Attempt attempt, ClientRequest what, int statement) {
-            super(session, attempt, statement);
-            this.what = what;
-        }
+        /** One that is {@linkplain #set set} later. */
+protected Question() {}
+
+protected Question(S session, Attempt attempt, ClientRequest what, int statement) { about(session, attempt, statement); this.what = what; }
+
+protected final void set(S session, Attempt attempt, ClientRequest what, int statement) { about(session, attempt, statement); this.what = what; }
 
         @Override
         protected final void describe(Subject subject) {
@@ -155,7 +159,7 @@ public final class ClientMessages {
         public static final int REJECTED = 3;
         public static final int UNKNOWN = 4;
 
-        protected final int what;
+        protected int what;
         /** Start timestamp as far as the database knows it; -1 leaves what the client knows. */
         public long start = -1;
 
@@ -164,10 +168,13 @@ public final class ClientMessages {
         public long sequence = -1;
         public Outcome outcome;
 
-        protected Answer(S session, Attempt attempt, int what, int statement) {
-            super(session, attempt, statement);
-            this.what = what;
-        }
+        /** One that is {@linkplain #set set} later. */
+protected Answer() {}
+
+protected Answer(S session, Attempt attempt, int what, int statement) { about(session, attempt, statement); this.what = what; }
+
+/** Makes it another answer, of which nothing else is said yet. */
+protected final void set(S session, Attempt attempt, int what, int statement) { about(session, attempt, statement); this.what = what; start = -1; commit = -1; journal = -1; sequence = -1; outcome = null; }
 
         /** True if it answers this statement. */
         public boolean answers(int which) {

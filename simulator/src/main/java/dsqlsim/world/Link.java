@@ -111,12 +111,12 @@ final class Link {
     }
 
     /** Sends a stamped message now, with those that left at this instant if it may travel with them; returns the bundle to join next. */
-    Bundle join(Bundle others, Message<?> message) {
+    Bundle join(Bundle others, Message<?> message, int path) {
         if (isCut() || impairments.length > 0) {
             send(message, world.now());
             return others;
         }
-        boolean together = others != null && others.takes(world.now());
+        boolean together = others != null && others.takes(path);
         long arrival = together ? others.arrival : world.now() + travel(Randomness.key(key, message.identity()));
         long inOrder = inOrder(message, world.now(), arrival);
         if (inOrder > arrival) {
@@ -127,7 +127,7 @@ final class Link {
             others.add(message);
             return others;
         }
-        Bundle own = new Bundle(world.now(), arrival);
+        Bundle own = world.spareBundles.take().open(path, arrival);
         own.add(message);
         world.simulation().at(arrival, own);
         return own;
@@ -141,7 +141,7 @@ final class Link {
             return others;
         }
         boolean same = others != null && others.arrival == world.now() + delay.median();
-        return join(same ? others : null, message);
+        return join(same ? others : null, message, -1);
     }
 
     /** How long a message travels when nothing is wrong. */
@@ -383,18 +383,18 @@ final class Link {
      * all. Each keeps its own sender, link and receiver, and meets on arrival what it would have met alone.
      */
     static final class Bundle extends Event {
-        /** When these messages left; a bundle takes more only at that instant. */
-        final long leftAt;
-
-        final long arrival;
+        private final World world;
+/** When these messages left; a bundle takes more only at that instant. */
+private long leftAt; private long arrival;
+/** The way that it takes, or -1 for any. */
+private int path;
         private Message<?>[] messages = new Message<?>[4];
         private int count;
         private boolean arrived;
 
-        Bundle(long leftAt, long arrival) {
-            this.leftAt = leftAt;
-            this.arrival = arrival;
-        }
+        Bundle(World world) { this.world = world; }
+
+Bundle open(int way, long arrives) { path = way; leftAt = world.now(); arrival = arrives; count = 0; arrived = false; return this; }
 
         void add(Message<?> message) {
             if (count == messages.length) {
@@ -404,8 +404,7 @@ final class Link {
         }
 
         /** True if a message that leaves now can still come along. */
-        boolean takes(long now) {
-            return leftAt == now && !arrived;
+        boolean takes(int way) { return path == way && leftAt == world.now() && !arrived;
         }
 
         /** Without any delay answers may come along, too. */
@@ -414,7 +413,7 @@ final class Link {
             for (int i = 0; i < count; i++) {
                 messages[i].fire();
             }
-            arrived = true;
+            arrived = true; world.spareBundles.giveBack(this);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dsqlsim.world;
 
+import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Event;
 
 /**
@@ -11,6 +12,8 @@ import dsqlsim.kernel.Event;
 public abstract class Message<N extends Node> extends Event {
     protected N to;
     Link link;
+/** Where it goes when it was handled, or null. */
+Recycler<Message<?>> recycler;
     private long departAt;
     private int fromDrops;
     private int toIncarnation;
@@ -47,7 +50,10 @@ public abstract class Message<N extends Node> extends Event {
         return link.from;
     }
 
-    /** When it leaves its sender. */
+    /** Somebody needs this after it was handled: it is not {@linkplain World#message used again}. */
+public final void retain() { recycler = null; }
+
+/** When it leaves its sender. */
     final long departAt() {
         return departAt;
     }
@@ -105,7 +111,7 @@ public abstract class Message<N extends Node> extends Event {
             to.deferToDisk(this);
         } else {
             link.delivered(this);
-            deliver();
+            deliver(); if (recycler != null) { recycler.giveBack(this); }
         }
     }
 
@@ -124,7 +130,7 @@ public abstract class Message<N extends Node> extends Event {
         private final Message<?> original;
 
         Duplicate(Message<?> original) {
-            this.original = original;
+            this.original = original; original.retain();
         }
 
         @Override

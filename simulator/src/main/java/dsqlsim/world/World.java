@@ -1,5 +1,7 @@
 package dsqlsim.world;
 
+import java.util.function.Supplier;
+import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.txn.Observer;
@@ -29,7 +31,11 @@ public final class World {
     /** The last of those without jitter. */
     private Bundle alongside;
 
-    private int rulesVersion;
+    /** By kind of message. */
+private final Recycler<?>[] recyclers = new Recycler<?>[Long.SIZE];
+ final Recycler<Bundle> spareBundles = new Recycler<>(() -> new Bundle(this));
+
+ private int rulesVersion;
     private long messages;
     private Traffic traffic;
 
@@ -115,7 +121,20 @@ public final class World {
 
     // ---- messages
 
-    /** Sends a message from a node, now. */
+    /**
+ * A message of a frequent kind, all of whose fields are to be set: it may have served before, and serves again once it was handled,
+ * unless it is {@linkplain Message#retain retained}. While somebody follows the messages each is new.
+ */
+@SuppressWarnings("unchecked") // A kind is one class.
+public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
+ if (recyclers[kind] == null) { recyclers[kind] = new Recycler<>(maker); }
+ Recycler<Message<?>> recycler = (Recycler<Message<?>>) recyclers[kind];
+ Message<?> message = recycler.take();
+ message.recycler = traffic == null ? recycler : null;
+ return (M) message;
+}
+
+/** Sends a message from a node, now. */
     public <N extends Node> void send(Node from, N to, Message<N> message) {
         send(from, to, message, simulation.now());
     }
@@ -145,7 +164,7 @@ public final class World {
         if (path >= bundles.length) {
             bundles = Arrays.copyOf(bundles, 2 * path + 8);
         }
-        bundles[path] = link.join(bundles[path], message);
+        bundles[path] = link.join(bundles[path], message, path);
     }
 
     /**

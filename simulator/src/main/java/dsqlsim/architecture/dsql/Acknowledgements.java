@@ -96,7 +96,7 @@ final class Acknowledgements {
         boolean past = pending.entry.timestamp < world.now();
         self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
         noteFirst();
-        world.send(self, request.session.host, new CommitVerdict(request, self.shard, leader.epoch(), pending.entry));
+        world.send(self, request.session.host, CommitVerdict.of(request, self.shard, leader.epoch(), pending.entry));
     }
 
     private void noteFirst() {

@@ -183,7 +183,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     void tellStandbys(long epoch, long lease) {
         for (Adjudicator each : layout.adjudicators[shard]) {
             if (each != this && !membership.silentTowards(each.region)) {
-                world.sendAlongside(this, each, new LeaderHeard(this, epoch, lease, world.now()));
+                world.sendAlongside(this, each, LeaderHeard.of(this, epoch, lease, world.now()));
             }
         }
     }
@@ -383,7 +383,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
 
     /** It does not lead: who does, as far as it knows. */
     void tellLeader(Certify m) {
-        send(m.session.host, new CommitVerdict(m, shard, election.knownEpoch(), election.knownLeader()));
+        send(m.session.host, CommitVerdict.of(m, shard, election.knownEpoch(), election.knownLeader()));
     }
 
     @Override

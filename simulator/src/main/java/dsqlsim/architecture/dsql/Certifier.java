@@ -108,7 +108,7 @@ final class Certifier {
             return;
         }
         if (!leader.deciding()) {
-            world.send(self, m.session.host, new CommitVerdict(m, shard, leader.epoch(), (Adjudicator) null));
+            world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), (Adjudicator) null));
             return;
         }
         if (!self.clock.usable()) {
@@ -162,7 +162,7 @@ final class Certifier {
             self.stepDown("a query processor knows a later leader");
             self.tellLeader(m);
         } else {
-            world.send(self, m.session.host, new CommitVerdict(m, shard, leader.epoch(), self));
+            world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), self));
         }
     }
 
@@ -193,7 +193,7 @@ final class Certifier {
         }
         if (m.round > 1 && m.start < forgotten && !config.bug(PlantedBug.REFUSES_WHAT_IT_FORGOT)) {
             // A predecessor may have committed it: neither a refusal nor a second commit would be right.
-            world.send(self, m.session.host, new CommitVerdict(m, shard, leader.epoch(), Outcome.UNKNOWN));
+            world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), Outcome.UNKNOWN));
             return true;
         }
         return false;
@@ -243,7 +243,7 @@ final class Certifier {
 
     void answer(Certify m, Outcome why) {
         world.observer().refused(m.attempt, shard, why, m.start, world.now());
-        world.send(self, m.session.host, new CommitVerdict(m, shard, leader.epoch(), why));
+        world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), why));
     }
 
     /** A reservation for another transaction is no conflict: this one tries again, or waits if it is the lower one. */

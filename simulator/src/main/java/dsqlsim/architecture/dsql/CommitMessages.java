@@ -266,24 +266,24 @@ final class CommitMessages {
 
     /** An adjudicator's answer to a commit. */
     static final class CommitVerdict extends Message<QueryProcessor> {
-        final Session session;
-        final long serial;
-        final long attempt;
-        final int tryNumber;
-        final int shard;
-        final long epoch;
+        Session session;
+        long serial;
+        long attempt;
+        int tryNumber;
+        int shard;
+        long epoch;
         /** Committed: timestamp and place; -1 otherwise. */
-        final long commit;
+        long commit;
 
-        final long sequence;
+        long sequence;
         /** Refused for good: why, or that nobody can tell any more what became of it; null otherwise. */
-        final Outcome refusal;
+        Outcome refusal;
         /** This try is over, without effect; another may follow. */
-        final boolean abandoned;
+        boolean abandoned;
         /** The one asked does not lead; who does, if it knows. */
-        final Adjudicator leader;
+        Adjudicator leader;
 
-        private CommitVerdict(
+private static CommitVerdict of(
                 Certify m,
                 int shard,
                 long epoch,
@@ -291,34 +291,30 @@ final class CommitMessages {
                 long sequence,
                 Outcome refusal,
                 boolean abandoned,
-                Adjudicator leader) {
-            this.session = m.session;
-            this.serial = m.serial;
-            this.attempt = m.attempt;
-            this.tryNumber = m.tryNumber;
-            this.shard = shard;
-            this.epoch = epoch;
-            this.commit = commit;
-            this.sequence = sequence;
-            this.refusal = refusal;
-            this.abandoned = abandoned;
-            this.leader = leader;
+                Adjudicator leader) { CommitVerdict message = m.session.host.world().message(Kinds.VERDICT, CommitVerdict::new);
+            message.session = m.session;
+            message.serial = m.serial;
+            message.attempt = m.attempt;
+            message.tryNumber = m.tryNumber;
+            message.shard = shard;
+            message.epoch = epoch;
+            message.commit = commit;
+            message.sequence = sequence;
+            message.refusal = refusal;
+            message.abandoned = abandoned;
+            message.leader = leader; return message; }
+
+static CommitVerdict of(Certify m, int shard, long epoch, Entry entry) { return of(m, shard, epoch, entry.timestamp, entry.sequence, null, false, null);
         }
 
-        CommitVerdict(Certify m, int shard, long epoch, Entry entry) {
-            this(m, shard, epoch, entry.timestamp, entry.sequence, null, false, null);
+static CommitVerdict of(Certify m, int shard, long epoch, Outcome refusal) { return of(m, shard, epoch, -1, -1, refusal, false, null);
         }
 
-        CommitVerdict(Certify m, int shard, long epoch, Outcome refusal) {
-            this(m, shard, epoch, -1, -1, refusal, false, null);
-        }
-
-        CommitVerdict(Certify m, int shard, long epoch, Adjudicator leader) {
-            this(m, shard, epoch, -1, -1, null, false, leader);
+static CommitVerdict of(Certify m, int shard, long epoch, Adjudicator leader) { return of(m, shard, epoch, -1, -1, null, false, leader);
         }
 
         static CommitVerdict abandoned(Certify m, int shard, long epoch) {
-            return new CommitVerdict(m, shard, epoch, -1, -1, null, true, null);
+            return CommitVerdict.of(m, shard, epoch, -1, -1, null, true, null);
         }
 
         @Override

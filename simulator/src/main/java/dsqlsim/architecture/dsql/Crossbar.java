@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.kernel.Recycler;
 import dsqlsim.architecture.dsql.CommitMessages.LeaderNews;
 import dsqlsim.architecture.dsql.StreamMessages.Fetch;
 import dsqlsim.architecture.dsql.StreamMessages.Fetched;
@@ -44,7 +45,7 @@ final class Crossbar extends DsqlNode {
     private long lastArrival;
     private long fetches;
     private Entry[] batch = new Entry[64];
-    private final Timer flushTimer = Timer.routine(this, Kinds.TIMER, this::merge);
+    final Recycler<Release> releases = new Recycler<>(() -> new Release(this)); private final Timer flushTimer = Timer.routine(this, Kinds.TIMER, this::merge);
     private final Timer fetchTimer = new Timer(this, Kinds.TIMER, this::fetchMissing);
 
     Crossbar(World world, Layout layout, String name, int region, int zone, int place) {
@@ -101,16 +102,16 @@ final class Crossbar extends DsqlNode {
 
     void onPromise(PromiseReport m) {
         onMembership(m.membership);
-        JournalFeed feed = feeds[m.promise.leader.shard];
-        if (m.promise.epoch > feed.leaderEpoch || feed.leader == null) {
-            feed.leader = m.promise.leader;
-            feed.leaderEpoch = m.promise.epoch;
+        JournalFeed feed = feeds[m.journal.shard];
+        if (m.epoch > feed.leaderEpoch || feed.leader == null) {
+            feed.leader = m.leader;
+            feed.leaderEpoch = m.epoch;
             tellHosts(feed, false);
         } else if (feed.leaderEpoch > 1 && world.now() / TELL_EVERY > feed.toldAt / TELL_EVERY) {
             tellHosts(feed, true); // A host may have been down or cut off, or its own crossbar is.
         }
-        feed.reported(m.journal.member, m.promise.epoch, m.through);
-        feed.promised(m.promise.epoch, m.promise.afterSequence, m.promise.floor);
+        feed.reported(m.journal.member, m.epoch, m.through);
+        feed.promised(m.epoch, m.afterSequence, m.floor);
         progress(feed);
     }
 
@@ -234,7 +235,7 @@ final class Crossbar extends DsqlNode {
             delay += config.applyTime.sample(Randomness.mix(draw + 2));
         }
         lastArrival = Math.max(lastArrival, world.now() + delay);
-        world.simulation().at(lastArrival, new Release(this, after, upTo, entries));
+        world.simulation().at(lastArrival, Release.of(this, after, upTo, entries));
     }
 
     void arrive(Release m) {

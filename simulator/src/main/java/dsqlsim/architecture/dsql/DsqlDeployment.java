@@ -257,7 +257,7 @@ final class DsqlDeployment implements Deployment, Survivors {
         protected void ask(Connection connection, ClientRequest what, int statement) {
             Session session = (Session) connection.server;
             if (session != null) {
-                world.send(site(connection), session.host, new Ask(session, connection.attempt, what, statement));
+                world.send(site(connection), session.host, Ask.of(session, connection.attempt, what, statement));
             }
         }
     }

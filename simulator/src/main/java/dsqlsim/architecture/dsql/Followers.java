@@ -331,12 +331,12 @@ final class Followers {
     void replicate(Leader leader, Entry entry) {
         Journal head = config.remoteHead ? head(true) : null;
         if (head != null) {
-            world.send(self, head, new Append(self, leader.epoch(), leader.durable(), entry, null, head));
+            world.send(self, head, Append.of(self, leader.epoch(), leader.durable(), entry, null, head));
             return;
         }
         for (Journal each : members) {
             if (reaches(each)) {
-                world.send(self, each, new Append(self, leader.epoch(), leader.durable(), entry, null, null));
+                world.send(self, each, Append.of(self, leader.epoch(), leader.durable(), entry, null, null));
             }
         }
     }
@@ -348,7 +348,7 @@ final class Followers {
             world.send(
                     self,
                     member,
-                    new Append(
+                    Append.of(
                             self,
                             leader.epoch(),
                             leader.durable(),

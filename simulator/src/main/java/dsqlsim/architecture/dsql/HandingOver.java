@@ -45,7 +45,7 @@ final class HandingOver {
                 world.send(
                         self,
                         each,
-                        new KeepAlive(self, leader.epoch(), leader.durable(), world.now(), lowersTo, true, false));
+                        KeepAlive.of(self, leader.epoch(), leader.durable(), world.now(), lowersTo, true, false));
             }
         }
         timer.set(config.electionMax);

@@ -407,7 +407,7 @@ final class Leader {
             world.sendAlongside(
                     self,
                     each,
-                    new KeepAlive(
+                    KeepAlive.of(
                             self, epoch, durable, now, ask, false, followers.hears(each, now - config.detect / 2)));
             if (!followers.adopted[each.member] && now - followers.adoptSentAt[each.member] > ADOPT_AGAIN) {
                 adopt(each);

@@ -137,7 +137,7 @@ final class Session implements ServerEnd {
         if (config.continuousPromises()) {
             layout.known.promiseReaching(start);
         }
-        reply(new Reply(this, attempt, Reply.BEGAN, -1), host.worksFor(host.serviceTime(attempt.id, 0)));
+        reply(Reply.of(this, attempt, Reply.BEGAN, -1), host.worksFor(host.serviceTime(attempt.id, 0)));
     }
 
     private void reset() {
@@ -176,7 +176,7 @@ final class Session implements ServerEnd {
     /** A question was on its way to the old host, or the answer had not left it: the proxy, which passed the one on, says that there is no other. */
     private void answerForTheLost(Attempt asks) {
         boolean hasEffect = !asks.plan.readOnly() || asks.plan.forUpdate > 0;
-        Reply reply = new Reply(this, asks, asks.commitSentAt >= 0 && hasEffect ? Reply.UNKNOWN : Reply.REJECTED, -1);
+        Reply reply = Reply.of(this, asks, asks.commitSentAt >= 0 && hasEffect ? Reply.UNKNOWN : Reply.REJECTED, -1);
         reply.outcome = Outcome.FAILED_UNAVAILABLE;
         host.rule(reply.leavesOpen() || !commit.wasBegunFor(asks), "fails-nothing-that-may-commit");
         reply(reply, REFUSED_AFTER);
@@ -265,7 +265,7 @@ final class Session implements ServerEnd {
         asked[index] = zone;
         askedIn[index] = round;
         StorageReplica replica = layout.storage[partition][host.region][zone];
-        world.send(host, replica, new StorageReplica.Read(this, serial, attempt.id, index, row, start, round));
+        world.send(host, replica, StorageReplica.Read.of(this, serial, attempt.id, index, row, start, round));
     }
 
     void onReadTimeout() {
@@ -289,11 +289,11 @@ final class Session implements ServerEnd {
     }
 
     /** A replica that can't answer: the next zone's is asked, or when none can all of them again a round later. */
-    private void onElsewhere(StorageReplica.Read read) {
+    private void onElsewhere(ReadDone read) {
         if (read.round != askedIn[read.index]) {
             return;
         }
-        int partition = layout.partitionOf(read.row);
+        int partition = layout.partitionOf(plan.rows[read.index]);
         host.suspect(partition, asked[read.index]);
         if (host.anyTrusted(partition)) {
             round++;
@@ -305,19 +305,19 @@ final class Session implements ServerEnd {
     }
 
     void onRead(ReadDone m) {
-        if (m.read.serial != serial || dead || answered[m.read.index]) {
+        if (m.serial != serial || dead || answered[m.index]) {
             return;
         }
         if (m.elsewhere) {
-            onElsewhere(m.read);
+            onElsewhere(m);
             return;
         }
         if (m.tooOld) {
             reject(Outcome.ABORTED_SNAPSHOT_TOO_OLD);
             return;
         }
-        answered[m.read.index] = true;
-        attempt.read[m.read.index] = m.version;
+        answered[m.index] = true;
+        attempt.read[m.index] = m.version;
         if (m.version != null) {
             newestRead = Math.max(newestRead, m.version.timestamp);
             host.atLeast(start, m.version.timestamp, "reads-as-of-its-start");
@@ -348,7 +348,7 @@ final class Session implements ServerEnd {
         }
         host.rule(newestRead < world.now() || misled || host.clock.error() > 0, "shows-nothing-that-is-to-come");
         reply(
-                new Reply(this, attempt, Reply.ANSWERED, statement),
+                Reply.of(this, attempt, Reply.ANSWERED, statement),
                 host.worksFor(host.serviceTime(attempt.id, statement + 1) + writeTime()));
     }
 
@@ -364,7 +364,7 @@ final class Session implements ServerEnd {
         }
         serial++;
         if (plan.readOnly() && plan.forUpdate == 0) {
-            Reply done = new Reply(this, attempt, Reply.COMMITTED, -1);
+            Reply done = Reply.of(this, attempt, Reply.COMMITTED, -1);
             long work = host.worksFor(host.serviceTime(attempt.id, 1 << 16));
             end();
             reply(done, work);
@@ -393,7 +393,7 @@ final class Session implements ServerEnd {
     }
 
     void committed(CommitVerdict m) {
-        Reply reply = new Reply(this, attempt, Reply.COMMITTED, -1);
+        Reply reply = Reply.of(this, attempt, Reply.COMMITTED, -1);
         reply.commit = m.commit;
         reply.journal = m.shard;
         reply.sequence = m.sequence;
@@ -403,14 +403,14 @@ final class Session implements ServerEnd {
 
     void reject(Outcome outcome) {
         host.rule(!commit.running(), "fails-nothing-that-may-commit");
-        Reply reply = new Reply(this, attempt, Reply.REJECTED, -1);
+        Reply reply = Reply.of(this, attempt, Reply.REJECTED, -1);
         reply.outcome = outcome;
         end();
         reply(reply, REFUSED_AFTER);
     }
 
     void unknown() {
-        Reply reply = new Reply(this, attempt, Reply.UNKNOWN, -1);
+        Reply reply = Reply.of(this, attempt, Reply.UNKNOWN, -1);
         end();
         reply(reply, 0);
     }

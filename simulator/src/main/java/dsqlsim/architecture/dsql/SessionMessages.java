@@ -17,9 +17,8 @@ final class SessionMessages {
 
     /** A client asks something of its query processor. */
     static final class Ask extends Question<QueryProcessor, Session> {
-        Ask(Session session, Attempt attempt, ClientRequest what, int statement) {
-            super(session, attempt, what, statement);
-        }
+static Ask of(Session session, Attempt attempt, ClientRequest what, int statement) { Ask message = session.host.world().message(Kinds.STATEMENT, Ask::new);
+            message.set(session, attempt, what, statement); return message; }
 
         @Override
         protected void deliver() {
@@ -44,10 +43,9 @@ final class SessionMessages {
 
     /** A query processor answers its client. */
     static final class Reply extends Answer<ClientSite, Session> {
-        Reply(Session session, Attempt attempt, int what, int statement) {
-            super(session, attempt, what, statement);
-            this.start = session.start();
-        }
+static Reply of(Session session, Attempt attempt, int what, int statement) { Reply message = session.host.world().message(Kinds.STATEMENT_DONE, Reply::new);
+            message.set(session, attempt, what, statement);
+            message.start = session.start(); return message; }
 
         boolean leavesOpen() {
             return what == UNKNOWN;
@@ -61,26 +59,29 @@ final class SessionMessages {
 
     /** Storage answers a read: a version (null: the row's first state), or ask elsewhere, or too old. */
     static final class ReadDone extends Message<QueryProcessor> {
-        final StorageReplica.Read read;
-        final Version version;
-        final boolean elsewhere;
-        final boolean tooOld;
+        private Session session;
+        long serial;
+        private long attempt;
+        int index;
+        int round;
+        Version version;
+        boolean elsewhere;
+        boolean tooOld;
 
-        ReadDone(StorageReplica.Read read, StorageReplica by, Version version, boolean elsewhere, boolean tooOld) {
-            this.read = read;
-            this.version = version;
-            this.elsewhere = elsewhere;
-            this.tooOld = tooOld;
-        }
+static ReadDone of(StorageReplica.Read read, StorageReplica by, Version version, boolean elsewhere, boolean tooOld) { ReadDone message = by.world().message(Kinds.READ_DONE, ReadDone::new);
+            message.session = read.session; message.serial = read.serial; message.attempt = read.attempt; message.index = read.index; message.round = read.round;
+            message.version = version;
+            message.elsewhere = elsewhere;
+            message.tooOld = tooOld; return message; }
 
         @Override
         protected void deliver() {
-            read.session.onRead(this);
+            session.onRead(this);
         }
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(read.attempt)
+            subject.attempt(attempt)
                     .says(
                             elsewhere
                                     ? "can't answer the read: another replica may"
@@ -89,7 +90,7 @@ final class SessionMessages {
 
         @Override
         protected long identity() {
-            return Randomness.key(read.attempt, read.index * 64L + read.round + 32);
+            return Randomness.key(attempt, index * 64L + round + 32);
         }
 
         @Override

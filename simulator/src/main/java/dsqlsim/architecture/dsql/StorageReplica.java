@@ -176,7 +176,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
             answer(m, read(m), false);
         } else {
             m.order = arrivals++;
-            parked.add(m);
+            m.retain(); parked.add(m);
         }
     }
 
@@ -219,7 +219,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
                 "keeps-versions-for-the-retention");
         long service = config.readTime.sample(m.identity());
         long departure = elsewhere || service == 0 ? now : doneAt(station, service);
-        send(m.session.host, new ReadDone(m, this, version, elsewhere, tooOld), departure);
+        send(m.session.host, ReadDone.of(m, this, version, elsewhere, tooOld), departure);
     }
 
     // ---- loss and replacement
@@ -317,27 +317,26 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
 
     /** One row as of a start timestamp. */
     static final class Read extends Message<StorageReplica> {
-        final Session session;
+        Session session;
         /** Which use of the session this is; answers to earlier ones are for nobody. */
-        final long serial;
+        long serial;
 
-        final long attempt;
-        final int index;
-        final int row;
-        final long start;
-        final int round;
+        long attempt;
+        int index;
+        int row;
+        long start;
+        int round;
         private long arrivedAt;
         private long order;
 
-        Read(Session session, long serial, long attempt, int index, int row, long start, int round) {
-            this.session = session;
-            this.serial = serial;
-            this.attempt = attempt;
-            this.index = index;
-            this.row = row;
-            this.start = start;
-            this.round = round;
-        }
+static Read of(Session session, long serial, long attempt, int index, int row, long start, int round) { Read message = session.host.world().message(Kinds.READ, Read::new);
+            message.session = session;
+            message.serial = serial;
+            message.attempt = attempt;
+            message.index = index;
+            message.row = row;
+            message.start = start;
+            message.round = round; return message; }
 
         @Override
         protected void deliver() {

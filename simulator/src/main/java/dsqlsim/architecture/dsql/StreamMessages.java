@@ -17,23 +17,22 @@ final class StreamMessages {
 
     /** The entries that a replica has on disk, for one crossbar or for all of a region. */
     static final class Report extends Message<Crossbar> {
-        final Journal journal;
-        final long epoch;
-        final long last;
-        final Entry entry;
-        final Entry[] more;
-        final Membership membership;
-        private final Crossbar[] group;
+        Journal journal;
+        long epoch;
+        long last;
+        Entry entry;
+        Entry[] more;
+        Membership membership;
+        private Crossbar[] group;
 
-        Report(Journal journal, long epoch, long last, Entry entry, Entry[] more, Crossbar[] group) {
-            this.journal = journal;
-            this.epoch = epoch;
-            this.last = last;
-            this.entry = entry;
-            this.more = more;
-            this.membership = journal.membership();
-            this.group = group;
-        }
+static Report of(Journal journal, long epoch, long last, Entry entry, Entry[] more, Crossbar[] group) { Report message = journal.world().message(Kinds.REPORT, Report::new);
+            message.journal = journal;
+            message.epoch = epoch;
+            message.last = last;
+            message.entry = entry;
+            message.more = more;
+            message.membership = journal.membership();
+            message.group = group; return message; }
 
         @Override
         protected void deliver() {
@@ -72,23 +71,26 @@ final class StreamMessages {
 
     /** A leader's promise, passed on by a replica that says how far its own log is on disk: a report that got lost is made good. */
     static final class PromiseReport extends Message<Crossbar> {
-        final Promise promise;
-        final Journal journal;
-        final long through;
-        final Membership membership;
-        private final Crossbar[] group;
+        Adjudicator leader;
+        long epoch;
+        long afterSequence;
+        long floor;
+        private long index;
+        Journal journal;
+        long through;
+        Membership membership;
+        private Crossbar[] group;
 
-        PromiseReport(Promise promise, Journal journal, long through, Crossbar[] group) {
-            this.promise = promise;
-            this.journal = journal;
-            this.through = through;
-            this.membership = journal.membership();
-            this.group = group;
-        }
+static PromiseReport of(Promise promise, Journal journal, long through, Crossbar[] group) { PromiseReport message = journal.world().message(Kinds.PROMISE_REPORT, PromiseReport::new);
+            message.leader = promise.leader;message.epoch = promise.epoch;message.afterSequence = promise.afterSequence;message.floor = promise.floor;message.index = promise.index;
+            message.journal = journal;
+            message.through = through;
+            message.membership = journal.membership();
+            message.group = group; return message; }
 
         @Override
         protected void deliver() {
-            journal.tellStored(promise.epoch, through);
+            journal.tellStored(epoch, through);
             if (group == null) {
                 to.onPromise(this);
                 return;
@@ -107,7 +109,7 @@ final class StreamMessages {
 
         @Override
         protected long identity() {
-            return Randomness.key(promise.index, promise.epoch + journal.member);
+            return Randomness.key(index, epoch + journal.member);
         }
 
         @Override
@@ -200,27 +202,17 @@ final class StreamMessages {
 
     /** Part of the merged stream on its way to the zone's subscribers. */
     static final class Release extends Event {
-        private final Crossbar crossbar;
-        private final int incarnation;
-        final Membership membership;
-        final long after;
-        final long upTo;
-        final Entry[] entries;
+        private final Crossbar crossbar; private int incarnation; Membership membership; long after; long upTo; Entry[] entries;
 
-        Release(Crossbar crossbar, long after, long upTo, Entry[] entries) {
-            this.crossbar = crossbar;
-            this.incarnation = crossbar.incarnation();
-            this.membership = crossbar.membership();
-            this.after = after;
-            this.upTo = upTo;
-            this.entries = entries;
-        }
+Release(Crossbar crossbar) { this.crossbar = crossbar; }
+
+static Release of(Crossbar crossbar, long after, long upTo, Entry[] entries) { Release release = crossbar.releases.take(); release.incarnation = crossbar.incarnation(); release.membership = crossbar.membership(); release.after = after; release.upTo = upTo; release.entries = entries; return release; }
 
         @Override
         protected void fire() {
             if (crossbar.incarnation() == incarnation) {
                 crossbar.arrive(this);
-            }
+            } crossbar.releases.giveBack(this);
         }
 
         @Override
