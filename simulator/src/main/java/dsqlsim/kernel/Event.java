@@ -6,11 +6,14 @@ package dsqlsim.kernel;
  * <p>An event object may be scheduled again once it has fired or been cancelled, never while it is pending.
  */
 public abstract class Event {
-    /** Where the queue keeps this event while it is pending; -1 otherwise. */
-    int slot = -1;
-
-    /** The lane this event waits in while it is pending there; null otherwise. */
-    TimerLane lane;
+    /** Where it waits while it is pending; null otherwise. */
+WaitingEvents place;
+/** When it is due, and its rank among those of that time. */
+long time; long rank;
+/** Its neighbours, where it waits in a list. */
+Event next; Event previous;
+/** The slot that stands for it in a {@link LadderQueue}, or 0. */
+int slot;
 
     /** Does what this event is for. Runs on the simulation's one thread, at {@code simulation.now()}. */
     protected abstract void fire();
@@ -30,8 +33,18 @@ public abstract class Event {
 
     /** True if this event is scheduled and has neither fired nor been cancelled. */
     public final boolean pending() {
-        return slot >= 0;
-    }
+        return place != null; }
+
+final boolean isBefore(Event other) { return time < other.time || time == other.time && rank < other.rank; }
+
+/** A place where events wait for their time. */
+abstract static class WaitingEvents {
+/** Takes out an event that was cancelled. */
+abstract void remove(Event event);
+
+/** When the first is due that is not {@linkplain #routine routine}; {@link Simulation#LAST_NANOS} if there is none. */
+abstract long quietUntil();
+}
 
     /** Something that is done later and is no node's: people act, states change, services move on. */
     public static final class Deferred extends Event {

@@ -1,26 +1,29 @@
 package dsqlsim.kernel;
 
+import dsqlsim.kernel.TimerLane.LaneAlarm;
+import dsqlsim.kernel.Event.WaitingEvents;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
 /**
- * Slots in exact order of (time, sequence), in constant time each however many there are.
+ * Events in exact order of (time, sequence), in constant time each however many there are.
  *
  * <p>A ladder queue (Tang, Goh and Thng 2005). What is far away lies unsorted in {@code far}. What is nearer lies in buckets of
  * rungs, each rung the subdivision of one bucket of the rung above. Only the bucket that is due is sorted, into {@code due}.
  * What is due at this very instant needs no sorting at all: it was scheduled later than all else of this instant and waits in
- * {@code immediate}, first in, first out. And what is due soon goes into a {@link TimingWheel}, if that takes it.
+ * {@code immediate}, first in, first out. 
+ *
+ * <p>A cancelled event leaves its slot where it is. If it is scheduled for later meanwhile, as a time-out is with every heartbeat, the
+ * slot moves there when its time has come.
  */
-final class LadderQueue {
+final class LadderQueue extends WaitingEvents {
     /** A bucket with more events than this is cut into a rung of its own. */
     private static final int BUCKET_MAX = 12;
 
     /** A sorted run that has grown beyond this becomes a rung again. */
     private static final int RUN_MAX = 32;
 
-    private final Slots slots;
-    private final SortedRun due;
-    private final TimingWheel wheel;
+    private final Slots slots = new Slots(); private final SortedRun due = new SortedRun(slots);
     private Rung[] rungs = new Rung[0];
     private int depth;
 
@@ -33,14 +36,54 @@ final class LadderQueue {
     private int immediate;
     private int immediateLast;
 
-    LadderQueue(Slots slots) {
-        this.slots = slots;
-        this.due = new SortedRun(slots);
-        this.wheel = new TimingWheel(slots);
-    }
+    /** Takes an event that ranks behind everything that is pending. */
+void add(Event event, long now) {
+ event.place = this;
+ if (event.slot != 0 && slots.time[event.slot] < event.time) { return; }
+ if (event.time == now) { addImmediate(slots.take(event)); } else { add(slots.take(event)); }
+}
 
-    /** Adds a slot that is due now and ranks behind everything that is pending. */
-    void addImmediate(int slot) {
+/** Takes one that has the rank of a timer that was started before now. */
+void add(LaneAlarm alarm) { alarm.place = this; add(slots.take(alarm)); }
+
+@Override
+void remove(Event event) {
+// Its slot is given back when its time comes.
+}
+
+@Override
+long quietUntil() {
+ long until = Simulation.LAST_NANOS;
+ for (int slot = 1; slot < slots.used; slot++) {
+  Event each = slots.event[slot];
+  if (holds(slot) && each.time < until && !each.routine()) { until = Math.min(until, each instanceof LaneAlarm alarm ? alarm.lane().quietUntil() : each.time); }
+ }
+ return until;
+}
+
+/** Whether a slot stands for an event that is pending here. */
+private boolean holds(int slot) { return slots.event[slot].slot == slot && slots.event[slot].place == this; }
+
+/** When the first slot is due; {@link Long#MAX_VALUE} without one. */
+long firstTime() { return immediate != 0 ? slots.time[immediate] : nextDue(); }
+
+/** The rank of that slot. */
+long firstRank() { return slots.sequence[isImmediate() ? immediate : due.first()]; }
+
+/** Takes out the first slot, and answers its event; null if that was cancelled or put off. */
+Event removeFirst() {
+ int slot = isImmediate() ? removeImmediate() : due.removeFirst();
+ Event event = holds(slot) ? slots.event[slot] : null;
+ slots.release(slot);
+ if (event != null && event.rank != slots.sequence[slot]) { add(slots.take(event)); return null; }
+ return event;
+}
+
+private long nextDue() { return due.count() != 0 || refill() ? due.firstTime() : Long.MAX_VALUE; }
+
+private boolean isImmediate() { return immediate != 0 && nextDue() > slots.time[immediate]; }
+
+private void addImmediate(int slot) {
         slots.next[slot] = 0;
         if (immediate == 0) {
             immediate = slot;
@@ -50,15 +93,10 @@ final class LadderQueue {
         immediateLast = slot;
     }
 
-    /** Adds a slot that is due after now and ranks behind everything that is pending, of which there is little. */
-    void addAmongFew(int slot, long time, long now) {
-        if (!wheel.offer(slot, time, now)) {
-            add(slot);
-        }
-    }
+    
 
     /** Adds a slot; its time is not before that of the slot polled last. */
-    void add(int slot) {
+    private void add(int slot) {
         long time = slots.time[slot];
         if (time >= farStart) {
             addFar(slot, time);
@@ -77,26 +115,7 @@ final class LadderQueue {
         }
     }
 
-    /** Takes the first slot that is due at or before the horizon, or returns 0. {@code now} is the time of the slot polled last. */
-    int poll(long now, long horizon) {
-        long inLadder = due.count() != 0 || refill() ? due.firstTime() : Long.MAX_VALUE;
-        long inWheel = wheel.firstTime();
-        long next = Math.min(inLadder, inWheel);
-        if (immediate != 0 && next > now) {
-            return pollImmediate(now, horizon);
-        }
-        if (next > Math.min(horizon, Simulation.LAST_NANOS)) {
-            return 0;
-        }
-        boolean fromWheel = inWheel < inLadder || inWheel == inLadder && !due.startsBefore(wheel.first());
-        return fromWheel ? wheel.removeFirst() : due.removeFirst();
-    }
-
-    private int pollImmediate(long now, long horizon) {
-        if (now > horizon) {
-            return 0;
-        }
-        int slot = immediate;
+    private int removeImmediate() { int slot = immediate;
         immediate = slots.next[slot];
         return slot;
     }
@@ -246,13 +265,13 @@ final class LadderQueue {
         long[] time = new long[64];
         long[] sequence = new long[64];
         int[] next = new int[64];
-        int[] previous = new int[64];
+        
 
         private int free;
         private int used = 1;
 
-        /** A slot for an event, or for nothing when that is null, due at a time and ranked there by a sequence number. */
-        int take(Event what, long timeNanos, long rank) {
+        /** A slot for an event, at its time and rank, in place of any that it had. */
+int take(Event what) {
             int slot = free;
             if (slot != 0) {
                 free = next[slot];
@@ -264,27 +283,16 @@ final class LadderQueue {
             if (event[slot] != what) {
                 event[slot] = what;
             }
-            time[slot] = timeNanos;
-            sequence[slot] = rank;
+            time[slot] = what.time; sequence[slot] = what.rank; what.slot = slot;
             return slot;
         }
 
-        void release(int slot) {
+        void release(int slot) { if (event[slot].slot == slot) { event[slot].slot = 0; }
             next[slot] = free;
             free = slot;
         }
 
-        /** When the first pending event is due of those that are asked for; {@link Simulation#LAST_NANOS} if there is none. */
-        long earliest(Predicate<Event> asked) {
-            long earliest = Simulation.LAST_NANOS;
-            for (int slot = 1; slot < used; slot++) {
-                Event each = event[slot];
-                if (each != null && each.slot == slot && time[slot] < earliest && asked.test(each)) {
-                    earliest = time[slot];
-                }
-            }
-            return earliest;
-        }
+        
 
         private int fresh() {
             if (used == time.length) {
@@ -293,7 +301,7 @@ final class LadderQueue {
                 time = Arrays.copyOf(time, length);
                 sequence = Arrays.copyOf(sequence, length);
                 next = Arrays.copyOf(next, length);
-                previous = Arrays.copyOf(previous, length);
+                
             }
             return used++;
         }
@@ -324,9 +332,7 @@ final class LadderQueue {
             return time[0];
         }
 
-        boolean startsBefore(int other) {
-            return isEarlier(count - 1, slots.time[other], other);
-        }
+        int first() { return slot[count - 1]; }
 
         int removeFirst() {
             return slot[--count];

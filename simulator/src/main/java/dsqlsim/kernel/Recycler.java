@@ -1,20 +1,18 @@
 package dsqlsim.kernel;
 
-import java.util.Arrays;
 import java.util.function.Supplier;
 
-/** Objects of one kind that are used again, so that they cost the collector nothing. One that is never given back is no harm. */
-public final class Recycler<T> {
-private final Supplier<T> maker;
-private Object[] spare = new Object[8];
-private int count;
+/** Events of one kind that are used again, so that they cost the collector nothing. One that is never given back is no harm. */
+public final class Recycler<E extends Event> {
+private final Supplier<E> maker;
+private Event spare;
 
-public Recycler(Supplier<T> maker) { this.maker = maker; }
+public Recycler(Supplier<E> maker) { this.maker = maker; }
 
 /** One that was given back, as it was then, or a new one. */
-@SuppressWarnings("unchecked") // Only giveBack adds any, and it takes T.
-public T take() { return count == 0 ? maker.get() : (T) spare[--count]; }
+@SuppressWarnings("unchecked") // Only giveBack adds any, and it takes E.
+public E take() { Event taken = spare; if (taken == null) { return maker.get(); } spare = taken.next; return (E) taken; }
 
-/** Takes one that nobody refers to any more. */
-public void giveBack(T used) { if (count == spare.length) { spare = Arrays.copyOf(spare, 2 * count); } spare[count++] = used; }
+/** Takes one that has fired, and that nobody refers to any more. */
+public void giveBack(E used) { Invariant.check(!used.pending(), "a pending event was given back"); used.next = spare; spare = used; }
 }

@@ -1,6 +1,7 @@
 package dsqlsim.kernel;
 
-import dsqlsim.kernel.LadderQueue.Slots;
+import dsqlsim.kernel.TimerLane.LaneAlarm;
+
 import java.util.Arrays;
 
 /**
@@ -14,14 +15,12 @@ public final class Simulation {
     public static final long LAST_NANOS = 1L << 62;
 
     /** Up to so many pending events the near future is seldom crowded. */
-    private static final int FEW = 900;
+    private static final int FEW = 3000;
 
-    final Slots slots = new Slots();
-    private final LadderQueue queue = new LadderQueue(slots);
+    private final TimingWheel near = new TimingWheel(); private final LadderQueue far = new LadderQueue();
     private final long seed;
 
-    /** The lane whose alarm a slot without an event is, by slot; null when the event in it was cancelled. */
-    private TimerLane[] alarms = new TimerLane[0];
+    
 
     private EventListener listener;
     private long now;
@@ -45,14 +44,7 @@ public final class Simulation {
 
     /** Schedules an event at an absolute time, not before now. */
     public void at(long timeNanos, Event event) {
-        int slot = reserve(timeNanos, event);
-        if (timeNanos == now) {
-            queue.addImmediate(slot);
-        } else if (pending < FEW) {
-            queue.addAmongFew(slot, timeNanos, now);
-        } else {
-            queue.add(slot);
-        }
+        reserve(timeNanos, event); if (pending >= FEW || !near.offer(event, now)) { far.add(event, now); }
     }
 
     /** Schedules an event after a delay of at least zero nanoseconds. */
@@ -62,38 +54,33 @@ public final class Simulation {
 
     /** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
     public void cancel(Event event) {
-        int slot = event.slot;
-        if (slot < 0) {
-            return;
-        }
-        event.slot = -1;
-        pending--;
-        if (event.lane != null) {
-            event.lane.drop(event, slot);
-        } else {
-            // The slot stays in the queue, empty, and is released when its time comes.
-            slots.event[slot] = null;
-        }
+        if (event.place != null) { event.place.remove(event); event.place = null; pending--; }
     }
 
     /** Fires events in order until none is left at or before the horizon or {@link #stop} was called, then moves time there. */
     public void runUntil(long horizonNanos) {
-        while (!stopped) {
-            int slot = queue.poll(now, horizonNanos);
-            if (slot == 0) {
-                now = Math.max(now, horizonNanos);
-                return;
-            }
-            now = slots.time[slot];
-            Event event = slots.event[slot];
-            if (event != null) {
-                slots.release(slot);
-                fire(event);
-            } else {
-                wake(slot);
-            }
-        }
-    }
+        long horizon = Math.min(horizonNanos, LAST_NANOS);
+while (!stopped) { if (!step(horizon)) { now = Math.max(now, horizonNanos); return; } } }
+
+/** Goes on to what is due next; false if that is beyond a horizon. */
+private boolean step(long horizon) {
+ Event event = near.first(now);
+ long farTime = far.firstTime();
+ if (event == null || farTime < event.time || farTime == event.time && far.firstRank() < event.rank) {
+  if (farTime <= horizon) { stepFar(farTime); } return farTime <= horizon;
+ }
+ if (event.time > horizon) { return false; }
+ now = event.time;
+ near.removeFirst(event);
+ fire(event);
+ return true;
+}
+
+private void stepFar(long time) {
+ now = time;
+ Event event = far.removeFirst();
+ if (event instanceof LaneAlarm alarm) { alarm.place = null; alarm.fire(); } else if (event != null) { fire(event); }
+}
 
     /** Ends {@link #runUntil} after the event that is firing. */
     public void stop() {
@@ -122,51 +109,20 @@ public final class Simulation {
 
     /** When the next event is due that is not {@linkplain Event#routine routine}. Looks at all that is pending, so ask rarely. */
     public long quietUntil() {
-        return slots.earliest(event -> !event.routine());
+        return Math.min(near.quietUntil(), far.quietUntil());
     }
 
-    /** Gives an event its slot and its rank among those of the same time; where it waits is up to the caller. */
-    int reserve(long timeNanos, Event event) {
+    /** Gives an event its time and its rank among those of the same time; where it waits is up to the caller. */
+    void reserve(long timeNanos, Event event) {
         Invariant.check(timeNanos >= now, "an event was scheduled %s ns in the past", now - timeNanos);
         Invariant.check(timeNanos <= LAST_NANOS, "an event was scheduled after the end of time, at %s ns", timeNanos);
-        Invariant.check(event.slot < 0, "an event was scheduled twice");
+        Invariant.check(event.place == null, "an event was scheduled twice");
         pending++;
-        int slot = slots.take(event, timeNanos, sequence++);
-        event.slot = slot;
-        return slot;
-    }
+        event.time = timeNanos; event.rank = sequence++; }
 
-    /** The slot by which a lane stands in the queue. */
-    int alarm(TimerLane lane) {
-        int slot = slots.take(null, 0, 0);
-        if (slot >= alarms.length) {
-            alarms = Arrays.copyOf(alarms, slot + 8);
-        }
-        alarms[slot] = lane;
-        return slot;
-    }
+void arm(LaneAlarm alarm) { far.add(alarm); }
 
-    /** Puts a lane's slot into the queue, at the time and rank of the timer it stands for. */
-    void arm(int alarm, int timer) {
-        slots.time[alarm] = slots.time[timer];
-        slots.sequence[alarm] = slots.sequence[timer];
-        queue.add(alarm);
-    }
-
-    private void wake(int slot) {
-        TimerLane lane = slot < alarms.length ? alarms[slot] : null;
-        if (lane == null) {
-            slots.release(slot);
-            return;
-        }
-        Event event = lane.due();
-        if (event != null) {
-            fire(event);
-        }
-    }
-
-    private void fire(Event event) {
-        event.slot = -1;
+void fire(Event event) { event.place = null;
         pending--;
         long number = ++fired;
         if (listener != null) {

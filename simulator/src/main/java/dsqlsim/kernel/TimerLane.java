@@ -1,6 +1,7 @@
 package dsqlsim.kernel;
 
-import dsqlsim.kernel.LadderQueue.Slots;
+import dsqlsim.kernel.Event.WaitingEvents;
+
 
 /**
  * Timers of one length, such as the time-out of a request: nearly all are cancelled long before they are due.
@@ -9,23 +10,19 @@ import dsqlsim.kernel.LadderQueue.Slots;
  * the due time of the list's head, or earlier when that was cancelled. A timer fires exactly when, and in the order in which, it
  * would have fired had it been scheduled with {@link Simulation#after}; only the price differs.
  */
-public final class TimerLane {
+public final class TimerLane extends WaitingEvents {
     private final Simulation simulation;
-    private final Slots slots;
+    
     private final long lengthNanos;
-    private final int alarm;
-
-    private int first;
-    private int last;
-    private boolean armed;
+    private final LaneAlarm alarm = new LaneAlarm(); private Event first; private Event last;
 
     /** A lane for timers of a length in nanoseconds, more than zero. */
     public TimerLane(Simulation simulation, long lengthNanos) {
         Invariant.check(lengthNanos > 0, "a timer has to last, not %s ns", lengthNanos);
         this.simulation = simulation;
-        this.slots = simulation.slots;
+        
         this.lengthNanos = lengthNanos;
-        this.alarm = simulation.alarm(this);
+        
     }
 
     /** How long its timers run, in nanoseconds. */
@@ -35,10 +32,7 @@ public final class TimerLane {
 
     /** Schedules an event one length from now. */
     public void start(Event event) {
-        int slot = simulation.reserve(simulation.now() + lengthNanos, event);
-        event.lane = this;
-        append(slot);
-        arm();
+        simulation.reserve(simulation.now() + lengthNanos, event); event.place = this; event.next = null; event.previous = last; if (last == null) { first = event; } else { last.next = event; } last = event; arm();
     }
 
     /** Cancels a pending event; does nothing to one that is not pending. The same as {@link Simulation#cancel}. */
@@ -46,56 +40,32 @@ public final class TimerLane {
         simulation.cancel(event);
     }
 
-    /** Takes a cancelled event out of the list. */
-    void drop(Event event, int slot) {
-        event.lane = null;
-        unlink(slot);
-        slots.release(slot);
-    }
+    @Override
+void remove(Event event) {
+ if (event == first) { first = event.next; } else { event.previous.next = event.next; }
+ if (event == last) { last = event.previous; } else { event.next.previous = event.previous; }
+ event.next = null; event.previous = null;
+}
 
-    /** The alarm rang: takes out the timer that is due, if it still is, and sets the alarm for the next one. */
-    Event due() {
-        armed = false;
-        int head = first;
-        Event event = null;
-        if (head != 0 && slots.sequence[head] == slots.sequence[alarm]) {
-            event = slots.event[head];
-            drop(event, head);
-        }
-        arm();
-        return event;
-    }
+@Override
+long quietUntil() { return first == null ? Simulation.LAST_NANOS : first.time; }
 
-    private void arm() {
-        if (!armed && first != 0) {
-            armed = true;
-            simulation.arm(alarm, first);
-        }
-    }
+private void arm() { if (!alarm.pending() && first != null) { alarm.time = first.time; alarm.rank = first.rank; simulation.arm(alarm); } }
 
-    private void append(int slot) {
-        slots.next[slot] = 0;
-        slots.previous[slot] = last;
-        if (last == 0) {
-            first = slot;
-        } else {
-            slots.next[last] = slot;
-        }
-        last = slot;
-    }
+/** The stand-in of a lane in the queue, at the time and rank of the timer that was its first. It is no event of the run. */
+final class LaneAlarm extends Event {
+ /** Fires the timer that is due, if it still is, and is set for the next one. */
+ @Override
+ protected void fire() {
+  Event due = first != null && first.rank == rank ? first : null;
+  if (due != null) { remove(due); }
+  arm();
+  if (due != null) { simulation.fire(due); }
+ }
 
-    private void unlink(int slot) {
-        int before = slots.previous[slot];
-        int after = slots.next[slot];
-        if (before == 0) {
-            first = after;
-        } else {
-            slots.next[before] = after;
-        }
-        if (after == 0) {
-            last = before;
-        } else {
-            slots.previous[after] = before;
-        }
-    }
+ @Override
+ protected int kind() { return -1; }
+
+ TimerLane lane() { return TimerLane.this; }
+}
 }
