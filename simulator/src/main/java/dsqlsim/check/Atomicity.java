@@ -24,7 +24,7 @@ final class Atomicity implements Checker {
 
     @Override
     public Set<Hears> hears() {
-        return EnumSet.of(Hears.ENDS, Hears.DECISIONS, Hears.PLACES);
+        return EnumSet.of(Hears.ENDS, Hears.DECISIONS, Hears.DELIVERIES);
     }
 
     @Override

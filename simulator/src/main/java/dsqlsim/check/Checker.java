@@ -15,8 +15,12 @@ interface Checker extends Observer {
         LEADERS,
         /** Entries of journals that can't be lost any more. */
         DECISIONS,
-        /** Deliveries, promises, releases and restores of places. */
-        PLACES,
+        /** Deliveries and restores of places. */
+DELIVERIES,
+/** Promises that places hear. */
+PROMISES,
+/** Releases of places. */
+RELEASES,
         /** Commits that were refused. */
         REFUSALS,
         /** Memberships, states of parts, and rules of their own that they found broken. */

@@ -23,7 +23,7 @@ final class Convergence implements Checker {
 
     @Override
     public Set<Hears> hears() {
-        return EnumSet.of(Hears.PLACES);
+        return EnumSet.of(Hears.DELIVERIES, Hears.RELEASES);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class PromiseKept implements Checker {
 
     @Override
     public Set<Hears> hears() {
-        return EnumSet.of(Hears.PLACES, Hears.DECISIONS);
+        return EnumSet.of(Hears.PROMISES, Hears.RELEASES, Hears.DECISIONS);
     }
 
     @Override

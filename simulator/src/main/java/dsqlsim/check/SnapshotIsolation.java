@@ -60,7 +60,7 @@ final class SnapshotIsolation implements Checker {
     @Override
     public void decided(int shard, long sequence, long timestamp, long attempt, int[] written, long now) {
         decisions = true;
-        rows.prefetch(written);
+        
         for (int row : written) {
             add(row, timestamp, attempt, now);
         }
@@ -75,7 +75,7 @@ final class SnapshotIsolation implements Checker {
             return;
         }
         findings.examined();
-        rows.prefetch(attempt.plan.rows);
+        
         if (RowHistory.wrote(attempt)) {
             wrote(attempt);
             skew.committed(attempt);
@@ -149,7 +149,7 @@ final class SnapshotIsolation implements Checker {
         if (writer != null) {
             startedAt(node, row, writer.start);
         }
-        if (rows.again(node) > 1) {
+        if ((!writers.commitsOnlyAt(attempt, timestamp) || rows.isTied(node)) && rows.again(node) > 1) {
             findings.found(
                     "G0",
                     "attempt #%d wrote row %d twice, at %s too, and others wrote it in between",

@@ -1,5 +1,6 @@
 package dsqlsim.check;
 
+import dsqlsim.kernel.ExpiringMap;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.txn.Attempt;
 
@@ -14,8 +15,8 @@ final class WriteSkew {
     private final Findings findings;
     private final boolean serializable;
     private final Attempt[] recent = new Attempt[REMEMBERED];
-    private final LongMap slots = new LongMap();
-    private int next;
+    /** By attempt: how many came before it. */
+private final ExpiringMap numbers = new ExpiringMap(REMEMBERED); private long count;
 
     WriteSkew(RowHistory rows, Findings findings, boolean serializable) {
         this.rows = rows;
@@ -31,9 +32,7 @@ final class WriteSkew {
         for (int i = 0; i < attempt.plan.reads; i++) {
             int node = rows.newest(attempt.plan.rows[i]);
             while (node > RowHistory.NONE && rows.timestamp(node) > attempt.start) {
-                long slot = slots.get(rows.writer(node));
-                if (slot != LongMap.ABSENT) {
-                    compare(attempt, recent[(int) slot], attempt.plan.rows[i]);
+                long number = numbers.get(rows.writer(node)); if (number >= count - REMEMBERED) { compare(attempt, recent[(int) (number % REMEMBERED)], attempt.plan.rows[i]);
                 }
                 node = rows.older(node);
             }
@@ -70,11 +69,6 @@ final class WriteSkew {
     }
 
     private void remember(Attempt attempt) {
-        if (recent[next] != null) {
-            slots.remove(recent[next].id);
-        }
-        recent[next] = attempt;
-        slots.put(attempt.id, next);
-        next = next + 1 & REMEMBERED - 1;
+        recent[(int) (count % REMEMBERED)] = attempt; numbers.put(attempt.id, count, count); count++;
     }
 }

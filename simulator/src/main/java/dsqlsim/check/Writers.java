@@ -1,5 +1,6 @@
 package dsqlsim.check;
 
+import dsqlsim.kernel.LongMap;
 import dsqlsim.kernel.LongObjectMap;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
@@ -11,10 +12,11 @@ import java.util.Arrays;
  * what became of them.
  */
 final class Writers {
-    private static final int REMEMBERED = 1 << 14;
+    private static final int REMEMBERED = 1 << 14; private static final long SEVERAL = -1;
 
     private final LongObjectMap<Attempt> known = new LongObjectMap<>();
-    private long[] unknown = new long[64];
+    /** Of the same: the timestamp of all their versions so far, or {@link #SEVERAL}. */
+private final LongMap committedAt = new LongMap(); private long[] unknown = new long[64];
     private long count;
 
     /** An attempt by its id; null when it writes nothing, or its client knows how it ended. */
@@ -33,18 +35,29 @@ final class Writers {
             return;
         }
         if (attempt.outcome != Outcome.UNKNOWN) {
-            known.remove(attempt.id);
+            forget(attempt.id);
             return;
         }
         if (count == unknown.length && count < REMEMBERED) {
             unknown = Arrays.copyOf(unknown, 2 * unknown.length);
         }
         int slot = (int) count++ & unknown.length - 1;
-        known.remove(unknown[slot]);
+        forget(unknown[slot]);
         unknown[slot] = attempt.id;
     }
 
-    /** True if a commit of a plan is decided by anybody but its own query processor. */
+    private void forget(long attempt) { known.remove(attempt); committedAt.remove(attempt); }
+
+/** An attempt has a new version: answers whether it is sure that all its others have the same timestamp. */
+boolean commitsOnlyAt(long attempt, long timestamp) {
+ if (known.get(attempt) == null) { return false; }
+ long before = committedAt.get(attempt);
+ boolean same = before == LongMap.ABSENT || before == timestamp;
+ committedAt.put(attempt, same ? timestamp : SEVERAL);
+ return same;
+}
+
+/** True if a commit of a plan is decided by anybody but its own query processor. */
     static boolean asks(Plan plan) {
         return !plan.readOnly() || plan.forUpdate > 0;
     }

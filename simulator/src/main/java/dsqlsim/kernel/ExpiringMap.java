@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 public final class ExpiringMap {
 /** So many of the latest are at hand at least. */
-private static final int LATEST = 500;
+private static final int LATEST = 250;
 /** Ids that differ from this bit on count by themselves, as those of two workloads do. */
 private static final int SERIES_BIT = 51;
 private static final int SERIES = 16; private static final int SEARCHES = 32;

@@ -19,7 +19,7 @@ public final class WideSum {
 
     /** Adds a product without losing what does not fit in 64 bits. */
     public void addProduct(long a, long b) {
-        addWide(multiplyHigh(a, b), a * b);
+        addWide((a | b) >>> Integer.SIZE == 0 ? 0 : multiplyHigh(a, b), a * b);
     }
 
     /** Begins again at 0. */

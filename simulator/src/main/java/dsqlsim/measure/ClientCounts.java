@@ -63,7 +63,7 @@ final class ClientCounts implements Observer {
         if (operation == Operation.TRANSACTION) {
             return;
         }
-        for (int phase : phases.at(from)) {
+        for (int phase : phases.timedAt(from)) {
             tallies[phase][workload].record(operation, now - from);
         }
         if (operation == Operation.COMMIT) {
@@ -116,7 +116,7 @@ final class ClientCounts implements Observer {
     void finish(long now) {
         for (int w = 0; w < plan.workloads().size(); w++) {
             int workload = w;
-            buckets.advance(w, now);
+            tallies[Phases.WHOLE][w].addTimes(tallies[Phases.BEFORE][w]); buckets.advance(w, now);
             open.each(w, offeredAt -> settle(workload, offeredAt, now));
         }
         buckets.finish(now);
@@ -152,13 +152,13 @@ final class ClientCounts implements Observer {
         boolean inTime = succeeded && nanos <= plan.workloads().get(workload).deadlineNanos();
         buckets.advance(workload, now);
         for (int phase : phases.at(offeredAt)) {
-            tallies[phase][workload].finished(succeeded, inTime, nanos);
+            tallies[phase][workload].finished(succeeded, inTime);
         }
         recoveries.finished(region, wanted, open.remove(workload, transaction), offeredAt, now, succeeded);
         buckets.end(workload, offeredAt, inTime);
         timeline.of(workload).finished(offeredAt, inTime);
         if (succeeded) {
-            timeline.of(workload).succeeded(nanos, now);
+            for (int phase : phases.timedAt(offeredAt)) { tallies[phase][workload].record(Operation.TRANSACTION, nanos); } timeline.of(workload).succeeded(nanos, now);
         }
     }
 

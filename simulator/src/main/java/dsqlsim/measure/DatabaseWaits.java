@@ -34,12 +34,15 @@ final class DatabaseWaits {
     }
 
     void record(WaitKind kind, int region, long nanos, long now) {
-        for (int phase : phases.at(Math.max(0, now - nanos))) {
+        for (int phase : phases.timedAt(Math.max(0, now - nanos))) {
             latency(phase, kind, region).record(nanos);
         }
     }
 
-    void clear(int phase) {
+    /** The run is over. */
+void finish() { for (WaitKind kind : WaitKind.values()) { for (int region = 0; region < regions; region++) { latency(Phases.WHOLE, kind, region).add(latency(Phases.BEFORE, kind, region)); } } }
+
+void clear(int phase) {
         Arrays.fill(waits[phase], null);
     }
 

@@ -45,14 +45,14 @@ final class Tally {
         own(operation.ordinal()).record(nanos);
     }
 
-    /** A transaction is over; only those that succeeded are timed. */
-    void finished(boolean success, boolean withinDeadline, long nanos) {
+    /** A transaction is over. */
+    void finished(boolean success, boolean withinDeadline) {
         if (success) {
             succeeded++;
             if (withinDeadline) {
                 inTime++;
             }
-            record(Operation.TRANSACTION, nanos);
+            
         } else {
             gaveUp++;
         }
@@ -92,7 +92,9 @@ final class Tally {
         abandoned += other.abandoned;
         duplicates += other.duplicates;
         writing += other.writing;
-        rowsWritten += other.rowsWritten;
+        rowsWritten += other.rowsWritten; addTimes(other); }
+
+void addTimes(Tally other) {
         for (int operation = 0; operation < OPERATIONS; operation++) {
             own(operation).add(other.own(operation));
         }

@@ -50,7 +50,7 @@ public final class Plan {
 
     /** The first row of a statement (inclusive). */
     public int from(int statement) {
-        return (int) ((long) statement * rows.length / statements);
+        return statements == 1 ? statement * rows.length : (int) ((long) statement * rows.length / statements);
     }
 
     /** The end of the rows of a statement (exclusive). */

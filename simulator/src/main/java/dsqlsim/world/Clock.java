@@ -36,6 +36,10 @@ public final class Clock {
     private final long phase;
     private final long disruption;
     private Simulation simulation;
+/** When it was read last, and what it showed; -1 after a fault has changed it. */
+private long readAt = -1; private long offset; private long bound;
+
+
     private int lostHolds;
     private int disruptHolds;
     private long frozenSync;
@@ -68,29 +72,22 @@ public final class Clock {
 
     /** The lower edge of the interval, in nanoseconds. */
     public long earliest() {
-        long now = simulation.now();
-        long sync = lastSync(now);
-        return now + offset(now, sync) - bound(now, sync);
+        read(); return readAt + offset - bound;
     }
 
     /** The upper edge of the interval, in nanoseconds. */
     public long latest() {
-        long now = simulation.now();
-        long sync = lastSync(now);
-        return now + offset(now, sync) + bound(now, sync);
+        read(); return readAt + offset + bound;
     }
 
     /** Half the width of the interval, in nanoseconds. */
     public long bound() {
-        long now = simulation.now();
-        return bound(now, lastSync(now));
+        read(); return bound;
     }
 
     /** By how much true time lies outside the interval, in nanoseconds; 0 while the bound is honest. */
     public long error() {
-        long now = simulation.now();
-        long sync = lastSync(now);
-        return Math.max(0, Math.abs(offset(now, sync)) - bound(now, sync));
+        read(); return Math.max(0, Math.abs(offset) - bound);
     }
 
     /** The first delay after which {@link #earliest} may exceed a time; ask again then, for the bound may have grown. */
@@ -121,7 +118,11 @@ public final class Clock {
         return status == ClockStatus.SYNCHRONIZED || status == ClockStatus.FREE_RUNNING;
     }
 
-    private long lastSync(long now) {
+    private void read() { if (readAt != simulation.now()) { readAnew(); } }
+
+private void readAnew() { readAt = simulation.now(); long sync = lastSync(readAt); offset = offset(readAt, sync); bound = bound(readAt, sync); }
+
+private long lastSync(long now) {
         if (lostHolds > 0) {
             return frozenSync;
         }
@@ -170,7 +171,7 @@ public final class Clock {
     // ---- what faults do
 
     /** Synchronisation stops: the bound grows until it comes back. */
-    public void loseSync() {
+    public void loseSync() { readAt = -1;
         long sync = lastSync(simulation.now());
         if (lostHolds++ == 0) {
             frozenSync = sync;
@@ -178,35 +179,35 @@ public final class Clock {
     }
 
     /** It is as if it had never been lost: what drifts of before have left is corrected with all else. */
-    public void regainSync() {
+    public void regainSync() { readAt = -1;
         if (--lostHolds == 0 && lastSync(simulation.now()) != frozenSync) {
             extraDriftOffset = 0;
         }
     }
 
     /** The clock is disturbed (a live migration): it is off, and its bound means nothing, until it is undisturbed. */
-    public void disrupt() {
+    public void disrupt() { readAt = -1;
         disruptHolds++;
     }
 
-    public void undisrupt() {
+    public void undisrupt() { readAt = -1;
         disruptHolds--;
     }
 
     /** Jumps; an honest bound grows by as much until the next synchronisation. */
-    public void step(long nanos) {
+    public void step(long nanos) { readAt = -1;
         long now = simulation.now();
         stepOffset = stepAt > lastSync(now) ? stepOffset + nanos : nanos;
         stepAt = now;
     }
 
     /** Moves without the bound knowing: true time may lie outside. Lies add up. */
-    public void lie(long nanos) {
+    public void lie(long nanos) { readAt = -1;
         lie += nanos;
     }
 
     /** Runs faster or slower from now on, beside its usual drift. */
-    public void drift(double ppm) {
+    public void drift(double ppm) { readAt = -1;
         long now = simulation.now();
         long sync = lastSync(now);
         extraDriftOffset = (sync < extraDriftFrom ? extraDriftOffset : 0)

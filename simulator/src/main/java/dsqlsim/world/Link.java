@@ -60,7 +60,9 @@ final class Link {
         this.beats = world.latency().heartbeatsApart() ? new Sequence() : words;
     }
 
-    boolean isCut() {
+    long nominalDelay() { return delay.median(); }
+
+boolean isCut() {
         if (version != world.rulesVersion()) {
             refresh();
         }

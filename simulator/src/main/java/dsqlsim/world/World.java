@@ -180,7 +180,7 @@ public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
 
     /** The nominal one-way delay between two nodes, in nanoseconds. */
     public long nominalDelay(Node from, Node to) {
-        return latency.oneWay(from, to).median();
+        return link(from, to).nominalDelay();
     }
 
     /** The law of the one-way delay between two nodes. */

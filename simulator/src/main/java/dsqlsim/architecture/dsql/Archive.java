@@ -121,6 +121,9 @@ final class Archive {
         public Version asOf(int row, long timestamp) {
             return partitions[partition].asOf(row, timestamp);
         }
+
+@Override
+public Object table() { return partitions[partition].history(); }
     }
 
     /** A partition as it stands in the snapshot, for a replacement to go on from. */

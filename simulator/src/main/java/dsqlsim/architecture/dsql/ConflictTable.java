@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.kernel.Divisor;
 import dsqlsim.kernel.RowTable;
 
 /** The last commit timestamp of each row that was written or locked: all that a conflict decision needs. */
@@ -9,22 +10,22 @@ final class ConflictTable {
     /** One more than the timestamp; 0 where none is known. */
     private final RowTable rows = new RowTable(1);
 
-    private final int shards;
+    private final Divisor shards;
     private long forgottenThrough = -1;
 
     /** A table for the rows of one among so many shards. */
     ConflictTable(int shards) {
-        this.shards = shards;
+        this.shards = new Divisor(shards);
     }
 
     /** The last commit timestamp of a row, or -1. */
     long last(int row) {
-        return rows.get(row / shards) - 1;
+        return rows.get(shards.quotient(row)) - 1;
     }
 
     /** Notes a commit, unless a later one is known. */
     void record(int row, long timestamp) {
-        int place = rows.reach(row / shards);
+        int place = rows.reach(shards.quotient(row));
         rows.set(place, Math.max(rows.at(place), timestamp + 1));
     }
 

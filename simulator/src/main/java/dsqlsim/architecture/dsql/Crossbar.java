@@ -89,7 +89,7 @@ final class Crossbar extends DsqlNode {
         JournalFeed feed = feeds[m.journal.shard];
         feed.reported(m.journal.member, m.epoch, m.last);
         if (m.entry != null) {
-            boolean had = feed.holds(m.entry);
+            boolean had = m.epoch != feed.epoch() && feed.holds(m.entry);
             feed.offer(m.entry, m.epoch);
             rule(m.epoch == feed.epoch() || had == feed.holds(m.entry), "takes-entries-of-the-newest-log");
         } else if (m.more != null) {

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.txn.Plan;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
@@ -242,7 +243,10 @@ final class DsqlDeployment implements Deployment, Survivors {
     static final class DsqlGateway extends SessionGateway {
         private final Layout layout;
 
-        DsqlGateway(World world, Layout layout) {
+        /** Keeps the compiler from leaving out {@link #prefetch}. */
+long prefetched;
+
+DsqlGateway(World world, Layout layout) {
             super(world, layout.sites);
             this.layout = layout;
         }
@@ -257,8 +261,16 @@ final class DsqlDeployment implements Deployment, Survivors {
         protected void ask(Connection connection, ClientRequest what, int statement) {
             Session session = (Session) connection.server;
             if (session != null) {
-                world.send(site(connection), session.host, Ask.of(session, connection.attempt, what, statement));
+                if (what == ClientRequest.BEGIN) { prefetch(connection.attempt.plan, session.host); } world.send(site(connection), session.host, Ask.of(session, connection.attempt, what, statement));
             }
         }
+
+/** Brings what will be looked up of rows into the processor's cache: asked for together, they take the time of one. */
+private void prefetch(Plan plan, QueryProcessor host) {
+ long sum = 0;
+ for (int row : plan.rows) { sum += layout.histories[layout.partitionOf(row)].lastCommitOf(row); }
+ for (int i = plan.reads; i < plan.rows.length; i++) { int row = plan.rows[i]; ConflictTable table = host.leaderOf(layout.shardOf(row)).table; sum += layout.evidence.lastCommitOf(row) + (table == null ? 0 : table.last(row)); }
+ prefetched = sum;
+}
     }
 }

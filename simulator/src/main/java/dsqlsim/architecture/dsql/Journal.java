@@ -337,7 +337,7 @@ final class Journal extends DsqlNode {
     /** Somebody has this replica's word that it has the log of an epoch on disk up to a sequence number: so it must be, if it has not moved on. */
     void tellStored(long epoch, long through) {
         rule(!up() || learner || keeps(epoch, through), "has-on-disk-what-it-said");
-        world.observer().stored(shard, member, epoch, through, world.now());
+        if (reports.isNews(epoch, through)) { world.observer().stored(shard, member, epoch, through, world.now()); }
     }
 
     /** Somebody has this replica's word that it granted an epoch, or a lease up to a time. */
@@ -361,7 +361,7 @@ final class Journal extends DsqlNode {
             under = earlier.get(i).epoch;
             since = earlier.get(i).onDiskAt;
         }
-        return under > epoch || under == epoch && onDisk.persistedThrough(world.now()) >= through;
+        return under > epoch || under == epoch && onDisk.isPersisted(through, world.now());
     }
 
     JournalReports reports() {

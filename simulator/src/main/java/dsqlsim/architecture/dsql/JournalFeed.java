@@ -36,7 +36,7 @@ final class JournalFeed {
     private long askedAfter;
 
     /** Bodies of the entries after {@link #certain}, by sequence modulo the array's length. */
-    private Entry[] window = new Entry[64];
+    private Entry[] window = new Entry[8];
 
     private long certain;
     private long passed;
@@ -45,8 +45,8 @@ final class JournalFeed {
     /** The last that was released since it started, or null. */
     private Entry merged;
 
-    private long[] promiseAfter = new long[64];
-    private long[] promiseFloor = new long[64];
+    private long[] promiseAfter = new long[4];
+    private long[] promiseFloor = new long[4];
     private int promiseHead;
     private int promiseCount;
     private long newestFloor;
@@ -158,13 +158,13 @@ final class JournalFeed {
         if (under < reportedEpoch[member] || under == reportedEpoch[member] && last <= reportedLast[member]) {
             return;
         }
-        reportedLast[member] = last;
+        boolean behindQuorum = under == reportedEpoch[member] && last <= quorumThrough; reportedLast[member] = last;
         reportedEpoch[member] = under;
         if (under > epoch) {
             epoch = under;
             Arrays.fill(window, null);
         }
-        quorumThrough = heldByQuorum();
+        if (!behindQuorum) { quorumThrough = heldByQuorum(); }
     }
 
     /** Keeps the body of an entry that a replica holds under an epoch. */
@@ -225,7 +225,7 @@ final class JournalFeed {
     static long kthLargest(long[] values, int count, int k, long none) {
         if (count < k) {
             return none;
-        }
+        } if (count == 3 && k == 2) { return Math.max(Math.min(values[0], values[1]), Math.min(Math.max(values[0], values[1]), values[2])); }
         for (int i = 1; i < count; i++) {
             long value = values[i];
             int j = Math.min(i, k) - 1; // Only the first k are kept in order.

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.kernel.Divisor;
 import dsqlsim.architecture.dsql.EntryPage.Entries;
 import dsqlsim.architecture.ClientSites;
 import dsqlsim.architecture.Injections;
@@ -20,7 +21,7 @@ final class Layout {
     final Geography geography;
     final int shards;
     final int partitions;
-    final Config config;
+    final Config config; private final Divisor byShards; private final Divisor byPartitions;
     /** How many regions have endpoints and storage: all full ones, or only the first in the design for one region. */
     final int fullRegions;
 
@@ -60,7 +61,7 @@ final class Layout {
         this.geography = geography;
         this.config = config;
         this.shards = shards;
-        this.partitions = partitions;
+        this.partitions = partitions; byShards = new Divisor(shards); byPartitions = new Divisor(partitions);
         fullRegions = config.multiRegion ? geography.fullRegions() : 1;
         int full = fullRegions;
         journals = new Journal[shards][0];
@@ -82,16 +83,16 @@ final class Layout {
     }
 
     int shardOf(int row) {
-        return row % shards;
+        return byShards.remainder(row);
     }
 
     int partitionOf(int row) {
-        return row / BLOCK % partitions;
+        return byPartitions.remainder(row / BLOCK);
     }
 
     /** The place of a row among the rows of its partition. */
     int indexInPartition(int row) {
-        return row / (BLOCK * partitions) * BLOCK + row % BLOCK;
+        return byPartitions.quotient(row / BLOCK) * BLOCK + row % BLOCK;
     }
 
     /** Names the way between two places for messages that travel together: regions where journals are regional, else zones. */

@@ -63,6 +63,12 @@ void append(Entry entry, long persisted) {
 /** The newest sequence number that is on disk at a time. */
 long persistedThrough(long time) { return time >= allPersistedAt ? last() : last() - notPersistedAt(time); }
 
+/** Whether all up to a sequence number is on disk at a time. */
+boolean isPersisted(long sequence, long time) {
+ long position = persistedAt.end() - 1 - (last() - sequence);
+ return sequence <= last() && (position < persistedAt.first() ? restPersistedAt : persistedAt.get(position)) <= time || persistedThrough(time) >= sequence;
+}
+
 private long notPersistedAt(long time) {
  int count = 0;
  while (count < dated() && persistedAt.get(persistedAt.end() - 1 - count) > time) { count++; }

@@ -39,7 +39,10 @@ final class PartitionHistory {
         this.first = first;
     }
 
-    /** A replica's view before any entry. */
+    /** When a row was committed last, or 0. */
+long lastCommitOf(int row) { return rows.lastCommitOf(layout.indexInPartition(row)); }
+
+/** A replica's view before any entry. */
     ReplicaPosition begin() {
         return new ReplicaPosition(this, first);
     }
@@ -107,7 +110,10 @@ final class PartitionHistory {
             }
         }
 
-        /** Whether no version has been let go that a read as of a timestamp needs. */
+        /** The history that it reads. */
+PartitionHistory history() { return history; }
+
+/** Whether no version has been let go that a read as of a timestamp needs. */
         boolean keeps(long timestamp) {
             return history.rows.keeps(timestamp);
         }

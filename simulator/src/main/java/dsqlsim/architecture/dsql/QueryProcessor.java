@@ -149,7 +149,7 @@ final class QueryProcessor extends DsqlNode {
     int zoneFor(int partition, int round) {
         long[] until = suspectUntil[partition];
         for (int i = 0; i < until.length; i++) {
-            int candidate = (zone + i) % until.length;
+            int candidate = i == 0 ? zone : (zone + i) % until.length;
             if (until[candidate] <= world.now()) {
                 return candidate;
             }

@@ -342,8 +342,7 @@ final class Session implements ServerEnd {
         }
         host.rule(past || host.clock.usable(), "shows-by-a-usable-clock");
         host.rule(past || newestRead < host.clock.earliest(), "shows-what-is-past");
-        for (int i = plan.from(statement); i < plan.to(statement); i++) {
-            Version shown = attempt.read[i];
+        for (int i = plan.from(statement), to = plan.to(statement); i < to; i++) { Version shown = attempt.read[i];
             host.rule(answered[i] && (shown == null || shown.timestamp <= newestRead), "waits-for-every-row");
         }
         host.rule(newestRead < world.now() || misled || host.clock.error() > 0, "shows-nothing-that-is-to-come");

@@ -92,7 +92,10 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
         return rows.asOf(row, timestamp);
     }
 
-    // ---- the stream
+    @Override
+public Object table() { return rows.history(); }
+
+// ---- the stream
 
     @Override
     public void onRelease(Crossbar crossbar, long after, long upTo, Entry[] entries) {

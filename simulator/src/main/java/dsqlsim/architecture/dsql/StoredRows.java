@@ -40,6 +40,9 @@ Version asOf(int row, long timestamp) {
  return isKept(version) ? show(replaced.get(version), replaced.get(version + WRITER)) : null;
 }
 
+/** When a row was committed last, or 0. */
+long lastCommitOf(int row) { return newest.get(row); }
+
 private boolean isKept(long version) { return version >= replaced.first(); }
 
 private Version show(long timestamp, long writer) { if (shown.timestamp != timestamp || shown.writer != writer) { shown = new Version(timestamp, writer, null); } return shown; }
