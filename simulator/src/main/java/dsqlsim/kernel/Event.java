@@ -43,7 +43,7 @@ abstract static class WaitingEvents {
 abstract void remove(Event event);
 
 /** When the first is due that is not {@linkplain #routine routine}; {@link Simulation#LAST_NANOS} if there is none. */
-abstract long quietUntil();
+abstract long idleUntil();
 }
 
     /** Something that is done later and is no node's: people act, states change, services move on. */

@@ -43,8 +43,8 @@ void add(Event event, long now) {
  if (event.time == now) { addImmediate(slots.take(event)); } else { add(slots.take(event)); }
 }
 
-/** Takes one that has the rank of a timer that was started before now. */
-void add(LaneAlarm alarm) { alarm.place = this; add(slots.take(alarm)); }
+/** Takes one whose rank was given before its time had come. */
+void addRanked(Event event) { event.place = this; add(slots.take(event)); }
 
 @Override
 void remove(Event event) {
@@ -52,11 +52,11 @@ void remove(Event event) {
 }
 
 @Override
-long quietUntil() {
+long idleUntil() {
  long until = Simulation.LAST_NANOS;
  for (int slot = 1; slot < slots.used; slot++) {
   Event each = slots.event[slot];
-  if (holds(slot) && each.time < until && !each.routine()) { until = Math.min(until, each instanceof LaneAlarm alarm ? alarm.lane().quietUntil() : each.time); }
+  if (holds(slot) && each.time < until && !each.routine()) { until = Math.min(until, each instanceof LaneAlarm alarm ? alarm.lane().idleUntil() : each.time); }
  }
  return until;
 }

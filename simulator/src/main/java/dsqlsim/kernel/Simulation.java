@@ -24,7 +24,7 @@ public final class Simulation {
 
     private EventListener listener;
     private long now;
-    private long sequence;
+    private long horizon; private long aheadUntil = -1; private long firedAhead; private long sequence;
     private long pending;
     private long fired;
     private boolean stopped;
@@ -52,18 +52,53 @@ public final class Simulation {
         at(now + delayNanos, event);
     }
 
-    /** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
+    /** Whether an event that is due at a time may run {@link #ahead}: not past where the run halts, nor while somebody is told of each in turn. */
+public boolean mayRunAhead(long timeNanos) { return timeNanos <= horizon && listener == null; }
+
+/**
+ * Fires an event at once that is due later, with the clock at its time: it needs no turn in the queue. Nobody else may see or
+ * change before then what it sees and changes, and it may schedule nothing.
+ *
+ * @return the rank that it would have had among the events of its time
+ */
+public long ahead(long timeNanos, Event event) {
+ reserve(timeNanos, event);
+ long rank = event.rank;
+ long present = now;
+ now = timeNanos;
+ fire(event);
+ now = present;
+ Invariant.check(sequence == rank + 1, "an event that ran ahead scheduled another");
+ aheadUntil = Math.max(aheadUntil, timeNanos);
+ firedAhead++;
+ return rank;
+}
+
+/** Schedules an event for the turn that another would have had, which ran {@link #ahead} to a time after now. */
+public void inTurnOf(long timeNanos, long rank, Event event) {
+ reserve(timeNanos, event);
+ event.rank = rank;
+ if (!near.offer(event, now)) { far.addRanked(event); }
+}
+
+/** The latest time to which an event ran {@link #ahead}, or -1. */
+public long aheadUntil() { return aheadUntil; }
+
+/** How many of the events that have fired ran {@link #ahead}. */
+public long firedAhead() { return firedAhead; }
+
+/** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
     public void cancel(Event event) {
         if (event.place != null) { event.place.remove(event); event.place = null; pending--; }
     }
 
     /** Fires events in order until none is left at or before the horizon or {@link #stop} was called, then moves time there. */
     public void runUntil(long horizonNanos) {
-        long horizon = Math.min(horizonNanos, LAST_NANOS);
-while (!stopped) { if (!step(horizon)) { now = Math.max(now, horizonNanos); return; } } }
+        horizon = Math.min(horizonNanos, LAST_NANOS);
+while (!stopped) { if (!step()) { now = Math.max(now, horizonNanos); return; } } }
 
-/** Goes on to what is due next; false if that is beyond a horizon. */
-private boolean step(long horizon) {
+/** Goes on to what is due next; false if that is beyond the horizon. */
+private boolean step() {
  Event event = near.first(now);
  long farTime = far.firstTime();
  if (event == null || farTime < event.time || farTime == event.time && far.firstRank() < event.rank) {
@@ -108,8 +143,8 @@ private void stepFar(long time) {
     }
 
     /** When the next event is due that is not {@linkplain Event#routine routine}. Looks at all that is pending, so ask rarely. */
-    public long quietUntil() {
-        return Math.min(near.quietUntil(), far.quietUntil());
+    public long idleUntil() {
+        return Math.min(near.idleUntil(), far.idleUntil());
     }
 
     /** Gives an event its time and its rank among those of the same time; where it waits is up to the caller. */
@@ -120,7 +155,7 @@ private void stepFar(long time) {
         pending++;
         event.time = timeNanos; event.rank = sequence++; }
 
-void arm(LaneAlarm alarm) { far.add(alarm); }
+void arm(LaneAlarm alarm) { far.addRanked(alarm); }
 
 void fire(Event event) { event.place = null;
         pending--;

@@ -48,7 +48,7 @@ void remove(Event event) {
 }
 
 @Override
-long quietUntil() { return first == null ? Simulation.LAST_NANOS : first.time; }
+long idleUntil() { return first == null ? Simulation.LAST_NANOS : first.time; }
 
 private void arm() { if (!alarm.pending() && first != null) { alarm.time = first.time; alarm.rank = first.rank; simulation.arm(alarm); } }
 

@@ -83,7 +83,7 @@ void remove(Event event) {
 }
 
 @Override
-long quietUntil() {
+long idleUntil() {
  long until = Simulation.LAST_NANOS;
  for (long words = filledWords; words != 0; words &= words - 1) {
   int word = Long.numberOfTrailingZeros(words);

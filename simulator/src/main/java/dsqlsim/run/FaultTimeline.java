@@ -1,5 +1,7 @@
 package dsqlsim.run;
 
+import dsqlsim.world.World;
+import java.util.PriorityQueue;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
@@ -20,6 +22,10 @@ final class FaultTimeline {
     private final Scenario scenario;
     private final Architecture architecture;
     private final RunningSystem system;
+/** When faults will begin and end. */
+private final PriorityQueue<Long> coming = new PriorityQueue<>();
+
+
     /** By fault: how often it was injected, whether it was meant for nodes or links, and whether there were any. */
     private final long[] injections;
 
@@ -44,13 +50,13 @@ final class FaultTimeline {
                 scenario.settings(),
                 simulation.seed(),
                 scenario.durationNanos())) {
-            simulation.at(each.at, new FaultEvent(each.fault, () -> {
+            coming.add(each.at); simulation.at(each.at, new FaultEvent(each.fault, () -> { coming.remove();
                 observer.injected(each.fault, simulation.now());
                 begin(each);
                 changed.run();
             }));
             if (each.until != Occurrence.NEVER) {
-                simulation.at(each.until, new FaultEvent(each.fault, () -> {
+                coming.add(each.until); simulation.at(each.until, new FaultEvent(each.fault, () -> { coming.remove();
                     end(each);
                     changed.run();
                     observer.healed(each.fault, simulation.now());
@@ -59,7 +65,10 @@ final class FaultTimeline {
         }
     }
 
-    /** An order that means nothing for the design is not given: nobody is there to decide it. */
+    /** When the next fault begins or ends. */
+long next() { return coming.isEmpty() ? Simulation.LAST_NANOS : coming.peek(); }
+
+/** An order that means nothing for the design is not given: nobody is there to decide it. */
     private void begin(Occurrence each) {
         if (isIdleOrder(each)) {
             return;

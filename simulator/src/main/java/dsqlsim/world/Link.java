@@ -107,10 +107,7 @@ boolean isCut() {
                 return;
             }
         } else {
-            arrival = inOrder(message, departAt, arrival);
-        }
-        world.simulation().at(arrival, message);
-    }
+            arrival = inOrder(message, departAt, arrival); } message.schedule(world, arrival); }
 
     /** Sends a stamped message now, with those that left at this instant if it may travel with them; returns the bundle to join next. */
     Bundle join(Bundle others, Message<?> message, int path) {

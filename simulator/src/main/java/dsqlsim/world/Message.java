@@ -34,7 +34,10 @@ Recycler<Message<?>> recycler;
         return ephemeral();
     }
 
-    /** Its connection broke before it arrived: for good, so neither end may count on the other any more. */
+    /** Lets it arrive at a time: in its turn, unless nobody could tell if it ran ahead. */
+protected void schedule(World world, long arrival) { world.simulation().at(arrival, this); }
+
+/** Its connection broke before it arrived: for good, so neither end may count on the other any more. */
     protected void brokeOff() {}
 
     /** True if handling it waits for the receiver's disk. */

@@ -1,5 +1,6 @@
 package dsqlsim.world;
 
+import dsqlsim.kernel.Invariant;
 import java.util.function.Supplier;
 import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Distribution;
@@ -35,7 +36,7 @@ public final class World {
 private final Recycler<?>[] recyclers = new Recycler<?>[Long.SIZE];
  final Recycler<Bundle> spareBundles = new Recycler<>(() -> new Bundle(this));
 
- private int rulesVersion;
+ private int rulesVersion; private boolean impairs; private long nextFault;
     private long messages;
     private Traffic traffic;
 
@@ -224,7 +225,7 @@ public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
      * Until when nothing is due but routine, so that parts may leave out what nobody would notice. It is never quiet while a fault holds a
      * node or a link, or while somebody follows the messages. Asks every node and every event, so ask rarely.
      */
-    public long quietUntil() {
+    public long idleUntil() {
         if (traffic != null || !rules.isEmpty()) {
             return now();
         }
@@ -233,10 +234,24 @@ public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
                 return now();
             }
         }
-        return simulation.quietUntil();
+        return simulation.idleUntil();
     }
 
-    // ---- faults
+    /**
+ * Until when every node and link stays as it is, so that it is known now what a message will meet, and it may {@linkplain
+ * Simulation#ahead run ahead}. Never while messages may be lost or repeated, or somebody follows them.
+ */
+public long quietUntil() { return traffic != null || impairs ? 0 : nextFault; }
+
+// ---- faults
+
+/** No fault begins or ends before a time. Until this is said, one may at any moment. */
+public void noFaultBefore(long time) { nextFault = time; }
+
+private void disturb() { Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead"); }
+
+private void rulesChanged() { disturb(); rulesVersion++; impairs = rules.stream().anyMatch(rule -> !rule.cuts()); }
+
 
     int rulesVersion() {
         return rulesVersion;
@@ -247,13 +262,11 @@ public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
     }
 
     public void install(LinkRule rule) {
-        rules.add(rule);
-        rulesVersion++;
+        rules.add(rule); rulesChanged();
     }
 
     public void remove(LinkRule rule) {
-        rules.remove(rule);
-        rulesVersion++;
+        rules.remove(rule); rulesChanged();
         stalledLinks.removeIf(Link::resume);
     }
 
@@ -263,24 +276,24 @@ public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
 
     /** The process dies; its host resets its connections. */
     public void crash(Node node) {
-        node.holdDown(false);
+        disturb(); node.holdDown(false);
     }
 
     /** Power is lost: the process dies and nobody is told. */
     public void cutPower(Node node) {
-        node.holdDown(true);
+        disturb(); node.holdDown(true);
     }
 
     public void restart(Node node) {
-        node.releaseDown();
+        disturb(); node.releaseDown();
     }
 
     public void pause(Node node) {
-        node.holdStill();
+        disturb(); node.holdStill();
     }
 
     public void resume(Node node) {
-        node.releaseStill();
+        disturb(); node.releaseStill();
     }
 
     public void slow(Node node, Slowdown by) {

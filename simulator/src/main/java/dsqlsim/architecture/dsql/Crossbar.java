@@ -100,7 +100,10 @@ final class Crossbar extends DsqlNode {
         progress(feed);
     }
 
-    void onPromise(PromiseReport m) {
+    /** Whether it has heard all from a quorum that a report says. */
+boolean knows(Report m) { return feeds[m.journal.shard].knows(m.journal.member, m.epoch, m.last) && membership.equals(m.membership) && up() && !paused(); }
+
+void onPromise(PromiseReport m) {
         onMembership(m.membership);
         JournalFeed feed = feeds[m.journal.shard];
         if (m.epoch > feed.leaderEpoch || feed.leader == null) {
@@ -129,7 +132,7 @@ final class Crossbar extends DsqlNode {
     private void progress(JournalFeed feed) {
         long before = feed.passed();
         boolean moved = feed.advance();
-        rule(!feed.late(), "nothing-comes-below-a-promise");
+        rule(!feed.takeLate(), "nothing-comes-below-a-promise");
         long passedOver = feed.takePassedOver();
         if (passedOver >= 0) {
             world.observer().restored(place, feed.shard, passedOver, world.now());

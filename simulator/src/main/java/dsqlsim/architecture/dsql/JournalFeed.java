@@ -121,10 +121,8 @@ final class JournalFeed {
         return epoch;
     }
 
-    /** Whether an entry has come at or below a time that this journal had passed. */
-    boolean late() {
-        return late;
-    }
+    /** Whether an entry has come at or below a time that this journal had passed, since this was asked. */
+boolean takeLate() { boolean was = late; late = false; return was; }
 
     /** The last entry that was passed over since this was asked, for it had been delivered before; or -1. */
     long takePassedOver() {
@@ -167,7 +165,10 @@ final class JournalFeed {
         if (!behindQuorum) { quorumThrough = heldByQuorum(); }
     }
 
-    /** Keeps the body of an entry that a replica holds under an epoch. */
+    /** Whether it lacks nothing, and has from a quorum all that a replica has of the newest log. */
+boolean knows(int member, long under, long last) { return last <= Math.min(certain, quorumThrough) && under == epoch && isCurrent(member) && !hungry(); }
+
+/** Keeps the body of an entry that a replica holds under an epoch. */
     void offer(Entry entry, long under) {
         if (under != epoch || certain < 0 || entry.sequence <= certain) {
             return;

@@ -307,7 +307,7 @@ final class LocalKnowledge {
      * Until when nobody will wait for a promise, as far as can be foreseen, or 0: no transaction runs, every shard is led by somebody who
      * waits for nothing, no stream stands still, and nothing but routine is due.
      */
-    long quietUntil(Adjudicator asker) {
+    long idleUntil(Adjudicator asker) {
         for (Crossbar[] region : layout.crossbars) {
             for (Crossbar each : region) {
                 if (!each.moves()) {
@@ -329,7 +329,7 @@ final class LocalKnowledge {
                 }
             }
         }
-        return asker.world().quietUntil();
+        return asker.world().idleUntil();
     }
 
     private static boolean isLedInPeace(Adjudicator[] shard) {

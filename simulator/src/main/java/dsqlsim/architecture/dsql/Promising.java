@@ -67,7 +67,7 @@ final class Promising {
         long rare = QUIET_TICK - QUIET_TICK % config.promiseInterval;
         boolean quiet = rare > 0
                 && world.now() % rare == 0
-                && self.layout().known.quietUntil(self) - QUIET_ENDS_BEFORE > world.now() + rare;
+                && self.layout().known.idleUntil(self) - QUIET_ENDS_BEFORE > world.now() + rare;
         return quiet ? rare : config.promiseInterval - world.now() % config.promiseInterval;
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.world.Join;
 import dsqlsim.architecture.ClientMessages.ServerEnd;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
@@ -27,6 +28,10 @@ final class Session implements ServerEnd {
 
     final Connection connection;
     final ClientSite site;
+/** The reads of the running statement. */
+final Join reads;
+
+
     private final Config config;
     private final Layout layout;
     private final World world;
@@ -68,7 +73,7 @@ final class Session implements ServerEnd {
         this.config = host.config;
         this.layout = host.layout;
         this.world = host.world();
-        this.commit = new Commit(this);
+        this.commit = new Commit(this); this.reads = new Join(world);
         this.closesAt = world.now() + Math.min(config.connectionMaxAge, Long.MAX_VALUE - world.now());
     }
 
@@ -253,7 +258,7 @@ final class Session implements ServerEnd {
         if (missing == 0) {
             finishStatement();
         } else if (host.readLane != null) {
-            host.readLane.start(readTimeout);
+            host.readLane.start(readTimeout); reads.expect(missing, config.readTimeout);
         }
     }
 

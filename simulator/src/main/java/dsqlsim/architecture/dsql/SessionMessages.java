@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.world.World;
 import dsqlsim.architecture.ClientMessages.Answer;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientMessages.Question;
@@ -78,6 +79,11 @@ static ReadDone of(StorageReplica.Read read, StorageReplica by, Version version,
         protected void deliver() {
             session.onRead(this);
         }
+
+@Override
+protected void schedule(World world, long arrival) {
+ if (serial == session.serial() && !elsewhere && !tooOld) { session.reads.schedule(this, arrival); } else { super.schedule(world, arrival); }
+}
 
         @Override
         protected void describe(Subject subject) {

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.world.World;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
 import dsqlsim.architecture.dsql.JournalMessages.Promise;
 import dsqlsim.architecture.dsql.MembershipMessages.Membership;
@@ -47,6 +48,14 @@ static Report of(Journal journal, long epoch, long last, Entry entry, Entry[] mo
                 }
             }
         }
+
+/** The report of a replica that comes after a quorum's changes nothing, whenever it arrives. */
+@Override
+protected void schedule(World world, long arrival) {
+ if (isOldNews() && arrival < world.quietUntil() && world.simulation().mayRunAhead(arrival)) { world.simulation().ahead(arrival, this); } else { super.schedule(world, arrival); }
+}
+
+private boolean isOldNews() { boolean old = to.knows(this); for (int i = 0; old && group != null && i < group.length; i++) { old = group[i].knows(this); } return old; }
 
         @Override
         protected void describe(Subject subject) {
