@@ -24,20 +24,21 @@ final class Link {
     private static final int LATER = 3;
 
     /** The {@linkplain Event#kind kind} of the end of a connection. */
-    private static final int BREAKS = 49;
+    private static final int BREAKS = 49; private static final LinkRule[] UNIMPAIRED = {};
 
     final Node from;
     final Node to;
     private final World world;
     private final Distribution delay;
     private final long key;
-    private final boolean far;
+    /** What is added to that between regions; null where nothing is. */
+private final Distribution tail;
     private final Sequence words = new Sequence();
     private final Sequence beats;
 
     private int version = -1;
     private boolean cut;
-    private LinkRule[] impairments = {};
+    private LinkRule[] impairments = UNIMPAIRED;
     /** When the latest packets left that were impaired, in turn. */
     private final long[] departures = new long[LATER];
 
@@ -56,7 +57,7 @@ final class Link {
         this.to = to;
         this.delay = world.latency().oneWay(from, to);
         this.key = Randomness.key(from.randomKey, to.name);
-        this.far = from.region != to.region;
+        this.tail = from.region == to.region || world.latency().tail().isZero() ? null : world.latency().tail();
         this.beats = world.latency().heartbeatsApart() ? new Sequence() : words;
     }
 
@@ -85,7 +86,7 @@ boolean isCut() {
                 }
             }
         }
-        impairments = active.toArray(LinkRule[]::new);
+        impairments = active.toArray(UNIMPAIRED);
     }
 
     /** Sends a stamped message that leaves at {@code departAt}, now or later. */
@@ -134,7 +135,7 @@ boolean isCut() {
 
     /** The same for messages that go anywhere: they may share an event if no draw decides when they arrive, and that is the same. */
     Bundle joinIfSteady(Bundle others, Message<?> message) {
-        boolean steady = delay.isConstant() && (!far || world.latency().tail().isZero());
+        boolean steady = delay.isConstant() && tail == null;
         if (!steady) {
             send(message, world.now());
             return others;
@@ -146,7 +147,7 @@ boolean isCut() {
     /** How long a message travels when nothing is wrong. */
     private long travel(long draw) {
         long nanos = delay.sample(draw);
-        return far ? nanos + world.latency().tail().sample(Randomness.mix(draw + 1)) : nanos;
+        return tail != null ? nanos + tail.sample(Randomness.mix(draw + 1)) : nanos;
     }
 
     private long inOrder(Message<?> message, long departAt, long arrival) {
@@ -302,25 +303,39 @@ boolean isCut() {
      * Messages that do not overtake each other. Order is that of leaving: what leaves sooner overtakes what was announced to leave
      * later.
      */
-    static final class Sequence {
-        private long lastArrival;
-        /** Messages that leave later; null until there is one. */
-        private Departures later;
+    static final class Sequence { private static final long NEVER = Long.MAX_VALUE;
 
-        /** When a message arrives that leaves now or later and would arrive at {@code arrival} if it were alone. */
-        long arrival(long now, long departAt, long arrival) {
-            if (later != null) {
-                lastArrival = Math.max(lastArrival, later.leave(now));
-            }
-            if (departAt <= now) {
-                lastArrival = Math.max(lastArrival, arrival);
-                return lastArrival;
-            }
-            if (later == null) {
-                later = new Departures();
-            }
-            return later.add(departAt, Math.max(arrival, lastArrival));
-        }
+
+        private long lastArrival;
+        /** The message that leaves next of those that leave later, and when it arrives; mostly there is no other. */
+private long nextLeaves = NEVER; private long nextArrives;
+/** The others; null until there is one. */
+private Departures later; private int laterCount;
+
+/** When a message arrives that leaves now or later and would arrive at {@code arrival} if it were alone. */
+long arrival(long now, long departAt, long arrival) {
+ while (nextLeaves <= now) { leave(); }
+ long alone = Math.max(lastArrival, arrival);
+ if (departAt <= now) { lastArrival = alone; return alone; }
+ if (nextLeaves != NEVER) { return announce(departAt, alone); }
+ nextLeaves = departAt; nextArrives = alone;
+ return alone;
+}
+
+private void leave() { lastArrival = Math.max(lastArrival, nextArrives); nextLeaves = NEVER; if (laterCount > 0) { takeNext(); } }
+
+private void takeNext() { nextLeaves = later.firstLeaves(); nextArrives = later.removeFirst(); laterCount--; }
+
+private long announce(long departAt, long arrival) {
+ if (later == null) { later = new Departures(); }
+ laterCount++;
+ if (departAt >= nextLeaves) { return later.add(departAt, Math.max(arrival, nextArrives)); }
+ later.addFirst(nextLeaves, nextArrives);
+ laterCount++;
+ long at = later.add(departAt, arrival);
+ takeNext();
+ return at;
+}
     }
 
     /** Messages of a link that have been handed over and will leave later, in the order of leaving, which is that of their arrival too. */
@@ -349,16 +364,12 @@ boolean isCut() {
             return at;
         }
 
-        /** Lets go of those that have left by now; returns when the last of them arrives, or 0. */
-        long leave(long now) {
-            long last = 0;
-            while (size > 0 && departAt[head] <= now) {
-                last = arrival[head];
-                head = index(1);
-                size--;
-            }
-            return last;
-        }
+        void addFirst(long departs, long arrives) { if (size == departAt.length) { grow(); } head = index(-1); size++; departAt[head] = departs; arrival[head] = arrives; }
+
+long firstLeaves() { return departAt[head]; }
+
+/** Lets go of the one that leaves first; returns when it arrives. */
+long removeFirst() { long arrives = arrival[head]; head = index(1); size--; return arrives; }
 
         private int index(int place) {
             return (head + place) & (departAt.length - 1);

@@ -38,7 +38,8 @@ final class Crossbar extends DsqlNode {
 
     private long historyFrom = -1;
     private long released;
-    private long movedAt;
+    /** The journal that held up the last merge, or null. */
+private JournalFeed awaited; private long movedAt;
     /** Whether it has released anything yet. */
     private boolean merged;
 
@@ -101,7 +102,7 @@ final class Crossbar extends DsqlNode {
     }
 
     /** Whether it has heard all from a quorum that a report says. */
-boolean knows(Report m) { return feeds[m.journal.shard].knows(m.journal.member, m.epoch, m.last) && membership.equals(m.membership) && up() && !paused(); }
+boolean knows(Report m) { return feeds[m.journal.shard].knows( m.epoch, m.last) && membership.equals(m.membership) && up() && !paused(); }
 
 void onPromise(PromiseReport m) {
         onMembership(m.membership);
@@ -138,7 +139,7 @@ void onPromise(PromiseReport m) {
             world.observer().restored(place, feed.shard, passedOver, world.now());
         }
         if (moved) {
-            if (feed.merging().isEmpty()) {
+            if (feed.nextTimestamp() == JournalFeed.NOTHING) {
                 world.observer().promised(place, feed.shard, feed.passed(), world.now());
             }
             if (before <= released) {
@@ -162,22 +163,16 @@ void onPromise(PromiseReport m) {
         }
     }
 
-    private void merge() {
-        long upTo = Long.MAX_VALUE;
-        for (JournalFeed feed : feeds) {
+    private void merge() { if (awaited != null && awaited.passed() <= released) { return; }
+        long upTo = Long.MAX_VALUE; for (int shard = feeds.length - 1; shard >= 0; shard--) { // The last promises last.
+ JournalFeed feed = feeds[shard];
             if (config.bug(PlantedBug.CROSSBAR_SKIPS_JOURNAL) && feed.shard == feeds.length - 1 && feeds.length > 1) {
                 continue;
             }
-            upTo = Math.min(upTo, feed.passed());
-        }
-        if (upTo <= released) {
-            return;
-        }
-        for (JournalFeed feed : feeds) {
-            atLeast(feed.passed(), upTo, "releases-what-every-journal-has-passed");
-        }
+            upTo = Math.min(upTo, feed.passed()); if (upTo <= released) { awaited = feed; return; } }
+        long due = 0; for (JournalFeed feed : feeds) { atLeast(feed.passed(), upTo, "releases-what-every-journal-has-passed"); due |= feed.nextTimestamp() <= upTo ? 1L << feed.shard : 0; }
         int count = 0;
-        for (Entry next = poll(upTo); next != null; next = poll(upTo)) {
+        for (Entry next = poll(due, upTo); next != null; next = poll(due, upTo)) {
             if (count == batch.length) {
                 batch = Arrays.copyOf(batch, count * 2);
             }
@@ -206,18 +201,8 @@ void onPromise(PromiseReport m) {
         }
     }
 
-    /** The next entry of all journals in timestamp order, if it lies at or below a time. */
-    private Entry poll(long upTo) {
-        JournalFeed first = null;
-        long least = Long.MAX_VALUE;
-        for (JournalFeed feed : feeds) {
-            Entry head = feed.merging().peek();
-            if (head != null && head.timestamp <= upTo && head.timestamp < least) {
-                least = head.timestamp;
-                first = feed;
-            }
-        }
-        return first == null ? null : first.merging().poll();
+    /** The next entry of some journals, one bit each, in timestamp order, if it lies at or below a time. */
+    private Entry poll(long shards, long upTo) { JournalFeed first = null; long least = upTo + 1; for (long left = shards; left != 0; left &= left - 1) { JournalFeed feed = feeds[Long.numberOfTrailingZeros(left)]; if (feed.nextTimestamp() < least) { least = feed.nextTimestamp(); first = feed; } } return first == null ? null : first.poll();
     }
 
     /** What no snapshot has storage can get from nobody else, however long all of it was away. */

@@ -11,7 +11,10 @@ import java.util.Arrays;
  * <p>An entry is certain when a quorum reported it under one log epoch. A promise counts only after every entry before it.
  */
 final class JournalFeed {
-    final int shard;
+    /** The {@link #nextTimestamp} while no entry waits. */
+static final long NOTHING = Long.MAX_VALUE;
+
+final int shard;
     private final int quorum;
     private final long[] reportedEpoch;
     private final long[] reportedLast;
@@ -19,6 +22,8 @@ final class JournalFeed {
 
     /** The newest log epoch reported: only reports under it count. */
     private long epoch;
+/** Whether every replica has reported under it. */
+private boolean allCurrent;
     /** How far a quorum of replicas holds the journal under that epoch. */
     private long quorumThrough;
 
@@ -41,7 +46,7 @@ final class JournalFeed {
     private long certain;
     private long passed;
 
-    private final ArrayDeque<Entry> merging = new ArrayDeque<>();
+    private final ArrayDeque<Entry> merging = new ArrayDeque<>(); private long nextTimestamp = NOTHING;
     /** The last that was released since it started, or null. */
     private Entry merged;
 
@@ -49,7 +54,8 @@ final class JournalFeed {
     private long[] promiseFloor = new long[4];
     private int promiseHead;
     private int promiseCount;
-    private long newestFloor;
+    /** A promise that has just come, and waits for no entry. */
+private long dueFloor; private long newestFloor;
     private long promiseEpoch;
 
     /** The leader that the last promise named, and its epoch. */
@@ -73,7 +79,7 @@ final class JournalFeed {
         Arrays.fill(reportedEpoch, 0);
         Arrays.fill(reportedLast, 0);
         Arrays.fill(window, null);
-        epoch = 0;
+        allCurrent = false; epoch = 0;
         Arrays.fill(starts, null);
         quorumThrough = 0;
         certain = -1;
@@ -81,7 +87,7 @@ final class JournalFeed {
         late = false;
         this.deliveredThrough = deliveredThrough;
         passed = deliveredThrough;
-        merging.clear();
+        merging.clear(); nextTimestamp = NOTHING;
         merged = null;
         promiseCount = 0;
         newestFloor = 0;
@@ -140,9 +146,11 @@ boolean takeLate() { boolean was = late; late = false; return was; }
         return passed;
     }
 
-    ArrayDeque<Entry> merging() {
-        return merging;
-    }
+    /** The commit timestamp of the first entry that waits for the merge. */
+long nextTimestamp() { return nextTimestamp; }
+
+/** Takes that entry. */
+Entry poll() { Entry next = merging.poll(); nextTimestamp = merging.isEmpty() ? NOTHING : merging.peek().timestamp; return next; }
 
     /** An entry is released: it follows on the last, unless what lies between could only be had from the snapshot, up to a time. */
     void merges(Entry entry, long snapshotThrough, Crossbar by) {
@@ -152,21 +160,22 @@ boolean takeLate() { boolean was = late; late = false; return was; }
     }
 
     /** Notes how far a replica's log is on disk under an epoch. */
-    void reported(int member, long under, long last) {
+    void reported(int member, long under, long last) { if (under == epoch && last <= Math.min(certain, quorumThrough) && allCurrent) { return; // No quorum comes further by that, and nobody would ask it for entries.
+ }
         if (under < reportedEpoch[member] || under == reportedEpoch[member] && last <= reportedLast[member]) {
             return;
         }
-        boolean behindQuorum = under == reportedEpoch[member] && last <= quorumThrough; reportedLast[member] = last;
+        boolean anew = under > reportedEpoch[member]; reportedLast[member] = last;
         reportedEpoch[member] = under;
         if (under > epoch) {
             epoch = under;
             Arrays.fill(window, null);
         }
-        if (!behindQuorum) { quorumThrough = heldByQuorum(); }
+        if (anew) { allCurrent = following() == reportedEpoch.length; } quorumThrough = heldByQuorum();
     }
 
     /** Whether it lacks nothing, and has from a quorum all that a replica has of the newest log. */
-boolean knows(int member, long under, long last) { return last <= Math.min(certain, quorumThrough) && under == epoch && isCurrent(member) && !hungry(); }
+boolean knows( long under, long last) { return last <= Math.min(certain, quorumThrough) && under == epoch && allCurrent && !hungry(); }
 
 /** Keeps the body of an entry that a replica holds under an epoch. */
     void offer(Entry entry, long under) {
@@ -259,7 +268,7 @@ boolean knows(int member, long under, long last) { return last <= Math.min(certa
                 passed = entry.timestamp;
             }
             if (entry.timestamp > deliveredThrough) {
-                merging.add(entry);
+                nextTimestamp = merging.isEmpty() ? entry.timestamp : nextTimestamp; merging.add(entry);
             } else {
                 passedOver = certain;
             }
@@ -324,7 +333,7 @@ boolean knows(int member, long under, long last) { return last <= Math.min(certa
         if (under < promiseEpoch || floor <= newestFloor) {
             return false;
         }
-        newestFloor = floor;
+        newestFloor = floor; if (promiseCount == 0 && afterSequence <= certain) { dueFloor = floor; return true; }
         if (promiseCount == promiseAfter.length) {
             growPromises();
         }
@@ -334,7 +343,7 @@ boolean knows(int member, long under, long last) { return last <= Math.min(certa
         return true;
     }
 
-    private void takePromises() {
+    private void takePromises() { passed = Math.max(passed, dueFloor); dueFloor = 0;
         while (promiseCount > 0 && promiseAfter[promiseHead] <= certain) {
             passed = Math.max(passed, promiseFloor[promiseHead]);
             promiseHead = (promiseHead + 1) & (promiseAfter.length - 1);

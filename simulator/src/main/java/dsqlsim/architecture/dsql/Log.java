@@ -64,7 +64,7 @@ void append(Entry entry, long persisted) {
 long persistedThrough(long time) { return time >= allPersistedAt ? last() : last() - notPersistedAt(time); }
 
 /** Whether all up to a sequence number is on disk at a time. */
-boolean isPersisted(long sequence, long time) {
+boolean isPersisted(long sequence, long time) { if (time >= allPersistedAt) { return sequence <= last(); }
  long position = persistedAt.end() - 1 - (last() - sequence);
  return sequence <= last() && (position < persistedAt.first() ? restPersistedAt : persistedAt.get(position)) <= time || persistedThrough(time) >= sequence;
 }
