@@ -105,7 +105,7 @@ public final class ClientMessages {
 
         Exchange() {}
 
-final void about(S session, Attempt attempt, int statement) {
+        final void about(S session, Attempt attempt, int statement) {
             this.session = session;
             this.attempt = attempt;
             this.statement = statement;
@@ -122,11 +122,17 @@ final void about(S session, Attempt attempt, int statement) {
         protected ClientRequest what;
 
         /** One that is {@linkplain #set set} later. */
-protected Question() {}
+        protected Question() {}
 
-protected Question(S session, Attempt attempt, ClientRequest what, int statement) { about(session, attempt, statement); this.what = what; }
+        protected Question(S session, Attempt attempt, ClientRequest what, int statement) {
+            about(session, attempt, statement);
+            this.what = what;
+        }
 
-protected final void set(S session, Attempt attempt, ClientRequest what, int statement) { about(session, attempt, statement); this.what = what; }
+        protected final void set(S session, Attempt attempt, ClientRequest what, int statement) {
+            about(session, attempt, statement);
+            this.what = what;
+        }
 
         @Override
         protected final void describe(Subject subject) {
@@ -169,12 +175,23 @@ protected final void set(S session, Attempt attempt, ClientRequest what, int sta
         public Outcome outcome;
 
         /** One that is {@linkplain #set set} later. */
-protected Answer() {}
+        protected Answer() {}
 
-protected Answer(S session, Attempt attempt, int what, int statement) { about(session, attempt, statement); this.what = what; }
+        protected Answer(S session, Attempt attempt, int what, int statement) {
+            about(session, attempt, statement);
+            this.what = what;
+        }
 
-/** Makes it another answer, of which nothing else is said yet. */
-protected final void set(S session, Attempt attempt, int what, int statement) { about(session, attempt, statement); this.what = what; start = -1; commit = -1; journal = -1; sequence = -1; outcome = null; }
+        /** Makes it another answer, of which nothing else is said yet. */
+        protected final void set(S session, Attempt attempt, int what, int statement) {
+            about(session, attempt, statement);
+            this.what = what;
+            start = -1;
+            commit = -1;
+            journal = -1;
+            sequence = -1;
+            outcome = null;
+        }
 
         /** True if it answers this statement. */
         public boolean answers(int which) {

@@ -4,7 +4,6 @@ import dsqlsim.kernel.ExpiringMap;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -20,7 +19,9 @@ final class Atomicity implements Checker {
     private final Findings findings = new Findings(
             "atomicity", "each transaction took effect as a whole or not at all", "Transactions took effect in part.");
     /** Attempt to what its effect was: a hash of when and which rows; or that it was refused. */
-    private final ExpiringMap effects = new ExpiringMap(REMEMBERED); private long attempts;
+    private final ExpiringMap effects = new ExpiringMap(REMEMBERED);
+
+    private long attempts;
 
     @Override
     public Set<Hears> hears() {
@@ -74,8 +75,6 @@ final class Atomicity implements Checker {
                     attempt);
         }
     }
-
-    
 
     /** Never {@link #REFUSED} nor {@link LongMap#ABSENT}; the order of the rows does not matter. */
     private static long hash(long timestamp, int[] rows, int from) {

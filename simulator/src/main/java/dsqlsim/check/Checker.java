@@ -16,11 +16,11 @@ interface Checker extends Observer {
         /** Entries of journals that can't be lost any more. */
         DECISIONS,
         /** Deliveries and restores of places. */
-DELIVERIES,
-/** Promises that places hear. */
-PROMISES,
-/** Releases of places. */
-RELEASES,
+        DELIVERIES,
+        /** Promises that places hear. */
+        PROMISES,
+        /** Releases of places. */
+        RELEASES,
         /** Commits that were refused. */
         REFUSALS,
         /** Memberships, states of parts, and rules of their own that they found broken. */

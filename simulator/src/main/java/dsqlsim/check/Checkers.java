@@ -14,20 +14,23 @@ import java.util.function.Predicate;
 public final class Checkers implements Observer {
     private final List<Checker> all;
     private final DecidedEntries entries = new DecidedEntries();
-    private final RowHistory rows = new RowHistory(); private final Writers writers = new Writers();
+    private final RowHistory rows = new RowHistory();
+    private final Writers writers = new Writers();
     private final StorageAudit storage;
     private final Observer[] transactions;
     private final Observer[] ends;
     private final Observer[] leaders;
     private final Checker[] decisions;
-    private final Observer[] deliveries; private final Observer[] promises; private final Observer[] releases;
+    private final Observer[] deliveries;
+    private final Observer[] promises;
+    private final Observer[] releases;
     private final Observer[] refusals;
     private final Observer[] states;
     private final Observer[] clocks;
 
     /** One line each, in the order of results; {@code serializable} asks for more than snapshot isolation. Snapshot isolation comes before those that use its history of rows. */
     public Checkers(DurabilityAudit audit, Limits limits, boolean serializable) {
-        
+
         Convergence convergence = new Convergence(entries);
         LockedRows locked = new LockedRows(rows, writers);
         all = List.of(
@@ -48,7 +51,9 @@ public final class Checkers implements Observer {
         ends = hearing(Checker.Hears.ENDS);
         leaders = hearing(Checker.Hears.LEADERS);
         decisions = hearing(Checker.Hears.DECISIONS);
-        deliveries = hearing(Checker.Hears.DELIVERIES);promises = hearing(Checker.Hears.PROMISES);releases = hearing(Checker.Hears.RELEASES);
+        deliveries = hearing(Checker.Hears.DELIVERIES);
+        promises = hearing(Checker.Hears.PROMISES);
+        releases = hearing(Checker.Hears.RELEASES);
         refusals = hearing(Checker.Hears.REFUSALS);
         states = hearing(Checker.Hears.STATES);
         clocks = hearing(Checker.Hears.CLOCKS);
@@ -90,7 +95,8 @@ public final class Checkers implements Observer {
 
     @Override
     public void started(Attempt attempt) {
-        writers.started(attempt); rows.expect(attempt.plan.rows);
+        writers.started(attempt);
+        rows.expect(attempt.plan.rows);
         for (Observer each : transactions) {
             each.started(attempt);
         }
@@ -159,7 +165,8 @@ public final class Checkers implements Observer {
 
     @Override
     public void released(int place, long upTo, long now) {
-        for (Observer each : releases) { each.released(place, upTo, now);
+        for (Observer each : releases) {
+            each.released(place, upTo, now);
         }
     }
 
@@ -187,19 +194,22 @@ public final class Checkers implements Observer {
     @Override
     public void delivered(int place, int shard, long sequence, long timestamp, long attempt, int[] rows, long now) {
         entries.delivered(shard, sequence, timestamp, attempt, rows, now);
-        for (Observer each : deliveries) { each.delivered(place, shard, sequence, timestamp, attempt, rows, now);
+        for (Observer each : deliveries) {
+            each.delivered(place, shard, sequence, timestamp, attempt, rows, now);
         }
     }
 
     @Override
     public void promised(int place, int shard, long floor, long now) {
-        for (Observer each : promises) { each.promised(place, shard, floor, now);
+        for (Observer each : promises) {
+            each.promised(place, shard, floor, now);
         }
     }
 
     @Override
     public void restored(int place, int shard, long sequence, long now) {
-        for (Observer each : deliveries) { each.restored(place, shard, sequence, now);
+        for (Observer each : deliveries) {
+            each.restored(place, shard, sequence, now);
         }
     }
 

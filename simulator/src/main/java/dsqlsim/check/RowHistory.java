@@ -23,17 +23,19 @@ final class RowHistory {
     private static final int NEARBY = 16;
     /** So many versions are in the cache anyway. */
     private static final int CACHED = 4096;
-/** So many rows are {@linkplain #prefetch prefetched} at once. */
-static final int TOGETHER = 32;
+    /** So many rows are {@linkplain #prefetch prefetched} at once. */
+    static final int TOGETHER = 32;
 
     /** By row: the newest version. */
     private final RowTable newest = new RowTable(1);
 
     private final CommittedVersions versions = new CommittedVersions();
     private final IntQueue replaced = new IntQueue();
-    private final int[] expected = new int[TOGETHER]; private final int[] fetched = new int[TOGETHER]; private int expectedCount;
+    private final int[] expected = new int[TOGETHER];
+    private final int[] fetched = new int[TOGETHER];
+    private int expectedCount;
 
-/** Keeps the compiler from leaving out {@link #prefetch}. */
+    /** Keeps the compiler from leaving out {@link #prefetch}. */
     long prefetched;
 
     /** The newest version of a row, or {@link #NONE}. */
@@ -42,14 +44,29 @@ static final int TOGETHER = 32;
     }
 
     /** Rows will be asked for soon. */
-void expect(int[] rowNumbers) { for (int i = 0; i < rowNumbers.length && versions.size() > CACHED; i++) { expected[expectedCount++] = rowNumbers[i]; if (expectedCount == expected.length) { prefetch(expected); expectedCount = 0; } } }
+    void expect(int[] rowNumbers) {
+        for (int i = 0; i < rowNumbers.length && versions.size() > CACHED; i++) {
+            expected[expectedCount++] = rowNumbers[i];
+            if (expectedCount == expected.length) {
+                prefetch(expected);
+                expectedCount = 0;
+            }
+        }
+    }
 
-/** Brings the newest versions of rows into the processor's cache: asked for together, they take the time of a few. */
-void prefetch(int[] rowNumbers) { if (versions.size() > CACHED) {
- for (int i = 0; i < TOGETHER; i++) { fetched[i] = newest(rowNumbers[i]); }
- long sum = 0;
- for (int node : fetched) { sum += timestamp(node); }
- prefetched = sum; } }
+    /** Brings the newest versions of rows into the processor's cache: asked for together, they take the time of a few. */
+    void prefetch(int[] rowNumbers) {
+        if (versions.size() > CACHED) {
+            for (int i = 0; i < TOGETHER; i++) {
+                fetched[i] = newest(rowNumbers[i]);
+            }
+            long sum = 0;
+            for (int node : fetched) {
+                sum += timestamp(node);
+            }
+            prefetched = sum;
+        }
+    }
 
     /** The first row from a number on that has a version, or -1. */
     int next(int from) {
@@ -126,9 +143,11 @@ void prefetch(int[] rowNumbers) { if (versions.size() > CACHED) {
     }
 
     /** True if the version before has the same timestamp. */
-boolean isTied(int node) { return older(node) > NONE && timestamp(older(node)) == timestamp(node); }
+    boolean isTied(int node) {
+        return older(node) > NONE && timestamp(older(node)) == timestamp(node);
+    }
 
-/** How many steps below or above a version the same writer has another one of this row; 0 for none nearby. */
+    /** How many steps below or above a version the same writer has another one of this row; 0 for none nearby. */
     int again(int node) {
         int down = older(node);
         int up = newer(node);

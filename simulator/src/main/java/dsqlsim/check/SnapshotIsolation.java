@@ -60,7 +60,7 @@ final class SnapshotIsolation implements Checker {
     @Override
     public void decided(int shard, long sequence, long timestamp, long attempt, int[] written, long now) {
         decisions = true;
-        
+
         for (int row : written) {
             add(row, timestamp, attempt, now);
         }
@@ -75,7 +75,7 @@ final class SnapshotIsolation implements Checker {
             return;
         }
         findings.examined();
-        
+
         if (RowHistory.wrote(attempt)) {
             wrote(attempt);
             skew.committed(attempt);

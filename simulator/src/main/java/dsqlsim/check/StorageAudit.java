@@ -1,12 +1,12 @@
 package dsqlsim.check;
 
-import java.util.Comparator;
-import java.util.Arrays;
-import java.util.ArrayList;
 import dsqlsim.check.Checkers.Limits;
 import dsqlsim.check.Findings.Instant;
 import dsqlsim.txn.Survivors;
 import dsqlsim.txn.Version;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -31,33 +31,52 @@ final class StorageAudit {
         Survivors.Copy[] serving = copies.stream()
                 .filter(copy -> copy.serves() && copy.watermark() > now - retention)
                 .toArray(Survivors.Copy[]::new);
-        if (serving.length == 0) { return; }
-Survivors.Copy[] foremost = foremost(serving);
-long common = Arrays.stream(serving).mapToLong(Survivors.Copy::watermark).min().getAsLong();
-int[] some = new int[RowHistory.TOGETHER];
-for (int row = rows.next(0); row >= 0; ) {
- int count = 0;
- for (; row >= 0 && count < some.length; row = rows.next(row + 1)) { some[count++] = row; }
- rows.prefetch(some);
- for (int i = 0; i < count; i++) { if (!isSettled(foremost, common, some[i])) { read(serving, some[i]); } }
-}
-}
+        if (serving.length == 0) {
+            return;
+        }
+        Survivors.Copy[] foremost = foremost(serving);
+        long common = Arrays.stream(serving)
+                .mapToLong(Survivors.Copy::watermark)
+                .min()
+                .getAsLong();
+        int[] some = new int[RowHistory.TOGETHER];
+        for (int row = rows.next(0); row >= 0; ) {
+            int count = 0;
+            for (; row >= 0 && count < some.length; row = rows.next(row + 1)) {
+                some[count++] = row;
+            }
+            rows.prefetch(some);
+            for (int i = 0; i < count; i++) {
+                if (!isSettled(foremost, common, some[i])) {
+                    read(serving, some[i]);
+                }
+            }
+        }
+    }
 
-/** Of the copies that share a table the one that claims most. */
-private static Survivors.Copy[] foremost(Survivors.Copy[] copies) {
- List<Survivors.Copy> sorted = new ArrayList<>(Arrays.asList(copies));
- sorted.sort(Comparator.comparingLong(copy -> -copy.watermark()));
- List<Survivors.Copy> foremost = new ArrayList<>();
- for (Survivors.Copy copy : sorted) { if (foremost.stream().noneMatch(other -> other.table() == copy.table())) { foremost.add(copy); } }
- return foremost.toArray(Survivors.Copy[]::new);
-}
+    /** Of the copies that share a table the one that claims most. */
+    private static Survivors.Copy[] foremost(Survivors.Copy[] copies) {
+        List<Survivors.Copy> sorted = new ArrayList<>(Arrays.asList(copies));
+        sorted.sort(Comparator.comparingLong(copy -> -copy.watermark()));
+        List<Survivors.Copy> foremost = new ArrayList<>();
+        for (Survivors.Copy copy : sorted) {
+            if (foremost.stream().noneMatch(other -> other.table() == copy.table())) {
+                foremost.add(copy);
+            }
+        }
+        return foremost.toArray(Survivors.Copy[]::new);
+    }
 
-/** Whether a row was last written before a time that all have passed, and every table shows that: then every copy does. */
-private boolean isSettled(Survivors.Copy[] foremost, long common, int row) {
- int newest = rows.newest(row);
- for (Survivors.Copy copy : foremost) { if (copy.has(row) && !copy.shows(row, rows.timestamp(newest), rows.writer(newest))) { return false; } }
- return rows.timestamp(newest) <= common;
-}
+    /** Whether a row was last written before a time that all have passed, and every table shows that: then every copy does. */
+    private boolean isSettled(Survivors.Copy[] foremost, long common, int row) {
+        int newest = rows.newest(row);
+        for (Survivors.Copy copy : foremost) {
+            if (copy.has(row) && !copy.shows(row, rows.timestamp(newest), rows.writer(newest))) {
+                return false;
+            }
+        }
+        return rows.timestamp(newest) <= common;
+    }
 
     private void read(Survivors.Copy[] serving, int row) {
         int newest = rows.newest(row);

@@ -1,7 +1,6 @@
 package dsqlsim.check;
 
 import dsqlsim.kernel.ExpiringMap;
-import dsqlsim.kernel.LongMap;
 import dsqlsim.txn.Attempt;
 
 /**
@@ -16,7 +15,9 @@ final class WriteSkew {
     private final boolean serializable;
     private final Attempt[] recent = new Attempt[REMEMBERED];
     /** By attempt: how many came before it. */
-private final ExpiringMap numbers = new ExpiringMap(REMEMBERED); private long count;
+    private final ExpiringMap numbers = new ExpiringMap(REMEMBERED);
+
+    private long count;
 
     WriteSkew(RowHistory rows, Findings findings, boolean serializable) {
         this.rows = rows;
@@ -32,7 +33,9 @@ private final ExpiringMap numbers = new ExpiringMap(REMEMBERED); private long co
         for (int i = 0; i < attempt.plan.reads; i++) {
             int node = rows.newest(attempt.plan.rows[i]);
             while (node > RowHistory.NONE && rows.timestamp(node) > attempt.start) {
-                long number = numbers.get(rows.writer(node)); if (number >= count - REMEMBERED) { compare(attempt, recent[(int) (number % REMEMBERED)], attempt.plan.rows[i]);
+                long number = numbers.get(rows.writer(node));
+                if (number >= count - REMEMBERED) {
+                    compare(attempt, recent[(int) (number % REMEMBERED)], attempt.plan.rows[i]);
                 }
                 node = rows.older(node);
             }
@@ -69,6 +72,8 @@ private final ExpiringMap numbers = new ExpiringMap(REMEMBERED); private long co
     }
 
     private void remember(Attempt attempt) {
-        recent[(int) (count % REMEMBERED)] = attempt; numbers.put(attempt.id, count, count); count++;
+        recent[(int) (count % REMEMBERED)] = attempt;
+        numbers.put(attempt.id, count, count);
+        count++;
     }
 }

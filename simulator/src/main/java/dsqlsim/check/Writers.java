@@ -12,11 +12,14 @@ import java.util.Arrays;
  * what became of them.
  */
 final class Writers {
-    private static final int REMEMBERED = 1 << 14; private static final long SEVERAL = -1;
+    private static final int REMEMBERED = 1 << 14;
+    private static final long SEVERAL = -1;
 
     private final LongObjectMap<Attempt> known = new LongObjectMap<>();
     /** Of the same: the timestamp of all their versions so far, or {@link #SEVERAL}. */
-private final LongMap committedAt = new LongMap(); private long[] unknown = new long[64];
+    private final LongMap committedAt = new LongMap();
+
+    private long[] unknown = new long[64];
     private long count;
 
     /** An attempt by its id; null when it writes nothing, or its client knows how it ended. */
@@ -46,18 +49,23 @@ private final LongMap committedAt = new LongMap(); private long[] unknown = new 
         unknown[slot] = attempt.id;
     }
 
-    private void forget(long attempt) { known.remove(attempt); committedAt.remove(attempt); }
+    private void forget(long attempt) {
+        known.remove(attempt);
+        committedAt.remove(attempt);
+    }
 
-/** An attempt has a new version: answers whether it is sure that all its others have the same timestamp. */
-boolean commitsOnlyAt(long attempt, long timestamp) {
- if (known.get(attempt) == null) { return false; }
- long before = committedAt.get(attempt);
- boolean same = before == LongMap.ABSENT || before == timestamp;
- committedAt.put(attempt, same ? timestamp : SEVERAL);
- return same;
-}
+    /** An attempt has a new version: answers whether it is sure that all its others have the same timestamp. */
+    boolean commitsOnlyAt(long attempt, long timestamp) {
+        if (known.get(attempt) == null) {
+            return false;
+        }
+        long before = committedAt.get(attempt);
+        boolean same = before == LongMap.ABSENT || before == timestamp;
+        committedAt.put(attempt, same ? timestamp : SEVERAL);
+        return same;
+    }
 
-/** True if a commit of a plan is decided by anybody but its own query processor. */
+    /** True if a commit of a plan is decided by anybody but its own query processor. */
     static boolean asks(Plan plan) {
         return !plan.readOnly() || plan.forUpdate > 0;
     }

@@ -7,13 +7,17 @@ package dsqlsim.kernel;
  */
 public abstract class Event {
     /** Where it waits while it is pending; null otherwise. */
-WaitingEvents place;
-/** When it is due, and its rank among those of that time. */
-long time; long rank;
-/** Its neighbours, where it waits in a list. */
-Event next; Event previous;
-/** The slot that stands for it in a {@link LadderQueue}, or 0. */
-int slot;
+    WaitingEvents place;
+    /** When it is due, and its rank among those of that time. */
+    long time;
+
+    long rank;
+    /** Its neighbours, where it waits in a list. */
+    Event next;
+
+    Event previous;
+    /** The slot that stands for it in a {@link LadderQueue}, or 0. */
+    int slot;
 
     /** Does what this event is for. Runs on the simulation's one thread, at {@code simulation.now()}. */
     protected abstract void fire();
@@ -33,18 +37,21 @@ int slot;
 
     /** True if this event is scheduled and has neither fired nor been cancelled. */
     public final boolean pending() {
-        return place != null; }
+        return place != null;
+    }
 
-final boolean isBefore(Event other) { return time < other.time || time == other.time && rank < other.rank; }
+    final boolean isBefore(Event other) {
+        return time < other.time || time == other.time && rank < other.rank;
+    }
 
-/** A place where events wait for their time. */
-abstract static class WaitingEvents {
-/** Takes out an event that was cancelled. */
-abstract void remove(Event event);
+    /** A place where events wait for their time. */
+    abstract static class WaitingEvents {
+        /** Takes out an event that was cancelled. */
+        abstract void remove(Event event);
 
-/** When the first is due that is not {@linkplain #routine routine}; {@link Simulation#LAST_NANOS} if there is none. */
-abstract long idleUntil();
-}
+        /** When the first is due that is not {@linkplain #routine routine}; {@link Simulation#LAST_NANOS} if there is none. */
+        abstract long idleUntil();
+    }
 
     /** Something that is done later and is no node's: people act, states change, services move on. */
     public static final class Deferred extends Event {

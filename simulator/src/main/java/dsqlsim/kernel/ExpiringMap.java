@@ -9,78 +9,103 @@ import java.util.Arrays;
  * The others are written down one after the other, and sorted in when ids are often asked for that may be among them.
  */
 public final class ExpiringMap {
-/** So many of the latest are at hand at least. */
-private static final int LATEST = 250;
-/** Ids that differ from this bit on count by themselves, as those of two workloads do. */
-private static final int SERIES_BIT = 51;
-private static final int SERIES = 16; private static final int SEARCHES = 32;
+    /** So many of the latest are at hand at least. */
+    private static final int LATEST = 250;
+    /** Ids that differ from this bit on count by themselves, as those of two workloads do. */
+    private static final int SERIES_BIT = 51;
 
-private final long span;
+    private static final int SERIES = 16;
+    private static final int SEARCHES = 32;
 
-/** All that is remembered: an id, and its value. The tables say at which position. */
-private final LongQueue pairs = new LongQueue();
-private final LongMap latest = new LongMap();
-private final LongMap earlier = new LongMap();
-/** By series: the highest id that is not among the latest. */
-private final long[] highest = new long[SERIES];
-private long latestFrom;
-private long sortedInBefore; private long searched;
-private long generationFrom;
-private long generationSince;
+    private final long span;
 
-/** {@code span} is in the unit in which {@link #put} is told the time. */
-public ExpiringMap(long span) { this.span = span; Arrays.fill(highest, Long.MIN_VALUE); }
+    /** All that is remembered: an id, and its value. The tables say at which position. */
+    private final LongQueue pairs = new LongQueue();
 
-/** The value of an id, or {@link LongMap#ABSENT}. */
-public long get(long id) {
- long position = latest.get(id);
- if (position == LongMap.ABSENT && id <= highest[series(id)]) {
-  position = findEarlier(id);
- }
- return position < pairs.first() ? LongMap.ABSENT : pairs.get(position + 1);
-}
+    private final LongMap latest = new LongMap();
+    private final LongMap earlier = new LongMap();
+    /** By series: the highest id that is not among the latest. */
+    private final long[] highest = new long[SERIES];
 
-public boolean contains(long id) { return get(id) != LongMap.ABSENT; }
+    private long latestFrom;
+    private long sortedInBefore;
+    private long searched;
+    private long generationFrom;
+    private long generationSince;
 
-/** How many of the values that were put it still has, those that were replaced too. */
-public long size() { return (pairs.end() - pairs.first()) / 2; }
+    /** {@code span} is in the unit in which {@link #put} is told the time. */
+    public ExpiringMap(long span) {
+        this.span = span;
+        Arrays.fill(highest, Long.MIN_VALUE);
+    }
 
-public void put(long id, long value, long now) {
- if (now - generationSince > span) { beginGeneration(now); }
- if (latest.size() == 2 * LATEST) { thinOut(); }
- latest.put(id, pairs.end());
- pairs.add(id);
- pairs.add(value);
-}
+    /** The value of an id, or {@link LongMap#ABSENT}. */
+    public long get(long id) {
+        long position = latest.get(id);
+        if (position == LongMap.ABSENT && id <= highest[series(id)]) {
+            position = findEarlier(id);
+        }
+        return position < pairs.first() ? LongMap.ABSENT : pairs.get(position + 1);
+    }
 
-private void beginGeneration(long now) {
- pairs.dropFirst((int) (generationFrom - pairs.first()));
- latestFrom = Math.max(latestFrom, generationFrom);
- sortedInBefore = generationFrom;
- earlier.clear(); searched = 0;
- generationFrom = pairs.end();
- generationSince = now;
-}
+    public boolean contains(long id) {
+        return get(id) != LongMap.ABSENT;
+    }
 
-private void thinOut() {
- for (; latestFrom < pairs.end() - 2 * LATEST; latestFrom += 2) {
-  long id = pairs.get(latestFrom);
-  highest[series(id)] = Math.max(highest[series(id)], id);
- }
- latest.clear();
- for (long position = latestFrom; position < pairs.end(); position += 2) { latest.put(pairs.get(position), position); }
-}
+    /** How many of the values that were put it still has, those that were replaced too. */
+    public long size() {
+        return (pairs.end() - pairs.first()) / 2;
+    }
 
-/** Sorting in costs as much as many searches, so the first few questions are answered by one. */
-private long findEarlier(long id) {
- boolean searches = searched < SEARCHES * (latestFrom - sortedInBefore);
- for (long position = latestFrom - 2; searches && position >= sortedInBefore; position -= 2) {
-  searched += 2;
-  if (pairs.get(position) == id) { return position; }
- }
- for (; !searches && sortedInBefore < latestFrom; sortedInBefore += 2) { earlier.put(pairs.get(sortedInBefore), sortedInBefore); }
- return earlier.get(id);
-}
+    public void put(long id, long value, long now) {
+        if (now - generationSince > span) {
+            beginGeneration(now);
+        }
+        if (latest.size() == 2 * LATEST) {
+            thinOut();
+        }
+        latest.put(id, pairs.end());
+        pairs.add(id);
+        pairs.add(value);
+    }
 
-private static int series(long id) { return (int) (id >>> SERIES_BIT) & SERIES - 1; }
+    private void beginGeneration(long now) {
+        pairs.dropFirst((int) (generationFrom - pairs.first()));
+        latestFrom = Math.max(latestFrom, generationFrom);
+        sortedInBefore = generationFrom;
+        earlier.clear();
+        searched = 0;
+        generationFrom = pairs.end();
+        generationSince = now;
+    }
+
+    private void thinOut() {
+        for (; latestFrom < pairs.end() - 2 * LATEST; latestFrom += 2) {
+            long id = pairs.get(latestFrom);
+            highest[series(id)] = Math.max(highest[series(id)], id);
+        }
+        latest.clear();
+        for (long position = latestFrom; position < pairs.end(); position += 2) {
+            latest.put(pairs.get(position), position);
+        }
+    }
+
+    /** Sorting in costs as much as many searches, so the first few questions are answered by one. */
+    private long findEarlier(long id) {
+        boolean searches = searched < SEARCHES * (latestFrom - sortedInBefore);
+        for (long position = latestFrom - 2; searches && position >= sortedInBefore; position -= 2) {
+            searched += 2;
+            if (pairs.get(position) == id) {
+                return position;
+            }
+        }
+        for (; !searches && sortedInBefore < latestFrom; sortedInBefore += 2) {
+            earlier.put(pairs.get(sortedInBefore), sortedInBefore);
+        }
+        return earlier.get(id);
+    }
+
+    private static int series(long id) {
+        return (int) (id >>> SERIES_BIT) & SERIES - 1;
+    }
 }

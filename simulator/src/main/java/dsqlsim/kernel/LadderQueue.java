@@ -1,9 +1,8 @@
 package dsqlsim.kernel;
 
-import dsqlsim.kernel.TimerLane.LaneAlarm;
 import dsqlsim.kernel.Event.WaitingEvents;
+import dsqlsim.kernel.TimerLane.LaneAlarm;
 import java.util.Arrays;
-import java.util.function.Predicate;
 
 /**
  * Events in exact order of (time, sequence), in constant time each however many there are.
@@ -11,7 +10,7 @@ import java.util.function.Predicate;
  * <p>A ladder queue (Tang, Goh and Thng 2005). What is far away lies unsorted in {@code far}. What is nearer lies in buckets of
  * rungs, each rung the subdivision of one bucket of the rung above. Only the bucket that is due is sorted, into {@code due}.
  * What is due at this very instant needs no sorting at all: it was scheduled later than all else of this instant and waits in
- * {@code immediate}, first in, first out. 
+ * {@code immediate}, first in, first out.
  *
  * <p>A cancelled event leaves its slot where it is. If it is scheduled for later meanwhile, as a time-out is with every heartbeat, the
  * slot moves there when its time has come.
@@ -23,7 +22,8 @@ final class LadderQueue extends WaitingEvents {
     /** A sorted run that has grown beyond this becomes a rung again. */
     private static final int RUN_MAX = 32;
 
-    private final Slots slots = new Slots(); private final SortedRun due = new SortedRun(slots);
+    private final Slots slots = new Slots();
+    private final SortedRun due = new SortedRun(slots);
     private Rung[] rungs = new Rung[0];
     private int depth;
 
@@ -37,53 +37,78 @@ final class LadderQueue extends WaitingEvents {
     private int immediateLast;
 
     /** Takes an event that ranks behind everything that is pending. */
-void add(Event event, long now) {
- event.place = this;
- if (event.slot != 0 && slots.time[event.slot] < event.time) { return; }
- if (event.time == now) { addImmediate(slots.take(event)); } else { add(slots.take(event)); }
-}
+    void add(Event event, long now) {
+        event.place = this;
+        if (event.slot != 0 && slots.time[event.slot] < event.time) {
+            return;
+        }
+        if (event.time == now) {
+            addImmediate(slots.take(event));
+        } else {
+            add(slots.take(event));
+        }
+    }
 
-/** Takes one whose rank was given before its time had come. */
-void addRanked(Event event) { event.place = this; add(slots.take(event)); }
+    /** Takes one whose rank was given before its time had come. */
+    void addRanked(Event event) {
+        event.place = this;
+        add(slots.take(event));
+    }
 
-@Override
-void remove(Event event) {
-// Its slot is given back when its time comes.
-}
+    @Override
+    void remove(Event event) {
+        // Its slot is given back when its time comes.
+    }
 
-@Override
-long idleUntil() {
- long until = Simulation.LAST_NANOS;
- for (int slot = 1; slot < slots.used; slot++) {
-  Event each = slots.event[slot];
-  if (holds(slot) && each.time < until && !each.routine()) { until = Math.min(until, each instanceof LaneAlarm alarm ? alarm.lane().idleUntil() : each.time); }
- }
- return until;
-}
+    @Override
+    long idleUntil() {
+        long until = Simulation.LAST_NANOS;
+        for (int slot = 1; slot < slots.used; slot++) {
+            Event each = slots.event[slot];
+            if (holds(slot) && each.time < until && !each.routine()) {
+                until = Math.min(
+                        until, each instanceof LaneAlarm alarm ? alarm.lane().idleUntil() : each.time);
+            }
+        }
+        return until;
+    }
 
-/** Whether a slot stands for an event that is pending here. */
-private boolean holds(int slot) { return slots.event[slot].slot == slot && slots.event[slot].place == this; }
+    /** Whether a slot stands for an event that is pending here. */
+    private boolean holds(int slot) {
+        return slots.event[slot].slot == slot && slots.event[slot].place == this;
+    }
 
-/** When the first slot is due; {@link Long#MAX_VALUE} without one. */
-long firstTime() { return immediate != 0 ? slots.time[immediate] : nextDue(); }
+    /** When the first slot is due; {@link Long#MAX_VALUE} without one. */
+    long firstTime() {
+        return immediate != 0 ? slots.time[immediate] : nextDue();
+    }
 
-/** The rank of that slot. */
-long firstRank() { return slots.sequence[isImmediate() ? immediate : due.first()]; }
+    /** The rank of that slot. */
+    long firstRank() {
+        return slots.sequence[isImmediate() ? immediate : due.first()];
+    }
 
-/** Takes out the first slot, and answers its event; null if that was cancelled or put off. */
-Event removeFirst() {
- int slot = isImmediate() ? removeImmediate() : due.removeFirst();
- Event event = holds(slot) ? slots.event[slot] : null;
- slots.release(slot);
- if (event != null && event.rank != slots.sequence[slot]) { add(slots.take(event)); return null; }
- return event;
-}
+    /** Takes out the first slot, and answers its event; null if that was cancelled or put off. */
+    Event removeFirst() {
+        int slot = isImmediate() ? removeImmediate() : due.removeFirst();
+        Event event = holds(slot) ? slots.event[slot] : null;
+        slots.release(slot);
+        if (event != null && event.rank != slots.sequence[slot]) {
+            add(slots.take(event));
+            return null;
+        }
+        return event;
+    }
 
-private long nextDue() { return due.count() != 0 || refill() ? due.firstTime() : Long.MAX_VALUE; }
+    private long nextDue() {
+        return due.count() != 0 || refill() ? due.firstTime() : Long.MAX_VALUE;
+    }
 
-private boolean isImmediate() { return immediate != 0 && nextDue() > slots.time[immediate]; }
+    private boolean isImmediate() {
+        return immediate != 0 && nextDue() > slots.time[immediate];
+    }
 
-private void addImmediate(int slot) {
+    private void addImmediate(int slot) {
         slots.next[slot] = 0;
         if (immediate == 0) {
             immediate = slot;
@@ -92,8 +117,6 @@ private void addImmediate(int slot) {
         }
         immediateLast = slot;
     }
-
-    
 
     /** Adds a slot; its time is not before that of the slot polled last. */
     private void add(int slot) {
@@ -115,7 +138,8 @@ private void addImmediate(int slot) {
         }
     }
 
-    private int removeImmediate() { int slot = immediate;
+    private int removeImmediate() {
+        int slot = immediate;
         immediate = slots.next[slot];
         return slot;
     }
@@ -265,13 +289,12 @@ private void addImmediate(int slot) {
         long[] time = new long[64];
         long[] sequence = new long[64];
         int[] next = new int[64];
-        
 
         private int free;
         private int used = 1;
 
         /** A slot for an event, at its time and rank, in place of any that it had. */
-int take(Event what) {
+        int take(Event what) {
             int slot = free;
             if (slot != 0) {
                 free = next[slot];
@@ -283,16 +306,19 @@ int take(Event what) {
             if (event[slot] != what) {
                 event[slot] = what;
             }
-            time[slot] = what.time; sequence[slot] = what.rank; what.slot = slot;
+            time[slot] = what.time;
+            sequence[slot] = what.rank;
+            what.slot = slot;
             return slot;
         }
 
-        void release(int slot) { if (event[slot].slot == slot) { event[slot].slot = 0; }
+        void release(int slot) {
+            if (event[slot].slot == slot) {
+                event[slot].slot = 0;
+            }
             next[slot] = free;
             free = slot;
         }
-
-        
 
         private int fresh() {
             if (used == time.length) {
@@ -301,7 +327,6 @@ int take(Event what) {
                 time = Arrays.copyOf(time, length);
                 sequence = Arrays.copyOf(sequence, length);
                 next = Arrays.copyOf(next, length);
-                
             }
             return used++;
         }
@@ -332,7 +357,9 @@ int take(Event what) {
             return time[0];
         }
 
-        int first() { return slot[count - 1]; }
+        int first() {
+            return slot[count - 1];
+        }
 
         int removeFirst() {
             return slot[--count];

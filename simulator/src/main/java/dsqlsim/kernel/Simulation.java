@@ -2,8 +2,6 @@ package dsqlsim.kernel;
 
 import dsqlsim.kernel.TimerLane.LaneAlarm;
 
-import java.util.Arrays;
-
 /**
  * The event loop: virtual time, the pending events, and the one thread that fires them.
  *
@@ -17,14 +15,16 @@ public final class Simulation {
     /** Up to so many pending events the near future is seldom crowded. */
     private static final int FEW = 3000;
 
-    private final TimingWheel near = new TimingWheel(); private final LadderQueue far = new LadderQueue();
+    private final TimingWheel near = new TimingWheel();
+    private final LadderQueue far = new LadderQueue();
     private final long seed;
-
-    
 
     private EventListener listener;
     private long now;
-    private long horizon; private long aheadUntil = -1; private long firedAhead; private long sequence;
+    private long horizon;
+    private long aheadUntil = -1;
+    private long firedAhead;
+    private long sequence;
     private long pending;
     private long fired;
     private boolean stopped;
@@ -44,7 +44,10 @@ public final class Simulation {
 
     /** Schedules an event at an absolute time, not before now. */
     public void at(long timeNanos, Event event) {
-        reserve(timeNanos, event); if (pending >= FEW || !near.offer(event, now)) { far.add(event, now); }
+        reserve(timeNanos, event);
+        if (pending >= FEW || !near.offer(event, now)) {
+            far.add(event, now);
+        }
     }
 
     /** Schedules an event after a delay of at least zero nanoseconds. */
@@ -53,69 +56,97 @@ public final class Simulation {
     }
 
     /** Whether an event that is due at a time may run {@link #ahead}: not past where the run halts, nor while somebody is told of each in turn. */
-public boolean mayRunAhead(long timeNanos) { return timeNanos <= horizon && listener == null; }
+    public boolean mayRunAhead(long timeNanos) {
+        return timeNanos <= horizon && listener == null;
+    }
 
-/**
- * Fires an event at once that is due later, with the clock at its time: it needs no turn in the queue. Nobody else may see or
- * change before then what it sees and changes, and it may schedule nothing.
- *
- * @return the rank that it would have had among the events of its time
- */
-public long ahead(long timeNanos, Event event) {
- reserve(timeNanos, event);
- long rank = event.rank;
- long present = now;
- now = timeNanos;
- fire(event);
- now = present;
- Invariant.check(sequence == rank + 1, "an event that ran ahead scheduled another");
- aheadUntil = Math.max(aheadUntil, timeNanos);
- firedAhead++;
- return rank;
-}
+    /**
+     * Fires an event at once that is due later, with the clock at its time: it needs no turn in the queue. Nobody else may see or
+     * change before then what it sees and changes, and it may schedule nothing.
+     *
+     * @return the rank that it would have had among the events of its time
+     */
+    public long ahead(long timeNanos, Event event) {
+        reserve(timeNanos, event);
+        long rank = event.rank;
+        long present = now;
+        now = timeNanos;
+        fire(event);
+        now = present;
+        Invariant.check(sequence == rank + 1, "an event that ran ahead scheduled another");
+        aheadUntil = Math.max(aheadUntil, timeNanos);
+        firedAhead++;
+        return rank;
+    }
 
-/** Schedules an event for the turn that another would have had, which ran {@link #ahead} to a time after now. */
-public void inTurnOf(long timeNanos, long rank, Event event) {
- reserve(timeNanos, event);
- event.rank = rank;
- if (!near.offer(event, now)) { far.addRanked(event); }
-}
+    /** Schedules an event for the turn that another would have had, which ran {@link #ahead} to a time after now. */
+    public void inTurnOf(long timeNanos, long rank, Event event) {
+        reserve(timeNanos, event);
+        event.rank = rank;
+        if (!near.offer(event, now)) {
+            far.addRanked(event);
+        }
+    }
 
-/** The latest time to which an event ran {@link #ahead}, or -1. */
-public long aheadUntil() { return aheadUntil; }
+    /** The latest time to which an event ran {@link #ahead}, or -1. */
+    public long aheadUntil() {
+        return aheadUntil;
+    }
 
-/** How many of the events that have fired ran {@link #ahead}. */
-public long firedAhead() { return firedAhead; }
+    /** How many of the events that have fired ran {@link #ahead}. */
+    public long firedAhead() {
+        return firedAhead;
+    }
 
-/** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
+    /** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
     public void cancel(Event event) {
-        if (event.place != null) { event.place.remove(event); event.place = null; pending--; }
+        if (event.place != null) {
+            event.place.remove(event);
+            event.place = null;
+            pending--;
+        }
     }
 
     /** Fires events in order until none is left at or before the horizon or {@link #stop} was called, then moves time there. */
     public void runUntil(long horizonNanos) {
         horizon = Math.min(horizonNanos, LAST_NANOS);
-while (!stopped) { if (!step()) { now = Math.max(now, horizonNanos); return; } } }
+        while (!stopped) {
+            if (!step()) {
+                now = Math.max(now, horizonNanos);
+                return;
+            }
+        }
+    }
 
-/** Goes on to what is due next; false if that is beyond the horizon. */
-private boolean step() {
- Event event = near.first(now);
- long farTime = far.firstTime();
- if (event == null || farTime < event.time || farTime == event.time && far.firstRank() < event.rank) {
-  if (farTime <= horizon) { stepFar(farTime); } return farTime <= horizon;
- }
- if (event.time > horizon) { return false; }
- now = event.time;
- near.removeFirst(event);
- fire(event);
- return true;
-}
+    /** Goes on to what is due next; false if that is beyond the horizon. */
+    private boolean step() {
+        Event event = near.first(now);
+        long farTime = far.firstTime();
+        if (event == null || farTime < event.time || farTime == event.time && far.firstRank() < event.rank) {
+            if (farTime <= horizon) {
+                stepFar(farTime);
+            }
+            return farTime <= horizon;
+        }
+        if (event.time > horizon) {
+            return false;
+        }
+        now = event.time;
+        near.removeFirst(event);
+        fire(event);
+        return true;
+    }
 
-private void stepFar(long time) {
- now = time;
- Event event = far.removeFirst();
- if (event instanceof LaneAlarm alarm) { alarm.place = null; alarm.fire(); } else if (event != null) { fire(event); }
-}
+    private void stepFar(long time) {
+        now = time;
+        Event event = far.removeFirst();
+        if (event instanceof LaneAlarm alarm) {
+            alarm.place = null;
+            alarm.fire();
+        } else if (event != null) {
+            fire(event);
+        }
+    }
 
     /** Ends {@link #runUntil} after the event that is firing. */
     public void stop() {
@@ -153,11 +184,16 @@ private void stepFar(long time) {
         Invariant.check(timeNanos <= LAST_NANOS, "an event was scheduled after the end of time, at %s ns", timeNanos);
         Invariant.check(event.place == null, "an event was scheduled twice");
         pending++;
-        event.time = timeNanos; event.rank = sequence++; }
+        event.time = timeNanos;
+        event.rank = sequence++;
+    }
 
-void arm(LaneAlarm alarm) { far.addRanked(alarm); }
+    void arm(LaneAlarm alarm) {
+        far.addRanked(alarm);
+    }
 
-void fire(Event event) { event.place = null;
+    void fire(Event event) {
+        event.place = null;
         pending--;
         long number = ++fired;
         if (listener != null) {

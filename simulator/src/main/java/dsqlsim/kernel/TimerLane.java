@@ -2,7 +2,6 @@ package dsqlsim.kernel;
 
 import dsqlsim.kernel.Event.WaitingEvents;
 
-
 /**
  * Timers of one length, such as the time-out of a request: nearly all are cancelled long before they are due.
  *
@@ -12,17 +11,18 @@ import dsqlsim.kernel.Event.WaitingEvents;
  */
 public final class TimerLane extends WaitingEvents {
     private final Simulation simulation;
-    
+
     private final long lengthNanos;
-    private final LaneAlarm alarm = new LaneAlarm(); private Event first; private Event last;
+    private final LaneAlarm alarm = new LaneAlarm();
+    private Event first;
+    private Event last;
 
     /** A lane for timers of a length in nanoseconds, more than zero. */
     public TimerLane(Simulation simulation, long lengthNanos) {
         Invariant.check(lengthNanos > 0, "a timer has to last, not %s ns", lengthNanos);
         this.simulation = simulation;
-        
+
         this.lengthNanos = lengthNanos;
-        
     }
 
     /** How long its timers run, in nanoseconds. */
@@ -32,7 +32,17 @@ public final class TimerLane extends WaitingEvents {
 
     /** Schedules an event one length from now. */
     public void start(Event event) {
-        simulation.reserve(simulation.now() + lengthNanos, event); event.place = this; event.next = null; event.previous = last; if (last == null) { first = event; } else { last.next = event; } last = event; arm();
+        simulation.reserve(simulation.now() + lengthNanos, event);
+        event.place = this;
+        event.next = null;
+        event.previous = last;
+        if (last == null) {
+            first = event;
+        } else {
+            last.next = event;
+        }
+        last = event;
+        arm();
     }
 
     /** Cancels a pending event; does nothing to one that is not pending. The same as {@link Simulation#cancel}. */
@@ -41,31 +51,56 @@ public final class TimerLane extends WaitingEvents {
     }
 
     @Override
-void remove(Event event) {
- if (event == first) { first = event.next; } else { event.previous.next = event.next; }
- if (event == last) { last = event.previous; } else { event.next.previous = event.previous; }
- event.next = null; event.previous = null;
-}
+    void remove(Event event) {
+        if (event == first) {
+            first = event.next;
+        } else {
+            event.previous.next = event.next;
+        }
+        if (event == last) {
+            last = event.previous;
+        } else {
+            event.next.previous = event.previous;
+        }
+        event.next = null;
+        event.previous = null;
+    }
 
-@Override
-long idleUntil() { return first == null ? Simulation.LAST_NANOS : first.time; }
+    @Override
+    long idleUntil() {
+        return first == null ? Simulation.LAST_NANOS : first.time;
+    }
 
-private void arm() { if (!alarm.pending() && first != null) { alarm.time = first.time; alarm.rank = first.rank; simulation.arm(alarm); } }
+    private void arm() {
+        if (!alarm.pending() && first != null) {
+            alarm.time = first.time;
+            alarm.rank = first.rank;
+            simulation.arm(alarm);
+        }
+    }
 
-/** The stand-in of a lane in the queue, at the time and rank of the timer that was its first. It is no event of the run. */
-final class LaneAlarm extends Event {
- /** Fires the timer that is due, if it still is, and is set for the next one. */
- @Override
- protected void fire() {
-  Event due = first != null && first.rank == rank ? first : null;
-  if (due != null) { remove(due); }
-  arm();
-  if (due != null) { simulation.fire(due); }
- }
+    /** The stand-in of a lane in the queue, at the time and rank of the timer that was its first. It is no event of the run. */
+    final class LaneAlarm extends Event {
+        /** Fires the timer that is due, if it still is, and is set for the next one. */
+        @Override
+        protected void fire() {
+            Event due = first != null && first.rank == rank ? first : null;
+            if (due != null) {
+                remove(due);
+            }
+            arm();
+            if (due != null) {
+                simulation.fire(due);
+            }
+        }
 
- @Override
- protected int kind() { return -1; }
+        @Override
+        protected int kind() {
+            return -1;
+        }
 
- TimerLane lane() { return TimerLane.this; }
-}
+        TimerLane lane() {
+            return TimerLane.this;
+        }
+    }
 }

@@ -116,7 +116,8 @@ final class ClientCounts implements Observer {
     void finish(long now) {
         for (int w = 0; w < plan.workloads().size(); w++) {
             int workload = w;
-            tallies[Phases.WHOLE][w].addTimes(tallies[Phases.BEFORE][w]); buckets.advance(w, now);
+            tallies[Phases.WHOLE][w].addTimes(tallies[Phases.BEFORE][w]);
+            buckets.advance(w, now);
             open.each(w, offeredAt -> settle(workload, offeredAt, now));
         }
         buckets.finish(now);
@@ -158,7 +159,10 @@ final class ClientCounts implements Observer {
         buckets.end(workload, offeredAt, inTime);
         timeline.of(workload).finished(offeredAt, inTime);
         if (succeeded) {
-            for (int phase : phases.timedAt(offeredAt)) { tallies[phase][workload].record(Operation.TRANSACTION, nanos); } timeline.of(workload).succeeded(nanos, now);
+            for (int phase : phases.timedAt(offeredAt)) {
+                tallies[phase][workload].record(Operation.TRANSACTION, nanos);
+            }
+            timeline.of(workload).succeeded(nanos, now);
         }
     }
 

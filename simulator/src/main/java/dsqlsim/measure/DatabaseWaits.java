@@ -40,9 +40,15 @@ final class DatabaseWaits {
     }
 
     /** The run is over. */
-void finish() { for (WaitKind kind : WaitKind.values()) { for (int region = 0; region < regions; region++) { latency(Phases.WHOLE, kind, region).add(latency(Phases.BEFORE, kind, region)); } } }
+    void finish() {
+        for (WaitKind kind : WaitKind.values()) {
+            for (int region = 0; region < regions; region++) {
+                latency(Phases.WHOLE, kind, region).add(latency(Phases.BEFORE, kind, region));
+            }
+        }
+    }
 
-void clear(int phase) {
+    void clear(int phase) {
         Arrays.fill(waits[phase], null);
     }
 

@@ -1,7 +1,7 @@
 package dsqlsim.measure;
 
-import dsqlsim.kernel.LongQueue;
 import dsqlsim.kernel.LongMap;
+import dsqlsim.kernel.LongQueue;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
@@ -201,39 +201,76 @@ public final class DurabilityAudit {
     }
 
     /** The acknowledged commits of one journal, oldest acknowledgement first. */
-static final class AcknowledgedCommits {
-// The fields of a commit; the first is its attempt.
-private static final int SEQUENCE = 1; private static final int COMMIT = 2; private static final int ACKNOWLEDGED_AT = 3; private static final int ROWS_FROM = 4; private static final int FIELDS = 5;
+    static final class AcknowledgedCommits {
+        // The fields of a commit; the first is its attempt.
+        private static final int SEQUENCE = 1;
+        private static final int COMMIT = 2;
+        private static final int ACKNOWLEDGED_AT = 3;
+        private static final int ROWS_FROM = 4;
+        private static final int FIELDS = 5;
 
-private final LongQueue commits = new LongQueue();
-/** The rows written, one commit's after the other's; the upper half of each is its workload. */
-private final LongQueue rows = new LongQueue();
+        private final LongQueue commits = new LongQueue();
+        /** The rows written, one commit's after the other's; the upper half of each is its workload. */
+        private final LongQueue rows = new LongQueue();
 
-int size() { return (int) ((commits.end() - commits.first()) / FIELDS); }
+        int size() {
+            return (int) ((commits.end() - commits.first()) / FIELDS);
+        }
 
-void add(Attempt attempt) { commits.add(attempt.id); commits.add(attempt.sequence); commits.add(attempt.commit); commits.add(attempt.endedAt); commits.add(rows.end());
- for (int i = attempt.plan.reads; i < attempt.plan.rows.length; i++) { rows.add((long) attempt.plan.workload << Integer.SIZE | attempt.plan.rows[i]); } }
+        void add(Attempt attempt) {
+            commits.add(attempt.id);
+            commits.add(attempt.sequence);
+            commits.add(attempt.commit);
+            commits.add(attempt.endedAt);
+            commits.add(rows.end());
+            for (int i = attempt.plan.reads; i < attempt.plan.rows.length; i++) {
+                rows.add((long) attempt.plan.workload << Integer.SIZE | attempt.plan.rows[i]);
+            }
+        }
 
-/** Forgets the oldest. */
-void remove() { rows.dropFirst(writes(0)); commits.dropFirst(FIELDS); }
+        /** Forgets the oldest. */
+        void remove() {
+            rows.dropFirst(writes(0));
+            commits.dropFirst(FIELDS);
+        }
 
-long attempt(int index) { return field(index, 0); }
+        long attempt(int index) {
+            return field(index, 0);
+        }
 
-long sequence(int index) { return field(index, SEQUENCE); }
+        long sequence(int index) {
+            return field(index, SEQUENCE);
+        }
 
-long commit(int index) { return field(index, COMMIT); }
+        long commit(int index) {
+            return field(index, COMMIT);
+        }
 
-long acknowledgedAt(int index) { return field(index, ACKNOWLEDGED_AT); }
+        long acknowledgedAt(int index) {
+            return field(index, ACKNOWLEDGED_AT);
+        }
 
-int workload(int index) { return (int) (rows.get(field(index, ROWS_FROM)) >>> Integer.SIZE); }
+        int workload(int index) {
+            return (int) (rows.get(field(index, ROWS_FROM)) >>> Integer.SIZE);
+        }
 
-/** The rows that a commit wrote. */
-int[] rows(int index) { int[] written = new int[writes(index)]; for (int i = 0; i < written.length; i++) { written[i] = (int) rows.get(field(index, ROWS_FROM) + i); } return written; }
+        /** The rows that a commit wrote. */
+        int[] rows(int index) {
+            int[] written = new int[writes(index)];
+            for (int i = 0; i < written.length; i++) {
+                written[i] = (int) rows.get(field(index, ROWS_FROM) + i);
+            }
+            return written;
+        }
 
-private int writes(int index) { return (int) ((index + 1 < size() ? field(index + 1, ROWS_FROM) : rows.end()) - field(index, ROWS_FROM)); }
+        private int writes(int index) {
+            return (int) ((index + 1 < size() ? field(index + 1, ROWS_FROM) : rows.end()) - field(index, ROWS_FROM));
+        }
 
-private long field(int index, int which) { return commits.get(commits.first() + (long) index * FIELDS + which); }
-}
+        private long field(int index, int which) {
+            return commits.get(commits.first() + (long) index * FIELDS + which);
+        }
+    }
 
     /** Audits what was acknowledged and measures nothing: for runs of which only the verdicts of the checks are wanted. */
     public static final class AuditAlone implements Observer {

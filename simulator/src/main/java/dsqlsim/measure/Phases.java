@@ -12,7 +12,8 @@ import java.util.TreeSet;
  */
 final class Phases {
     static final int WHOLE = 0;
-    static final int BEFORE = 1; private static final int[] ONLY_BEFORE = {BEFORE};
+    static final int BEFORE = 1;
+    private static final int[] ONLY_BEFORE = {BEFORE};
     private static final long RECOVERY_NANOS = 30_000_000_000L;
 
     private final long warmupNanos;
@@ -90,9 +91,12 @@ final class Phases {
     }
 
     /** The same for times, which are dear to count: those of {@link #BEFORE} are added to {@link #WHOLE} in the end. */
-int[] timedAt(long time) { int[] all = at(time); return all.length == 2 && all[1] == BEFORE ? ONLY_BEFORE : all; }
+    int[] timedAt(long time) {
+        int[] all = at(time);
+        return all.length == 2 && all[1] == BEFORE ? ONLY_BEFORE : all;
+    }
 
-/** A fault begins. What was counted for {@link #after} until now must be cleared by its owners. */
+    /** A fault begins. What was counted for {@link #after} until now must be cleared by its owners. */
     void injected(int fault, long now) {
         injected = true;
         open[fault]++;

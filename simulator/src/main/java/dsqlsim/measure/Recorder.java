@@ -222,7 +222,8 @@ public final class Recorder implements Observer {
     /** The run is over at {@code now}: settles what is open. To be called once, while the architecture can still be asked. */
     public void finish(long now) {
         endNanos = now;
-        clients.finish(now); waits.finish();
+        clients.finish(now);
+        waits.finish();
         recoveries.finish(now);
         audit.finish();
     }

@@ -21,10 +21,12 @@ final class RowConflicts {
     private final RowTable counts = new RowTable(2);
 
     private int groups;
-/** Rows that are not counted yet, those in conflict as their complement: many are fetched from memory in the time of a few. */
-private final int[] uncounted = new int[64]; private int size;
-/** Keeps the compiler from leaving that out. */
-long prefetched;
+    /** Rows that are not counted yet, those in conflict as their complement: many are fetched from memory in the time of a few. */
+    private final int[] uncounted = new int[64];
+
+    private int size;
+    /** Keeps the compiler from leaving that out. */
+    long prefetched;
 
     void ended(Attempt attempt) {
         if (attempt.outcome == Outcome.COMMITTED) {
@@ -36,7 +38,8 @@ long prefetched;
 
     /** The rows with most aborts, then most commits. */
     List<HotKey> hottest(IntFunction<String> names) {
-        countAll(); PriorityQueue<long[]> top = new PriorityQueue<>((a, b) -> compare(a, b));
+        countAll();
+        PriorityQueue<long[]> top = new PriorityQueue<>((a, b) -> compare(a, b));
         for (int row = counts.next(0); row >= 0; row = counts.next(row + 1)) {
             int place = counts.find(row);
             long conflicts = counts.at(place, 1);
@@ -59,12 +62,27 @@ long prefetched;
     private void count(Attempt attempt, int conflicts) {
         int[] rows = attempt.plan.rows;
         for (int i = attempt.plan.reads; i < rows.length; i++) {
-            uncounted[size++] = conflicts == 0 ? rows[i] : ~rows[i]; if (size == uncounted.length) { countAll(); } } }
+            uncounted[size++] = conflicts == 0 ? rows[i] : ~rows[i];
+            if (size == uncounted.length) {
+                countAll();
+            }
+        }
+    }
 
-private void countAll() {
-for (int i = 0; i < size; i++) { prefetched += counts.get(Math.max(uncounted[i], ~uncounted[i])); }
-for (int i = 0; i < size; i++) { int row = Math.max(uncounted[i], ~uncounted[i]); if (isCounted(row)) { int place = counts.reach(row); counts.set(place, counts.at(place) + 1); counts.set(place, 1, counts.at(place, 1) + (uncounted[i] < 0 ? 1 : 0)); } }
-size = 0; }
+    private void countAll() {
+        for (int i = 0; i < size; i++) {
+            prefetched += counts.get(Math.max(uncounted[i], ~uncounted[i]));
+        }
+        for (int i = 0; i < size; i++) {
+            int row = Math.max(uncounted[i], ~uncounted[i]);
+            if (isCounted(row)) {
+                int place = counts.reach(row);
+                counts.set(place, counts.at(place) + 1);
+                counts.set(place, 1, counts.at(place, 1) + (uncounted[i] < 0 ? 1 : 0));
+            }
+        }
+        size = 0;
+    }
 
     private boolean isCounted(int row) {
         if (counts.get(row) != 0) {
@@ -73,7 +91,12 @@ size = 0; }
         if (groups == GROUPS_MAX) {
             return false;
         }
-        int group = row >>> GROUP_BITS << GROUP_BITS; long neighbours = 0; for (int i = 0; i < 1 << GROUP_BITS; i++) { neighbours |= counts.get(group + i); } groups += neighbours == 0 ? 1 : 0;
+        int group = row >>> GROUP_BITS << GROUP_BITS;
+        long neighbours = 0;
+        for (int i = 0; i < 1 << GROUP_BITS; i++) {
+            neighbours |= counts.get(group + i);
+        }
+        groups += neighbours == 0 ? 1 : 0;
         return true;
     }
 

@@ -52,7 +52,7 @@ final class Tally {
             if (withinDeadline) {
                 inTime++;
             }
-            
+
         } else {
             gaveUp++;
         }
@@ -92,9 +92,11 @@ final class Tally {
         abandoned += other.abandoned;
         duplicates += other.duplicates;
         writing += other.writing;
-        rowsWritten += other.rowsWritten; addTimes(other); }
+        rowsWritten += other.rowsWritten;
+        addTimes(other);
+    }
 
-void addTimes(Tally other) {
+    void addTimes(Tally other) {
         for (int operation = 0; operation < OPERATIONS; operation++) {
             own(operation).add(other.own(operation));
         }

@@ -111,7 +111,11 @@ public final class Experiment {
                         operators::actAfter,
                         surroundings.hasNames() ? surroundings::dns : null));
         places = new PlaceStates(world);
-        faults.schedule(simulation, observer, () -> { places.note(); foreseeFaults(); }); foreseeFaults();
+        faults.schedule(simulation, observer, () -> {
+            places.note();
+            foreseeFaults();
+        });
+        foreseeFaults();
         if (listeners.recorder != null) {
             listeners.recorder.clocks(places::clockBound);
             listeners.recorder.places(node -> world.node(node).region);
@@ -119,9 +123,13 @@ public final class Experiment {
     }
 
     /** Where a run ends by a count of attempts, nobody can tell what will still arrive. */
-private void foreseeFaults() { if (scenario.stopAttempts() <= 0) { world.noFaultBefore(faults.next()); } }
+    private void foreseeFaults() {
+        if (scenario.stopAttempts() <= 0) {
+            world.noFaultBefore(faults.next());
+        }
+    }
 
-private void trace(ScenarioFacts facts) {
+    private void trace(ScenarioFacts facts) {
         if (!options.tracers().isEmpty()) {
             Labels labels = facts.labels(keyspace);
             options.tracers().forEach(each -> each.attach(world, labels));

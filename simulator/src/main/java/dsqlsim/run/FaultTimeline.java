@@ -1,7 +1,5 @@
 package dsqlsim.run;
 
-import dsqlsim.world.World;
-import java.util.PriorityQueue;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
@@ -16,15 +14,15 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PriorityQueue;
 
 /** The faults of a scenario on a run's time line, and whether each had anything to do. */
 final class FaultTimeline {
     private final Scenario scenario;
     private final Architecture architecture;
     private final RunningSystem system;
-/** When faults will begin and end. */
-private final PriorityQueue<Long> coming = new PriorityQueue<>();
-
+    /** When faults will begin and end. */
+    private final PriorityQueue<Long> coming = new PriorityQueue<>();
 
     /** By fault: how often it was injected, whether it was meant for nodes or links, and whether there were any. */
     private final long[] injections;
@@ -50,13 +48,17 @@ private final PriorityQueue<Long> coming = new PriorityQueue<>();
                 scenario.settings(),
                 simulation.seed(),
                 scenario.durationNanos())) {
-            coming.add(each.at); simulation.at(each.at, new FaultEvent(each.fault, () -> { coming.remove();
+            coming.add(each.at);
+            simulation.at(each.at, new FaultEvent(each.fault, () -> {
+                coming.remove();
                 observer.injected(each.fault, simulation.now());
                 begin(each);
                 changed.run();
             }));
             if (each.until != Occurrence.NEVER) {
-                coming.add(each.until); simulation.at(each.until, new FaultEvent(each.fault, () -> { coming.remove();
+                coming.add(each.until);
+                simulation.at(each.until, new FaultEvent(each.fault, () -> {
+                    coming.remove();
                     end(each);
                     changed.run();
                     observer.healed(each.fault, simulation.now());
@@ -66,9 +68,11 @@ private final PriorityQueue<Long> coming = new PriorityQueue<>();
     }
 
     /** When the next fault begins or ends. */
-long next() { return coming.isEmpty() ? Simulation.LAST_NANOS : coming.peek(); }
+    long next() {
+        return coming.isEmpty() ? Simulation.LAST_NANOS : coming.peek();
+    }
 
-/** An order that means nothing for the design is not given: nobody is there to decide it. */
+    /** An order that means nothing for the design is not given: nobody is there to decide it. */
     private void begin(Occurrence each) {
         if (isIdleOrder(each)) {
             return;

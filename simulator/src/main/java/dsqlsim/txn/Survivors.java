@@ -47,11 +47,16 @@ public interface Survivors {
         /** The newest version of a row at or before a timestamp; null is the row's first state. */
         Version asOf(int row, long timestamp);
 
-/** True if that is, as of its watermark, the version that a writer committed at a time. */
-default boolean shows(int row, long timestamp, long writer) { Version version = asOf(row, watermark()); return version != null && version.timestamp == timestamp && version.writer == writer; }
+        /** True if that is, as of its watermark, the version that a writer committed at a time. */
+        default boolean shows(int row, long timestamp, long writer) {
+            Version version = asOf(row, watermark());
+            return version != null && version.timestamp == timestamp && version.writer == writer;
+        }
 
-/** The table that it answers {@link #asOf} from, while it serves: copies of one partition may share it. */
-default Object table() { return this; }
+        /** The table that it answers {@link #asOf} from, while it serves: copies of one partition may share it. */
+        default Object table() {
+            return this;
+        }
     }
 
     /** Every copy, snapshots too, that replicates a whole journal; none for designs that are not audited so. */

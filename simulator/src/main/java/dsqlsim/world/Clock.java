@@ -36,9 +36,11 @@ public final class Clock {
     private final long phase;
     private final long disruption;
     private Simulation simulation;
-/** When it was read last, and what it showed; -1 after a fault has changed it. */
-private long readAt = -1; private long offset; private long bound;
+    /** When it was read last, and what it showed; -1 after a fault has changed it. */
+    private long readAt = -1;
 
+    private long offset;
+    private long bound;
 
     private int lostHolds;
     private int disruptHolds;
@@ -72,22 +74,26 @@ private long readAt = -1; private long offset; private long bound;
 
     /** The lower edge of the interval, in nanoseconds. */
     public long earliest() {
-        read(); return readAt + offset - bound;
+        read();
+        return readAt + offset - bound;
     }
 
     /** The upper edge of the interval, in nanoseconds. */
     public long latest() {
-        read(); return readAt + offset + bound;
+        read();
+        return readAt + offset + bound;
     }
 
     /** Half the width of the interval, in nanoseconds. */
     public long bound() {
-        read(); return bound;
+        read();
+        return bound;
     }
 
     /** By how much true time lies outside the interval, in nanoseconds; 0 while the bound is honest. */
     public long error() {
-        read(); return Math.max(0, Math.abs(offset) - bound);
+        read();
+        return Math.max(0, Math.abs(offset) - bound);
     }
 
     /** The first delay after which {@link #earliest} may exceed a time; ask again then, for the bound may have grown. */
@@ -118,11 +124,20 @@ private long readAt = -1; private long offset; private long bound;
         return status == ClockStatus.SYNCHRONIZED || status == ClockStatus.FREE_RUNNING;
     }
 
-    private void read() { if (readAt != simulation.now()) { readAnew(); } }
+    private void read() {
+        if (readAt != simulation.now()) {
+            readAnew();
+        }
+    }
 
-private void readAnew() { readAt = simulation.now(); long sync = lastSync(readAt); offset = offset(readAt, sync); bound = bound(readAt, sync); }
+    private void readAnew() {
+        readAt = simulation.now();
+        long sync = lastSync(readAt);
+        offset = offset(readAt, sync);
+        bound = bound(readAt, sync);
+    }
 
-private long lastSync(long now) {
+    private long lastSync(long now) {
         if (lostHolds > 0) {
             return frozenSync;
         }
@@ -171,7 +186,8 @@ private long lastSync(long now) {
     // ---- what faults do
 
     /** Synchronisation stops: the bound grows until it comes back. */
-    public void loseSync() { readAt = -1;
+    public void loseSync() {
+        readAt = -1;
         long sync = lastSync(simulation.now());
         if (lostHolds++ == 0) {
             frozenSync = sync;
@@ -179,35 +195,41 @@ private long lastSync(long now) {
     }
 
     /** It is as if it had never been lost: what drifts of before have left is corrected with all else. */
-    public void regainSync() { readAt = -1;
+    public void regainSync() {
+        readAt = -1;
         if (--lostHolds == 0 && lastSync(simulation.now()) != frozenSync) {
             extraDriftOffset = 0;
         }
     }
 
     /** The clock is disturbed (a live migration): it is off, and its bound means nothing, until it is undisturbed. */
-    public void disrupt() { readAt = -1;
+    public void disrupt() {
+        readAt = -1;
         disruptHolds++;
     }
 
-    public void undisrupt() { readAt = -1;
+    public void undisrupt() {
+        readAt = -1;
         disruptHolds--;
     }
 
     /** Jumps; an honest bound grows by as much until the next synchronisation. */
-    public void step(long nanos) { readAt = -1;
+    public void step(long nanos) {
+        readAt = -1;
         long now = simulation.now();
         stepOffset = stepAt > lastSync(now) ? stepOffset + nanos : nanos;
         stepAt = now;
     }
 
     /** Moves without the bound knowing: true time may lie outside. Lies add up. */
-    public void lie(long nanos) { readAt = -1;
+    public void lie(long nanos) {
+        readAt = -1;
         lie += nanos;
     }
 
     /** Runs faster or slower from now on, beside its usual drift. */
-    public void drift(double ppm) { readAt = -1;
+    public void drift(double ppm) {
+        readAt = -1;
         long now = simulation.now();
         long sync = lastSync(now);
         extraDriftOffset = (sync < extraDriftFrom ? extraDriftOffset : 0)

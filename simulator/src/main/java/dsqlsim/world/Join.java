@@ -7,28 +7,42 @@ import dsqlsim.kernel.Simulation;
  * {@linkplain Simulation#ahead run ahead}, and that one takes the turn of whichever arrives last.
  */
 public final class Join {
-private final World world;
-private int missing;
-/** Answers that arrive before this time may run ahead. */
-private long until;
-/** The turn of the last to arrive of those that did. */
-private long lastArrival;
-private long lastRank;
+    private final World world;
+    private int missing;
+    /** Answers that arrive before this time may run ahead. */
+    private long until;
+    /** The turn of the last to arrive of those that did. */
+    private long lastArrival;
 
-public Join(World world) { this.world = world; }
+    private long lastRank;
 
-/** From now on it waits for so many answers, and does not look which have come before a timeout in nanoseconds. */
-public void expect(int answers, long timeout) { missing = answers; until = world.now() + Math.min(world.quietUntil() - world.now(), timeout); lastArrival = -1; }
+    public Join(World world) {
+        this.world = world;
+    }
 
-/** Lets one of the answers arrive at a time. */
-public void schedule(Message<?> answer, long arrival) {
- Simulation simulation = world.simulation();
- if (--missing > 0 && arrival < until && simulation.mayRunAhead(arrival)) {
-  long rank = simulation.ahead(arrival, answer);
-  if (arrival >= lastArrival) { lastArrival = arrival; lastRank = rank; }
-  return;
- }
- until = 0; // With one in the queue, any other may be the last to arrive.
- if (arrival < lastArrival) { simulation.inTurnOf(lastArrival, lastRank, answer); } else { simulation.at(arrival, answer); }
-}
+    /** From now on it waits for so many answers, and does not look which have come before a timeout in nanoseconds. */
+    public void expect(int answers, long timeout) {
+        missing = answers;
+        until = world.now() + Math.min(world.quietUntil() - world.now(), timeout);
+        lastArrival = -1;
+    }
+
+    /** Lets one of the answers arrive at a time. */
+    public void schedule(Message<?> answer, long arrival) {
+        Simulation simulation = world.simulation();
+        if (--missing > 0 && arrival < until && simulation.mayRunAhead(arrival)) {
+            long rank = simulation.ahead(arrival, answer);
+            if (arrival >= lastArrival) {
+                lastArrival = arrival;
+                lastRank = rank;
+            }
+            return;
+        }
+        until = 0; // With one in the queue, any other may be the last to arrive.
+        if (arrival < lastArrival) {
+            simulation.inTurnOf(lastArrival, lastRank, answer);
+        } else {
+            simulation.at(arrival, answer);
+        }
+    }
 }

@@ -24,7 +24,9 @@ final class Link {
     private static final int LATER = 3;
 
     /** The {@linkplain Event#kind kind} of the end of a connection. */
-    private static final int BREAKS = 49; private static final LinkRule[] UNIMPAIRED = {};
+    private static final int BREAKS = 49;
+
+    private static final LinkRule[] UNIMPAIRED = {};
 
     final Node from;
     final Node to;
@@ -32,7 +34,8 @@ final class Link {
     private final Distribution delay;
     private final long key;
     /** What is added to that between regions; null where nothing is. */
-private final Distribution tail;
+    private final Distribution tail;
+
     private final Sequence words = new Sequence();
     private final Sequence beats;
 
@@ -57,13 +60,17 @@ private final Distribution tail;
         this.to = to;
         this.delay = world.latency().oneWay(from, to);
         this.key = Randomness.key(from.randomKey, to.name);
-        this.tail = from.region == to.region || world.latency().tail().isZero() ? null : world.latency().tail();
+        this.tail = from.region == to.region || world.latency().tail().isZero()
+                ? null
+                : world.latency().tail();
         this.beats = world.latency().heartbeatsApart() ? new Sequence() : words;
     }
 
-    long nominalDelay() { return delay.median(); }
+    long nominalDelay() {
+        return delay.median();
+    }
 
-boolean isCut() {
+    boolean isCut() {
         if (version != world.rulesVersion()) {
             refresh();
         }
@@ -108,7 +115,10 @@ boolean isCut() {
                 return;
             }
         } else {
-            arrival = inOrder(message, departAt, arrival); } message.schedule(world, arrival); }
+            arrival = inOrder(message, departAt, arrival);
+        }
+        message.schedule(world, arrival);
+    }
 
     /** Sends a stamped message now, with those that left at this instant if it may travel with them; returns the bundle to join next. */
     Bundle join(Bundle others, Message<?> message, int path) {
@@ -303,39 +313,65 @@ boolean isCut() {
      * Messages that do not overtake each other. Order is that of leaving: what leaves sooner overtakes what was announced to leave
      * later.
      */
-    static final class Sequence { private static final long NEVER = Long.MAX_VALUE;
-
+    static final class Sequence {
+        private static final long NEVER = Long.MAX_VALUE;
 
         private long lastArrival;
         /** The message that leaves next of those that leave later, and when it arrives; mostly there is no other. */
-private long nextLeaves = NEVER; private long nextArrives;
-/** The others; null until there is one. */
-private Departures later; private int laterCount;
+        private long nextLeaves = NEVER;
 
-/** When a message arrives that leaves now or later and would arrive at {@code arrival} if it were alone. */
-long arrival(long now, long departAt, long arrival) {
- while (nextLeaves <= now) { leave(); }
- long alone = Math.max(lastArrival, arrival);
- if (departAt <= now) { lastArrival = alone; return alone; }
- if (nextLeaves != NEVER) { return announce(departAt, alone); }
- nextLeaves = departAt; nextArrives = alone;
- return alone;
-}
+        private long nextArrives;
+        /** The others; null until there is one. */
+        private Departures later;
 
-private void leave() { lastArrival = Math.max(lastArrival, nextArrives); nextLeaves = NEVER; if (laterCount > 0) { takeNext(); } }
+        private int laterCount;
 
-private void takeNext() { nextLeaves = later.firstLeaves(); nextArrives = later.removeFirst(); laterCount--; }
+        /** When a message arrives that leaves now or later and would arrive at {@code arrival} if it were alone. */
+        long arrival(long now, long departAt, long arrival) {
+            while (nextLeaves <= now) {
+                leave();
+            }
+            long alone = Math.max(lastArrival, arrival);
+            if (departAt <= now) {
+                lastArrival = alone;
+                return alone;
+            }
+            if (nextLeaves != NEVER) {
+                return announce(departAt, alone);
+            }
+            nextLeaves = departAt;
+            nextArrives = alone;
+            return alone;
+        }
 
-private long announce(long departAt, long arrival) {
- if (later == null) { later = new Departures(); }
- laterCount++;
- if (departAt >= nextLeaves) { return later.add(departAt, Math.max(arrival, nextArrives)); }
- later.addFirst(nextLeaves, nextArrives);
- laterCount++;
- long at = later.add(departAt, arrival);
- takeNext();
- return at;
-}
+        private void leave() {
+            lastArrival = Math.max(lastArrival, nextArrives);
+            nextLeaves = NEVER;
+            if (laterCount > 0) {
+                takeNext();
+            }
+        }
+
+        private void takeNext() {
+            nextLeaves = later.firstLeaves();
+            nextArrives = later.removeFirst();
+            laterCount--;
+        }
+
+        private long announce(long departAt, long arrival) {
+            if (later == null) {
+                later = new Departures();
+            }
+            laterCount++;
+            if (departAt >= nextLeaves) {
+                return later.add(departAt, Math.max(arrival, nextArrives));
+            }
+            later.addFirst(nextLeaves, nextArrives);
+            laterCount++;
+            long at = later.add(departAt, arrival);
+            takeNext();
+            return at;
+        }
     }
 
     /** Messages of a link that have been handed over and will leave later, in the order of leaving, which is that of their arrival too. */
@@ -364,12 +400,27 @@ private long announce(long departAt, long arrival) {
             return at;
         }
 
-        void addFirst(long departs, long arrives) { if (size == departAt.length) { grow(); } head = index(-1); size++; departAt[head] = departs; arrival[head] = arrives; }
+        void addFirst(long departs, long arrives) {
+            if (size == departAt.length) {
+                grow();
+            }
+            head = index(-1);
+            size++;
+            departAt[head] = departs;
+            arrival[head] = arrives;
+        }
 
-long firstLeaves() { return departAt[head]; }
+        long firstLeaves() {
+            return departAt[head];
+        }
 
-/** Lets go of the one that leaves first; returns when it arrives. */
-long removeFirst() { long arrives = arrival[head]; head = index(1); size--; return arrives; }
+        /** Lets go of the one that leaves first; returns when it arrives. */
+        long removeFirst() {
+            long arrives = arrival[head];
+            head = index(1);
+            size--;
+            return arrives;
+        }
 
         private int index(int place) {
             return (head + place) & (departAt.length - 1);
@@ -394,17 +445,29 @@ long removeFirst() { long arrives = arrival[head]; head = index(1); size--; retu
      */
     static final class Bundle extends Event {
         private final World world;
-/** When these messages left; a bundle takes more only at that instant. */
-private long leftAt; private long arrival;
-/** The way that it takes, or -1 for any. */
-private int path;
+        /** When these messages left; a bundle takes more only at that instant. */
+        private long leftAt;
+
+        private long arrival;
+        /** The way that it takes, or -1 for any. */
+        private int path;
+
         private Message<?>[] messages = new Message<?>[4];
         private int count;
         private boolean arrived;
 
-        Bundle(World world) { this.world = world; }
+        Bundle(World world) {
+            this.world = world;
+        }
 
-Bundle open(int way, long arrives) { path = way; leftAt = world.now(); arrival = arrives; count = 0; arrived = false; return this; }
+        Bundle open(int way, long arrives) {
+            path = way;
+            leftAt = world.now();
+            arrival = arrives;
+            count = 0;
+            arrived = false;
+            return this;
+        }
 
         void add(Message<?> message) {
             if (count == messages.length) {
@@ -414,7 +477,8 @@ Bundle open(int way, long arrives) { path = way; leftAt = world.now(); arrival =
         }
 
         /** True if a message that leaves now can still come along. */
-        boolean takes(int way) { return path == way && leftAt == world.now() && !arrived;
+        boolean takes(int way) {
+            return path == way && leftAt == world.now() && !arrived;
         }
 
         /** Without any delay answers may come along, too. */
@@ -423,7 +487,8 @@ Bundle open(int way, long arrives) { path = way; leftAt = world.now(); arrival =
             for (int i = 0; i < count; i++) {
                 messages[i].fire();
             }
-            arrived = true; world.spareBundles.giveBack(this);
+            arrived = true;
+            world.spareBundles.giveBack(this);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package dsqlsim.world;
 
-import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Event;
+import dsqlsim.kernel.Recycler;
 
 /**
  * Something a node of type {@code N} is told. A message knows its handler, so there is no switch to forget.
@@ -12,8 +12,9 @@ import dsqlsim.kernel.Event;
 public abstract class Message<N extends Node> extends Event {
     protected N to;
     Link link;
-/** Where it goes when it was handled, or null. */
-Recycler<Message<?>> recycler;
+    /** Where it goes when it was handled, or null. */
+    Recycler<Message<?>> recycler;
+
     private long departAt;
     private int fromDrops;
     private int toIncarnation;
@@ -35,9 +36,11 @@ Recycler<Message<?>> recycler;
     }
 
     /** Lets it arrive at a time: in its turn, unless nobody could tell if it ran ahead. */
-protected void schedule(World world, long arrival) { world.simulation().at(arrival, this); }
+    protected void schedule(World world, long arrival) {
+        world.simulation().at(arrival, this);
+    }
 
-/** Its connection broke before it arrived: for good, so neither end may count on the other any more. */
+    /** Its connection broke before it arrived: for good, so neither end may count on the other any more. */
     protected void brokeOff() {}
 
     /** True if handling it waits for the receiver's disk. */
@@ -54,9 +57,11 @@ protected void schedule(World world, long arrival) { world.simulation().at(arriv
     }
 
     /** Somebody needs this after it was handled: it is not {@linkplain World#message used again}. */
-public final void retain() { recycler = null; }
+    public final void retain() {
+        recycler = null;
+    }
 
-/** When it leaves its sender. */
+    /** When it leaves its sender. */
     final long departAt() {
         return departAt;
     }
@@ -114,7 +119,10 @@ public final void retain() { recycler = null; }
             to.deferToDisk(this);
         } else {
             link.delivered(this);
-            deliver(); if (recycler != null) { recycler.giveBack(this); }
+            deliver();
+            if (recycler != null) {
+                recycler.giveBack(this);
+            }
         }
     }
 
@@ -133,7 +141,8 @@ public final void retain() { recycler = null; }
         private final Message<?> original;
 
         Duplicate(Message<?> original) {
-            this.original = original; original.retain();
+            this.original = original;
+            original.retain();
         }
 
         @Override

@@ -1,9 +1,8 @@
 package dsqlsim.world;
 
-import dsqlsim.kernel.Invariant;
-import java.util.function.Supplier;
-import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.Invariant;
+import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.txn.Observer;
 import dsqlsim.world.Link.Bundle;
@@ -12,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Every node, and the links between them. */
 public final class World {
@@ -33,10 +33,13 @@ public final class World {
     private Bundle alongside;
 
     /** By kind of message. */
-private final Recycler<?>[] recyclers = new Recycler<?>[Long.SIZE];
- final Recycler<Bundle> spareBundles = new Recycler<>(() -> new Bundle(this));
+    private final Recycler<?>[] recyclers = new Recycler<?>[Long.SIZE];
 
- private int rulesVersion; private boolean impairs; private long nextFault;
+    final Recycler<Bundle> spareBundles = new Recycler<>(() -> new Bundle(this));
+
+    private int rulesVersion;
+    private boolean impairs;
+    private long nextFault;
     private long messages;
     private Traffic traffic;
 
@@ -123,19 +126,21 @@ private final Recycler<?>[] recyclers = new Recycler<?>[Long.SIZE];
     // ---- messages
 
     /**
- * A message of a frequent kind, all of whose fields are to be set: it may have served before, and serves again once it was handled,
- * unless it is {@linkplain Message#retain retained}. While somebody follows the messages each is new.
- */
-@SuppressWarnings("unchecked") // A kind is one class.
-public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
- if (recyclers[kind] == null) { recyclers[kind] = new Recycler<>(maker); }
- Recycler<Message<?>> recycler = (Recycler<Message<?>>) recyclers[kind];
- Message<?> message = recycler.take();
- message.recycler = traffic == null ? recycler : null;
- return (M) message;
-}
+     * A message of a frequent kind, all of whose fields are to be set: it may have served before, and serves again once it was handled,
+     * unless it is {@linkplain Message#retain retained}. While somebody follows the messages each is new.
+     */
+    @SuppressWarnings("unchecked") // A kind is one class.
+    public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
+        if (recyclers[kind] == null) {
+            recyclers[kind] = new Recycler<>(maker);
+        }
+        Recycler<Message<?>> recycler = (Recycler<Message<?>>) recyclers[kind];
+        Message<?> message = recycler.take();
+        message.recycler = traffic == null ? recycler : null;
+        return (M) message;
+    }
 
-/** Sends a message from a node, now. */
+    /** Sends a message from a node, now. */
     public <N extends Node> void send(Node from, N to, Message<N> message) {
         send(from, to, message, simulation.now());
     }
@@ -238,20 +243,29 @@ public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
     }
 
     /**
- * Until when every node and link stays as it is, so that it is known now what a message will meet, and it may {@linkplain
- * Simulation#ahead run ahead}. Never while messages may be lost or repeated, or somebody follows them.
- */
-public long quietUntil() { return traffic != null || impairs ? 0 : nextFault; }
+     * Until when every node and link stays as it is, so that it is known now what a message will meet, and it may {@linkplain
+     * Simulation#ahead run ahead}. Never while messages may be lost or repeated, or somebody follows them.
+     */
+    public long quietUntil() {
+        return traffic != null || impairs ? 0 : nextFault;
+    }
 
-// ---- faults
+    // ---- faults
 
-/** No fault begins or ends before a time. Until this is said, one may at any moment. */
-public void noFaultBefore(long time) { nextFault = time; }
+    /** No fault begins or ends before a time. Until this is said, one may at any moment. */
+    public void noFaultBefore(long time) {
+        nextFault = time;
+    }
 
-private void disturb() { Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead"); }
+    private void disturb() {
+        Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead");
+    }
 
-private void rulesChanged() { disturb(); rulesVersion++; impairs = rules.stream().anyMatch(rule -> !rule.cuts()); }
-
+    private void rulesChanged() {
+        disturb();
+        rulesVersion++;
+        impairs = rules.stream().anyMatch(rule -> !rule.cuts());
+    }
 
     int rulesVersion() {
         return rulesVersion;
@@ -262,11 +276,13 @@ private void rulesChanged() { disturb(); rulesVersion++; impairs = rules.stream(
     }
 
     public void install(LinkRule rule) {
-        rules.add(rule); rulesChanged();
+        rules.add(rule);
+        rulesChanged();
     }
 
     public void remove(LinkRule rule) {
-        rules.remove(rule); rulesChanged();
+        rules.remove(rule);
+        rulesChanged();
         stalledLinks.removeIf(Link::resume);
     }
 
@@ -276,24 +292,29 @@ private void rulesChanged() { disturb(); rulesVersion++; impairs = rules.stream(
 
     /** The process dies; its host resets its connections. */
     public void crash(Node node) {
-        disturb(); node.holdDown(false);
+        disturb();
+        node.holdDown(false);
     }
 
     /** Power is lost: the process dies and nobody is told. */
     public void cutPower(Node node) {
-        disturb(); node.holdDown(true);
+        disturb();
+        node.holdDown(true);
     }
 
     public void restart(Node node) {
-        disturb(); node.releaseDown();
+        disturb();
+        node.releaseDown();
     }
 
     public void pause(Node node) {
-        disturb(); node.holdStill();
+        disturb();
+        node.holdStill();
     }
 
     public void resume(Node node) {
-        disturb(); node.releaseStill();
+        disturb();
+        node.releaseStill();
     }
 
     public void slow(Node node, Slowdown by) {

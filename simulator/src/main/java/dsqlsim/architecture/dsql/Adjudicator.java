@@ -12,7 +12,6 @@ import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -171,7 +170,8 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             }
         }
         unknownThrough = forgotten;
-        for (long i = followed.first(); i <= followed.last(); i++) { record(followed.at(i));
+        for (long i = followed.first(); i <= followed.last(); i++) {
+            record(followed.at(i));
         }
         long floor = Math.max(log.lastTimestamp(), config.bug(PlantedBug.FLOOR_IGNORES_LEASE) ? 0 : lease);
         leader = new Leader(this, epoch, log.copy(), floor, lease);

@@ -122,8 +122,10 @@ final class Archive {
             return partitions[partition].asOf(row, timestamp);
         }
 
-@Override
-public Object table() { return partitions[partition].history(); }
+        @Override
+        public Object table() {
+            return partitions[partition].history();
+        }
     }
 
     /** A partition as it stands in the snapshot, for a replacement to go on from. */

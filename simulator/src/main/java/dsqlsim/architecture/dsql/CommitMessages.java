@@ -283,7 +283,7 @@ final class CommitMessages {
         /** The one asked does not lead; who does, if it knows. */
         Adjudicator leader;
 
-private static CommitVerdict of(
+        private static CommitVerdict of(
                 Certify m,
                 int shard,
                 long epoch,
@@ -291,7 +291,8 @@ private static CommitVerdict of(
                 long sequence,
                 Outcome refusal,
                 boolean abandoned,
-                Adjudicator leader) { CommitVerdict message = m.session.host.world().message(Kinds.VERDICT, CommitVerdict::new);
+                Adjudicator leader) {
+            CommitVerdict message = m.session.host.world().message(Kinds.VERDICT, CommitVerdict::new);
             message.session = m.session;
             message.serial = m.serial;
             message.attempt = m.attempt;
@@ -302,15 +303,20 @@ private static CommitVerdict of(
             message.sequence = sequence;
             message.refusal = refusal;
             message.abandoned = abandoned;
-            message.leader = leader; return message; }
-
-static CommitVerdict of(Certify m, int shard, long epoch, Entry entry) { return of(m, shard, epoch, entry.timestamp, entry.sequence, null, false, null);
+            message.leader = leader;
+            return message;
         }
 
-static CommitVerdict of(Certify m, int shard, long epoch, Outcome refusal) { return of(m, shard, epoch, -1, -1, refusal, false, null);
+        static CommitVerdict of(Certify m, int shard, long epoch, Entry entry) {
+            return of(m, shard, epoch, entry.timestamp, entry.sequence, null, false, null);
         }
 
-static CommitVerdict of(Certify m, int shard, long epoch, Adjudicator leader) { return of(m, shard, epoch, -1, -1, null, false, leader);
+        static CommitVerdict of(Certify m, int shard, long epoch, Outcome refusal) {
+            return of(m, shard, epoch, -1, -1, refusal, false, null);
+        }
+
+        static CommitVerdict of(Certify m, int shard, long epoch, Adjudicator leader) {
+            return of(m, shard, epoch, -1, -1, null, false, leader);
         }
 
         static CommitVerdict abandoned(Certify m, int shard, long epoch) {

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.kernel.Recycler;
 import dsqlsim.architecture.dsql.CommitMessages.LeaderNews;
 import dsqlsim.architecture.dsql.StreamMessages.Fetch;
 import dsqlsim.architecture.dsql.StreamMessages.Fetched;
@@ -10,12 +9,11 @@ import dsqlsim.architecture.dsql.StreamMessages.Replay;
 import dsqlsim.architecture.dsql.StreamMessages.Report;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.Recycler;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Iterator;
 
 /**
  * Merges all journals by commit timestamp and feeds its zone's storage and adjudicators. It may release time t once every journal has
@@ -39,14 +37,17 @@ final class Crossbar extends DsqlNode {
     private long historyFrom = -1;
     private long released;
     /** The journal that held up the last merge, or null. */
-private JournalFeed awaited; private long movedAt;
+    private JournalFeed awaited;
+
+    private long movedAt;
     /** Whether it has released anything yet. */
     private boolean merged;
 
     private long lastArrival;
     private long fetches;
     private Entry[] batch = new Entry[64];
-    final Recycler<Release> releases = new Recycler<>(() -> new Release(this)); private final Timer flushTimer = Timer.routine(this, Kinds.TIMER, this::merge);
+    final Recycler<Release> releases = new Recycler<>(() -> new Release(this));
+    private final Timer flushTimer = Timer.routine(this, Kinds.TIMER, this::merge);
     private final Timer fetchTimer = new Timer(this, Kinds.TIMER, this::fetchMissing);
 
     Crossbar(World world, Layout layout, String name, int region, int zone, int place) {
@@ -102,9 +103,11 @@ private JournalFeed awaited; private long movedAt;
     }
 
     /** Whether it has heard all from a quorum that a report says. */
-boolean knows(Report m) { return feeds[m.journal.shard].knows( m.epoch, m.last) && membership.equals(m.membership) && up() && !paused(); }
+    boolean knows(Report m) {
+        return feeds[m.journal.shard].knows(m.epoch, m.last) && membership.equals(m.membership) && up() && !paused();
+    }
 
-void onPromise(PromiseReport m) {
+    void onPromise(PromiseReport m) {
         onMembership(m.membership);
         JournalFeed feed = feeds[m.journal.shard];
         if (m.epoch > feed.leaderEpoch || feed.leader == null) {
@@ -163,14 +166,27 @@ void onPromise(PromiseReport m) {
         }
     }
 
-    private void merge() { if (awaited != null && awaited.passed() <= released) { return; }
-        long upTo = Long.MAX_VALUE; for (int shard = feeds.length - 1; shard >= 0; shard--) { // The last promises last.
- JournalFeed feed = feeds[shard];
+    private void merge() {
+        if (awaited != null && awaited.passed() <= released) {
+            return;
+        }
+        long upTo = Long.MAX_VALUE;
+        for (int shard = feeds.length - 1; shard >= 0; shard--) { // The last promises last.
+            JournalFeed feed = feeds[shard];
             if (config.bug(PlantedBug.CROSSBAR_SKIPS_JOURNAL) && feed.shard == feeds.length - 1 && feeds.length > 1) {
                 continue;
             }
-            upTo = Math.min(upTo, feed.passed()); if (upTo <= released) { awaited = feed; return; } }
-        long due = 0; for (JournalFeed feed : feeds) { atLeast(feed.passed(), upTo, "releases-what-every-journal-has-passed"); due |= feed.nextTimestamp() <= upTo ? 1L << feed.shard : 0; }
+            upTo = Math.min(upTo, feed.passed());
+            if (upTo <= released) {
+                awaited = feed;
+                return;
+            }
+        }
+        long due = 0;
+        for (JournalFeed feed : feeds) {
+            atLeast(feed.passed(), upTo, "releases-what-every-journal-has-passed");
+            due |= feed.nextTimestamp() <= upTo ? 1L << feed.shard : 0;
+        }
         int count = 0;
         for (Entry next = poll(due, upTo); next != null; next = poll(due, upTo)) {
             if (count == batch.length) {
@@ -202,7 +218,17 @@ void onPromise(PromiseReport m) {
     }
 
     /** The next entry of some journals, one bit each, in timestamp order, if it lies at or below a time. */
-    private Entry poll(long shards, long upTo) { JournalFeed first = null; long least = upTo + 1; for (long left = shards; left != 0; left &= left - 1) { JournalFeed feed = feeds[Long.numberOfTrailingZeros(left)]; if (feed.nextTimestamp() < least) { least = feed.nextTimestamp(); first = feed; } } return first == null ? null : first.poll();
+    private Entry poll(long shards, long upTo) {
+        JournalFeed first = null;
+        long least = upTo + 1;
+        for (long left = shards; left != 0; left &= left - 1) {
+            JournalFeed feed = feeds[Long.numberOfTrailingZeros(left)];
+            if (feed.nextTimestamp() < least) {
+                least = feed.nextTimestamp();
+                first = feed;
+            }
+        }
+        return first == null ? null : first.poll();
     }
 
     /** What no snapshot has storage can get from nobody else, however long all of it was away. */
@@ -243,7 +269,11 @@ void onPromise(PromiseReport m) {
             return; // Its connection ended with it: the answer would look like a gap to who is there now.
         }
         long since = Math.max(m.since, historyFrom);
-        long known = history.last(); while (known >= history.first() && history.timestamp(known) > since) { known--; } send(m.asker, new Replay(this, since, released, history.slice(known + 1, history.last())));
+        long known = history.last();
+        while (known >= history.first() && history.timestamp(known) > since) {
+            known--;
+        }
+        send(m.asker, new Replay(this, since, released, history.slice(known + 1, history.last())));
     }
 
     // ---- what is missing

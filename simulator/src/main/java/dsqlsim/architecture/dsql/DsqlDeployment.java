@@ -1,6 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.txn.Plan;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
@@ -13,6 +12,7 @@ import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.SessionGateway;
 import dsqlsim.architecture.dsql.SessionMessages.Ask;
 import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Plan;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
@@ -244,9 +244,9 @@ final class DsqlDeployment implements Deployment, Survivors {
         private final Layout layout;
 
         /** Keeps the compiler from leaving out {@link #prefetch}. */
-long prefetched;
+        long prefetched;
 
-DsqlGateway(World world, Layout layout) {
+        DsqlGateway(World world, Layout layout) {
             super(world, layout.sites);
             this.layout = layout;
         }
@@ -261,16 +261,25 @@ DsqlGateway(World world, Layout layout) {
         protected void ask(Connection connection, ClientRequest what, int statement) {
             Session session = (Session) connection.server;
             if (session != null) {
-                if (what == ClientRequest.BEGIN) { prefetch(connection.attempt.plan, session.host); } world.send(site(connection), session.host, Ask.of(session, connection.attempt, what, statement));
+                if (what == ClientRequest.BEGIN) {
+                    prefetch(connection.attempt.plan, session.host);
+                }
+                world.send(site(connection), session.host, Ask.of(session, connection.attempt, what, statement));
             }
         }
 
-/** Brings what will be looked up of rows into the processor's cache: asked for together, they take the time of one. */
-private void prefetch(Plan plan, QueryProcessor host) {
- long sum = 0;
- for (int row : plan.rows) { sum += layout.histories[layout.partitionOf(row)].lastCommitOf(row); }
- for (int i = plan.reads; i < plan.rows.length; i++) { int row = plan.rows[i]; ConflictTable table = host.leaderOf(layout.shardOf(row)).table; sum += layout.evidence.lastCommitOf(row) + (table == null ? 0 : table.last(row)); }
- prefetched = sum;
-}
+        /** Brings what will be looked up of rows into the processor's cache: asked for together, they take the time of one. */
+        private void prefetch(Plan plan, QueryProcessor host) {
+            long sum = 0;
+            for (int row : plan.rows) {
+                sum += layout.histories[layout.partitionOf(row)].lastCommitOf(row);
+            }
+            for (int i = plan.reads; i < plan.rows.length; i++) {
+                int row = plan.rows[i];
+                ConflictTable table = host.leaderOf(layout.shardOf(row)).table;
+                sum += layout.evidence.lastCommitOf(row) + (table == null ? 0 : table.last(row));
+            }
+            prefetched = sum;
+        }
     }
 }

@@ -254,11 +254,14 @@ final class ElectionMessages {
         private long lease;
         private long sentAt;
 
-static LeaderHeard of(Adjudicator leader, long epoch, long lease, long sentAt) { LeaderHeard message = leader.world().message(Kinds.LEADER_HEARD, LeaderHeard::new);
+        static LeaderHeard of(Adjudicator leader, long epoch, long lease, long sentAt) {
+            LeaderHeard message = leader.world().message(Kinds.LEADER_HEARD, LeaderHeard::new);
             message.leader = leader;
             message.epoch = epoch;
             message.lease = lease;
-            message.sentAt = sentAt; return message; }
+            message.sentAt = sentAt;
+            return message;
+        }
 
         @Override
         protected void deliver() {

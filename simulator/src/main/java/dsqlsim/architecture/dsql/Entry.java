@@ -20,8 +20,10 @@ final class Entry {
     /** Which shards its rows belong to, one bit each. */
     final long shards;
 
-/** Where it is kept. */
-final EntryPage page; final int index;
+    /** Where it is kept. */
+    final EntryPage page;
+
+    final int index;
 
     Entry(
             int shard,
@@ -32,7 +34,10 @@ final EntryPage page; final int index;
             int[] rows,
             int[] locks,
             long shards,
-            EntryPage page, int index) { this.page = page; this.index = index;
+            EntryPage page,
+            int index) {
+        this.page = page;
+        this.index = index;
         this.shard = shard;
         this.epoch = epoch;
         this.sequence = sequence;
@@ -48,6 +53,8 @@ final EntryPage page; final int index;
         this.partitions = bits;
     }
 
-/** Whether another is the same entry: an old one is made anew from its page for each who asks. */
-boolean is(Entry other) { return other != null && page == other.page && index == other.index; }
+    /** Whether another is the same entry: an old one is made anew from its page for each who asks. */
+    boolean is(Entry other) {
+        return other != null && page == other.page && index == other.index;
+    }
 }

@@ -8,75 +8,110 @@ import java.util.Arrays;
  * they are only kept. A page lasts as long as an {@link EntryQueue} has one of its entries.
  */
 final class EntryPage {
-static final int SIZE = 256;
+    static final int SIZE = 256;
 
-// The columns; the first is the timestamp.
-private static final int ATTEMPT = SIZE;
-private static final int SEQUENCE = 2 * SIZE;
-private static final int TERM = 3 * SIZE;
-private static final int SHARDS = 4 * SIZE;
+    // The columns; the first is the timestamp.
+    private static final int ATTEMPT = SIZE;
+    private static final int SEQUENCE = 2 * SIZE;
+    private static final int TERM = 3 * SIZE;
+    private static final int SHARDS = 4 * SIZE;
 
-final Layout layout;
-private Entry[] objects = new Entry[SIZE];
-private int size;
-private long[] columns;
-/** The rows and the locks of each entry in turn, and where each of these lists begins. */
-private int[] rows;
-private int[] from;
+    final Layout layout;
+    private Entry[] objects = new Entry[SIZE];
+    private int size;
+    private long[] columns;
+    /** The rows and the locks of each entry in turn, and where each of these lists begins. */
+    private int[] rows;
 
-private EntryPage(Layout layout) { this.layout = layout; }
+    private int[] from;
 
-long timestamp(int index) { return objects != null ? objects[index].timestamp : columns[index]; }
+    private EntryPage(Layout layout) {
+        this.layout = layout;
+    }
 
-long attempt(int index) { return objects != null ? objects[index].attempt : columns[ATTEMPT + index]; }
+    long timestamp(int index) {
+        return objects != null ? objects[index].timestamp : columns[index];
+    }
 
-Entry get(int index) { return objects != null ? objects[index] : unpack(index); }
+    long attempt(int index) {
+        return objects != null ? objects[index].attempt : columns[ATTEMPT + index];
+    }
 
-private Entry unpack(int index) {
- long term = columns[TERM + index];
- return new Entry((int) (term % Long.SIZE), term / Long.SIZE, columns[SEQUENCE + index], timestamp(index), attempt(index), list(2 * index), list(2 * index + 1), columns[SHARDS + index], this, index);
-}
+    Entry get(int index) {
+        return objects != null ? objects[index] : unpack(index);
+    }
 
-private int[] list(int number) { return Arrays.copyOfRange(rows, from[number], from[number + 1]); }
+    private Entry unpack(int index) {
+        long term = columns[TERM + index];
+        return new Entry(
+                (int) (term % Long.SIZE),
+                term / Long.SIZE,
+                columns[SEQUENCE + index],
+                timestamp(index),
+                attempt(index),
+                list(2 * index),
+                list(2 * index + 1),
+                columns[SHARDS + index],
+                this,
+                index);
+    }
 
-private void pack() {
- columns = new long[SHARDS + SIZE];
- from = new int[2 * SIZE + 1];
- for (int i = 0; i < SIZE; i++) {
-  Entry entry = objects[i];
-  columns[i] = entry.timestamp;
-  columns[ATTEMPT + i] = entry.attempt;
-  columns[SEQUENCE + i] = entry.sequence;
-  columns[TERM + i] = entry.epoch * Long.SIZE + entry.shard;
-  columns[SHARDS + i] = entry.shards;
-  from[2 * i + 1] = from[2 * i] + entry.rows.length;
-  from[2 * i + 2] = from[2 * i + 1] + entry.locks.length;
- }
- rows = new int[from[2 * SIZE]];
- for (int i = 0; i < SIZE; i++) {
-  System.arraycopy(objects[i].rows, 0, rows, from[2 * i], objects[i].rows.length);
-  System.arraycopy(objects[i].locks, 0, rows, from[2 * i + 1], objects[i].locks.length);
- }
- objects = null;
-}
+    private int[] list(int number) {
+        return Arrays.copyOfRange(rows, from[number], from[number + 1]);
+    }
 
-/** The maker of a deployment's entries. */
-static final class Entries {
- /** The entries of so many pages are objects. */
- private static final int YOUNG = 4;
+    private void pack() {
+        columns = new long[SHARDS + SIZE];
+        from = new int[2 * SIZE + 1];
+        for (int i = 0; i < SIZE; i++) {
+            Entry entry = objects[i];
+            columns[i] = entry.timestamp;
+            columns[ATTEMPT + i] = entry.attempt;
+            columns[SEQUENCE + i] = entry.sequence;
+            columns[TERM + i] = entry.epoch * Long.SIZE + entry.shard;
+            columns[SHARDS + i] = entry.shards;
+            from[2 * i + 1] = from[2 * i] + entry.rows.length;
+            from[2 * i + 2] = from[2 * i + 1] + entry.locks.length;
+        }
+        rows = new int[from[2 * SIZE]];
+        for (int i = 0; i < SIZE; i++) {
+            System.arraycopy(objects[i].rows, 0, rows, from[2 * i], objects[i].rows.length);
+            System.arraycopy(objects[i].locks, 0, rows, from[2 * i + 1], objects[i].locks.length);
+        }
+        objects = null;
+    }
 
- private final Layout layout;
- private final ArrayDeque<EntryPage> young = new ArrayDeque<>();
+    /** The maker of a deployment's entries. */
+    static final class Entries {
+        /** The entries of so many pages are objects. */
+        private static final int YOUNG = 4;
 
- Entries(Layout layout) { this.layout = layout; }
+        private final Layout layout;
+        private final ArrayDeque<EntryPage> young = new ArrayDeque<>();
 
- Entry create(int shard, long epoch, long sequence, long timestamp, long attempt, int[] rows, int[] locks, long shards) {
-  if (young.isEmpty() || young.peekLast().size == SIZE) { young.add(new EntryPage(layout)); }
-  if (young.size() > YOUNG) { young.poll().pack(); }
-  EntryPage page = young.peekLast();
-  Entry entry = new Entry(shard, epoch, sequence, timestamp, attempt, rows, locks, shards, page, page.size);
-  page.objects[page.size++] = entry;
-  return entry;
- }
-}
+        Entries(Layout layout) {
+            this.layout = layout;
+        }
+
+        Entry create(
+                int shard,
+                long epoch,
+                long sequence,
+                long timestamp,
+                long attempt,
+                int[] rows,
+                int[] locks,
+                long shards) {
+            if (young.isEmpty() || young.peekLast().size == SIZE) {
+                young.add(new EntryPage(layout));
+            }
+            if (young.size() > YOUNG) {
+                young.poll().pack();
+            }
+            EntryPage page = young.peekLast();
+            Entry entry = new Entry(shard, epoch, sequence, timestamp, attempt, rows, locks, shards, page, page.size);
+            page.objects[page.size++] = entry;
+            return entry;
+        }
+    }
 }

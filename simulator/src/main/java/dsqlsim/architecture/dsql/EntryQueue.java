@@ -4,105 +4,134 @@ import java.util.Arrays;
 
 /** A queue of entries, each of which keeps the position that it was added at, from 1. It holds where they stand in their {@linkplain EntryPage pages}. */
 final class EntryQueue {
-private static final int PART_BITS = 8;
-private static final int PART = 1 << PART_BITS;
+    private static final int PART_BITS = 8;
+    private static final int PART = 1 << PART_BITS;
 
-/** Rings of parts. Only the last part is written to, so copies share the others. */
-private EntryPage[][] pages = {new EntryPage[PART]};
-private byte[][] indices = {new byte[PART]};
-private long first = 1;
-private long last;
-/** That of the oldest entry, which is asked for with each new one. */
-private long firstTimestamp;
+    /** Rings of parts. Only the last part is written to, so copies share the others. */
+    private EntryPage[][] pages = {new EntryPage[PART]};
 
-long first() { return first; }
+    private byte[][] indices = {new byte[PART]};
+    private long first = 1;
+    private long last;
+    /** That of the oldest entry, which is asked for with each new one. */
+    private long firstTimestamp;
 
-/** One less than {@link #first} when it is empty. */
-long last() { return last; }
+    long first() {
+        return first;
+    }
 
-long size() { return last + 1 - first; }
+    /** One less than {@link #first} when it is empty. */
+    long last() {
+        return last;
+    }
 
-Entry at(long position) { return page(position).get(index(position)); }
+    long size() {
+        return last + 1 - first;
+    }
 
-/** Whether this is the entry at a position. */
-boolean isAt(long position, Entry entry) { return page(position) == entry.page && index(position) == entry.index; }
+    Entry at(long position) {
+        return page(position).get(index(position));
+    }
 
-long timestamp(long position) { return page(position).timestamp(index(position)); }
+    /** Whether this is the entry at a position. */
+    boolean isAt(long position, Entry entry) {
+        return page(position) == entry.page && index(position) == entry.index;
+    }
 
-long attempt(long position) { return page(position).attempt(index(position)); }
+    long timestamp(long position) {
+        return page(position).timestamp(index(position));
+    }
 
-/** The commit timestamp of the oldest entry; only if there is one. */
-long firstTimestamp() { return firstTimestamp; }
+    long attempt(long position) {
+        return page(position).attempt(index(position));
+    }
 
-/** The entries from a position to another, both included. */
-Entry[] slice(long from, long to) {
- Entry[] slice = new Entry[(int) Math.max(0, to + 1 - from)];
- for (int i = 0; i < slice.length; i++) { slice[i] = at(from + i); }
- return slice;
-}
+    /** The commit timestamp of the oldest entry; only if there is one. */
+    long firstTimestamp() {
+        return firstTimestamp;
+    }
 
-void add(Entry entry) {
- if (++last == first) { firstTimestamp = entry.timestamp; }
- int place = (int) last & PART - 1;
- if (place == 0) { open(); }
- pages[part(last)][place] = entry.page;
- indices[part(last)][place] = (byte) entry.index;
-}
+    /** The entries from a position to another, both included. */
+    Entry[] slice(long from, long to) {
+        Entry[] slice = new Entry[(int) Math.max(0, to + 1 - from)];
+        for (int i = 0; i < slice.length; i++) {
+            slice[i] = at(from + i);
+        }
+        return slice;
+    }
 
-/** Drops the oldest entry, and answers its commit timestamp. */
-long dropFirst() {
- long dropped = firstTimestamp;
- if (++first % PART == 0) {
-  pages[part(first - 1)] = null;
-  indices[part(first - 1)] = null;
- }
- firstTimestamp = first <= last ? timestamp(first) : 0;
- return dropped;
-}
+    void add(Entry entry) {
+        if (++last == first) {
+            firstTimestamp = entry.timestamp;
+        }
+        int place = (int) last & PART - 1;
+        if (place == 0) {
+            open();
+        }
+        pages[part(last)][place] = entry.page;
+        indices[part(last)][place] = (byte) entry.index;
+    }
 
-/** Drops the entries after a position, which is given again. */
-void cutAfter(long position) {
- last = Math.max(first - 1, Math.min(last, position));
- ownLastPart();
-}
+    /** Drops the oldest entry, and answers its commit timestamp. */
+    long dropFirst() {
+        long dropped = firstTimestamp;
+        if (++first % PART == 0) {
+            pages[part(first - 1)] = null;
+            indices[part(first - 1)] = null;
+        }
+        firstTimestamp = first <= last ? timestamp(first) : 0;
+        return dropped;
+    }
 
-EntryQueue copy() {
- EntryQueue copy = new EntryQueue();
- copy.pages = Arrays.copyOf(pages, pages.length);
- copy.indices = Arrays.copyOf(indices, indices.length);
- copy.first = first;
- copy.last = last;
- copy.firstTimestamp = firstTimestamp;
- copy.ownLastPart();
- return copy;
-}
+    /** Drops the entries after a position, which is given again. */
+    void cutAfter(long position) {
+        last = Math.max(first - 1, Math.min(last, position));
+        ownLastPart();
+    }
 
-private void ownLastPart() {
- if ((last + 1) % PART != 0) {
-  pages[part(last)] = Arrays.copyOf(pages[part(last)], PART);
-  indices[part(last)] = Arrays.copyOf(indices[part(last)], PART);
- }
-}
+    EntryQueue copy() {
+        EntryQueue copy = new EntryQueue();
+        copy.pages = Arrays.copyOf(pages, pages.length);
+        copy.indices = Arrays.copyOf(indices, indices.length);
+        copy.first = first;
+        copy.last = last;
+        copy.firstTimestamp = firstTimestamp;
+        copy.ownLastPart();
+        return copy;
+    }
 
-private EntryPage page(long position) { return pages[part(position)][(int) position & PART - 1]; }
+    private void ownLastPart() {
+        if ((last + 1) % PART != 0) {
+            pages[part(last)] = Arrays.copyOf(pages[part(last)], PART);
+            indices[part(last)] = Arrays.copyOf(indices[part(last)], PART);
+        }
+    }
 
-private int index(long position) { return indices[part(position)][(int) position & PART - 1] & EntryPage.SIZE - 1; }
+    private EntryPage page(long position) {
+        return pages[part(position)][(int) position & PART - 1];
+    }
 
-private int part(long position) { return (int) (position >>> PART_BITS) & pages.length - 1; }
+    private int index(long position) {
+        return indices[part(position)][(int) position & PART - 1] & EntryPage.SIZE - 1;
+    }
 
-private void open() {
- int parts = pages.length;
- if ((last >>> PART_BITS) - (first >>> PART_BITS) == parts) {
-  EntryPage[][] oldPages = pages;
-  byte[][] oldIndices = indices;
-  pages = new EntryPage[2 * parts][];
-  indices = new byte[2 * parts][];
-  for (long position = first; position < last; position += PART) {
-   pages[part(position)] = oldPages[part(position) & parts - 1];
-   indices[part(position)] = oldIndices[part(position) & parts - 1];
-  }
- }
- pages[part(last)] = new EntryPage[PART];
- indices[part(last)] = new byte[PART];
-}
+    private int part(long position) {
+        return (int) (position >>> PART_BITS) & pages.length - 1;
+    }
+
+    private void open() {
+        int parts = pages.length;
+        if ((last >>> PART_BITS) - (first >>> PART_BITS) == parts) {
+            EntryPage[][] oldPages = pages;
+            byte[][] oldIndices = indices;
+            pages = new EntryPage[2 * parts][];
+            indices = new byte[2 * parts][];
+            for (long position = first; position < last; position += PART) {
+                pages[part(position)] = oldPages[part(position) & parts - 1];
+                indices[part(position)] = oldIndices[part(position) & parts - 1];
+            }
+        }
+        pages[part(last)] = new EntryPage[PART];
+        indices[part(last)] = new byte[PART];
+    }
 }

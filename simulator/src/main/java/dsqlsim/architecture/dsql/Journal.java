@@ -180,7 +180,10 @@ final class Journal extends DsqlNode {
     private void accept(Entry entry) {
         rule(early.isEmpty() || earlyUnder == logEpoch, "keeps-nothing-of-another-log");
         if (entry.sequence == log.last() + 1) {
-            store(entry); if (!early.isEmpty()) { drainEarly(); }
+            store(entry);
+            if (!early.isEmpty()) {
+                drainEarly();
+            }
         } else if (entry.sequence > log.last()) {
             early.add(entry);
             earlyUnder = logEpoch;
@@ -337,7 +340,9 @@ final class Journal extends DsqlNode {
     /** Somebody has this replica's word that it has the log of an epoch on disk up to a sequence number: so it must be, if it has not moved on. */
     void tellStored(long epoch, long through) {
         rule(!up() || learner || keeps(epoch, through), "has-on-disk-what-it-said");
-        if (reports.isNews(epoch, through)) { world.observer().stored(shard, member, epoch, through, world.now()); }
+        if (reports.isNews(epoch, through)) {
+            world.observer().stored(shard, member, epoch, through, world.now());
+        }
     }
 
     /** Somebody has this replica's word that it granted an epoch, or a lease up to a time. */

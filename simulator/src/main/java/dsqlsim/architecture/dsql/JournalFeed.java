@@ -12,9 +12,9 @@ import java.util.Arrays;
  */
 final class JournalFeed {
     /** The {@link #nextTimestamp} while no entry waits. */
-static final long NOTHING = Long.MAX_VALUE;
+    static final long NOTHING = Long.MAX_VALUE;
 
-final int shard;
+    final int shard;
     private final int quorum;
     private final long[] reportedEpoch;
     private final long[] reportedLast;
@@ -22,8 +22,8 @@ final int shard;
 
     /** The newest log epoch reported: only reports under it count. */
     private long epoch;
-/** Whether every replica has reported under it. */
-private boolean allCurrent;
+    /** Whether every replica has reported under it. */
+    private boolean allCurrent;
     /** How far a quorum of replicas holds the journal under that epoch. */
     private long quorumThrough;
 
@@ -46,7 +46,8 @@ private boolean allCurrent;
     private long certain;
     private long passed;
 
-    private final ArrayDeque<Entry> merging = new ArrayDeque<>(); private long nextTimestamp = NOTHING;
+    private final ArrayDeque<Entry> merging = new ArrayDeque<>();
+    private long nextTimestamp = NOTHING;
     /** The last that was released since it started, or null. */
     private Entry merged;
 
@@ -55,7 +56,9 @@ private boolean allCurrent;
     private int promiseHead;
     private int promiseCount;
     /** A promise that has just come, and waits for no entry. */
-private long dueFloor; private long newestFloor;
+    private long dueFloor;
+
+    private long newestFloor;
     private long promiseEpoch;
 
     /** The leader that the last promise named, and its epoch. */
@@ -79,7 +82,8 @@ private long dueFloor; private long newestFloor;
         Arrays.fill(reportedEpoch, 0);
         Arrays.fill(reportedLast, 0);
         Arrays.fill(window, null);
-        allCurrent = false; epoch = 0;
+        allCurrent = false;
+        epoch = 0;
         Arrays.fill(starts, null);
         quorumThrough = 0;
         certain = -1;
@@ -87,7 +91,8 @@ private long dueFloor; private long newestFloor;
         late = false;
         this.deliveredThrough = deliveredThrough;
         passed = deliveredThrough;
-        merging.clear(); nextTimestamp = NOTHING;
+        merging.clear();
+        nextTimestamp = NOTHING;
         merged = null;
         promiseCount = 0;
         newestFloor = 0;
@@ -128,7 +133,11 @@ private long dueFloor; private long newestFloor;
     }
 
     /** Whether an entry has come at or below a time that this journal had passed, since this was asked. */
-boolean takeLate() { boolean was = late; late = false; return was; }
+    boolean takeLate() {
+        boolean was = late;
+        late = false;
+        return was;
+    }
 
     /** The last entry that was passed over since this was asked, for it had been delivered before; or -1. */
     long takePassedOver() {
@@ -147,10 +156,16 @@ boolean takeLate() { boolean was = late; late = false; return was; }
     }
 
     /** The commit timestamp of the first entry that waits for the merge. */
-long nextTimestamp() { return nextTimestamp; }
+    long nextTimestamp() {
+        return nextTimestamp;
+    }
 
-/** Takes that entry. */
-Entry poll() { Entry next = merging.poll(); nextTimestamp = merging.isEmpty() ? NOTHING : merging.peek().timestamp; return next; }
+    /** Takes that entry. */
+    Entry poll() {
+        Entry next = merging.poll();
+        nextTimestamp = merging.isEmpty() ? NOTHING : merging.peek().timestamp;
+        return next;
+    }
 
     /** An entry is released: it follows on the last, unless what lies between could only be had from the snapshot, up to a time. */
     void merges(Entry entry, long snapshotThrough, Crossbar by) {
@@ -160,24 +175,32 @@ Entry poll() { Entry next = merging.poll(); nextTimestamp = merging.isEmpty() ? 
     }
 
     /** Notes how far a replica's log is on disk under an epoch. */
-    void reported(int member, long under, long last) { if (under == epoch && last <= Math.min(certain, quorumThrough) && allCurrent) { return; // No quorum comes further by that, and nobody would ask it for entries.
- }
+    void reported(int member, long under, long last) {
+        if (under == epoch && last <= Math.min(certain, quorumThrough) && allCurrent) {
+            return; // No quorum comes further by that, and nobody would ask it for entries.
+        }
         if (under < reportedEpoch[member] || under == reportedEpoch[member] && last <= reportedLast[member]) {
             return;
         }
-        boolean anew = under > reportedEpoch[member]; reportedLast[member] = last;
+        boolean anew = under > reportedEpoch[member];
+        reportedLast[member] = last;
         reportedEpoch[member] = under;
         if (under > epoch) {
             epoch = under;
             Arrays.fill(window, null);
         }
-        if (anew) { allCurrent = following() == reportedEpoch.length; } quorumThrough = heldByQuorum();
+        if (anew) {
+            allCurrent = following() == reportedEpoch.length;
+        }
+        quorumThrough = heldByQuorum();
     }
 
     /** Whether it lacks nothing, and has from a quorum all that a replica has of the newest log. */
-boolean knows( long under, long last) { return last <= Math.min(certain, quorumThrough) && under == epoch && allCurrent && !hungry(); }
+    boolean knows(long under, long last) {
+        return last <= Math.min(certain, quorumThrough) && under == epoch && allCurrent && !hungry();
+    }
 
-/** Keeps the body of an entry that a replica holds under an epoch. */
+    /** Keeps the body of an entry that a replica holds under an epoch. */
     void offer(Entry entry, long under) {
         if (under != epoch || certain < 0 || entry.sequence <= certain) {
             return;
@@ -235,7 +258,10 @@ boolean knows( long under, long last) { return last <= Math.min(certain, quorumT
     static long kthLargest(long[] values, int count, int k, long none) {
         if (count < k) {
             return none;
-        } if (count == 3 && k == 2) { return Math.max(Math.min(values[0], values[1]), Math.min(Math.max(values[0], values[1]), values[2])); }
+        }
+        if (count == 3 && k == 2) {
+            return Math.max(Math.min(values[0], values[1]), Math.min(Math.max(values[0], values[1]), values[2]));
+        }
         for (int i = 1; i < count; i++) {
             long value = values[i];
             int j = Math.min(i, k) - 1; // Only the first k are kept in order.
@@ -268,7 +294,8 @@ boolean knows( long under, long last) { return last <= Math.min(certain, quorumT
                 passed = entry.timestamp;
             }
             if (entry.timestamp > deliveredThrough) {
-                nextTimestamp = merging.isEmpty() ? entry.timestamp : nextTimestamp; merging.add(entry);
+                nextTimestamp = merging.isEmpty() ? entry.timestamp : nextTimestamp;
+                merging.add(entry);
             } else {
                 passedOver = certain;
             }
@@ -333,7 +360,11 @@ boolean knows( long under, long last) { return last <= Math.min(certain, quorumT
         if (under < promiseEpoch || floor <= newestFloor) {
             return false;
         }
-        newestFloor = floor; if (promiseCount == 0 && afterSequence <= certain) { dueFloor = floor; return true; }
+        newestFloor = floor;
+        if (promiseCount == 0 && afterSequence <= certain) {
+            dueFloor = floor;
+            return true;
+        }
         if (promiseCount == promiseAfter.length) {
             growPromises();
         }
@@ -343,7 +374,9 @@ boolean knows( long under, long last) { return last <= Math.min(certain, quorumT
         return true;
     }
 
-    private void takePromises() { passed = Math.max(passed, dueFloor); dueFloor = 0;
+    private void takePromises() {
+        passed = Math.max(passed, dueFloor);
+        dueFloor = 0;
         while (promiseCount > 0 && promiseAfter[promiseHead] <= certain) {
             passed = Math.max(passed, promiseFloor[promiseHead]);
             promiseHead = (promiseHead + 1) & (promiseAfter.length - 1);

@@ -18,13 +18,16 @@ final class JournalMessages {
         /** The replica away from the leader that hands it on to the others and collects their answers; null: the leader does. */
         Journal head;
 
-static Append of(Adjudicator leader, long epoch, long settled, Entry entry, Entry[] more, Journal head) { Append message = leader.world().message(Kinds.APPEND, Append::new);
+        static Append of(Adjudicator leader, long epoch, long settled, Entry entry, Entry[] more, Journal head) {
+            Append message = leader.world().message(Kinds.APPEND, Append::new);
             message.leader = leader;
             message.epoch = epoch;
             message.settled = settled;
             message.entry = entry;
             message.more = more;
-            message.head = head; return message; }
+            message.head = head;
+            return message;
+        }
 
         Append copy() {
             return Append.of(leader, epoch, settled, entry, more, head);
@@ -67,10 +70,13 @@ static Append of(Adjudicator leader, long epoch, long settled, Entry entry, Entr
         private long epoch;
         private long through;
 
-static Appended of(Journal by, int member, long epoch, long through) { Appended message = by.world().message(Kinds.APPENDED, Appended::new);
+        static Appended of(Journal by, int member, long epoch, long through) {
+            Appended message = by.world().message(Kinds.APPENDED, Appended::new);
             message.member = member;
             message.epoch = epoch;
-            message.through = through; return message; }
+            message.through = through;
+            return message;
+        }
 
         @Override
         protected void deliver() {
@@ -145,8 +151,9 @@ static Appended of(Journal by, int member, long epoch, long through) { Appended 
 
         LossCounts losses;
 
-static KeepAlive of(
-                Adjudicator leader, long epoch, long settled, long sentAt, long lease, boolean lowers, boolean mutual) { KeepAlive message = leader.world().message(Kinds.KEEP_ALIVE, KeepAlive::new);
+        static KeepAlive of(
+                Adjudicator leader, long epoch, long settled, long sentAt, long lease, boolean lowers, boolean mutual) {
+            KeepAlive message = leader.world().message(Kinds.KEEP_ALIVE, KeepAlive::new);
             message.leader = leader;
             message.epoch = epoch;
             message.settled = settled;
@@ -154,7 +161,9 @@ static KeepAlive of(
             message.lease = lease;
             message.lowers = lowers;
             message.mutual = mutual;
-            message.losses = leader.election.losses(); return message; }
+            message.losses = leader.election.losses();
+            return message;
+        }
 
         @Override
         protected void deliver() {
@@ -197,7 +206,8 @@ static KeepAlive of(
         long membershipEpoch;
 
         /** {@code granted}: up to when it grants a lease now, or -1. */
-static KeepAliveDone of(Journal by, KeepAlive question, long granted) { KeepAliveDone message = by.world().message(Kinds.KEEP_ALIVE_DONE, KeepAliveDone::new);
+        static KeepAliveDone of(Journal by, KeepAlive question, long granted) {
+            KeepAliveDone message = by.world().message(Kinds.KEEP_ALIVE_DONE, KeepAliveDone::new);
             message.member = by.member;
             message.epoch = question.epoch;
             message.sentAt = question.sentAt;
@@ -206,7 +216,9 @@ static KeepAliveDone of(Journal by, KeepAlive question, long granted) { KeepAliv
             message.granted = granted;
             message.lowered = question.lowers;
             message.learner = by.learner();
-            message.membershipEpoch = by.membership().epoch(); return message; }
+            message.membershipEpoch = by.membership().epoch();
+            return message;
+        }
 
         @Override
         protected void deliver() {
@@ -241,13 +253,16 @@ static KeepAliveDone of(Journal by, KeepAlive question, long granted) { KeepAliv
         long floor;
         long index;
 
-static Promise of(Adjudicator leader, long epoch, long settled, long afterSequence, long floor, long index) { Promise message = leader.world().message(Kinds.PROMISE, Promise::new);
+        static Promise of(Adjudicator leader, long epoch, long settled, long afterSequence, long floor, long index) {
+            Promise message = leader.world().message(Kinds.PROMISE, Promise::new);
             message.leader = leader;
             message.epoch = epoch;
             message.settled = settled;
             message.afterSequence = afterSequence;
             message.floor = floor;
-            message.index = index; return message; }
+            message.index = index;
+            return message;
+        }
 
         @Override
         protected void deliver() {

@@ -1,11 +1,11 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.kernel.Divisor;
-import dsqlsim.architecture.dsql.EntryPage.Entries;
 import dsqlsim.architecture.ClientSites;
 import dsqlsim.architecture.Injections;
+import dsqlsim.architecture.dsql.EntryPage.Entries;
 import dsqlsim.architecture.dsql.MembershipMessages.Membership;
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.Divisor;
 import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +21,9 @@ final class Layout {
     final Geography geography;
     final int shards;
     final int partitions;
-    final Config config; private final Divisor byShards; private final Divisor byPartitions;
+    final Config config;
+    private final Divisor byShards;
+    private final Divisor byPartitions;
     /** How many regions have endpoints and storage: all full ones, or only the first in the design for one region. */
     final int fullRegions;
 
@@ -53,7 +55,8 @@ final class Layout {
     final LocalKnowledge known = new LocalKnowledge(this);
     final Evidence evidence = new Evidence(this);
 
-    final Entries entries = new Entries(this); final Injections injections = new Injections();
+    final Entries entries = new Entries(this);
+    final Injections injections = new Injections();
     /** How long a client holds a silent connection for alive, in nanoseconds. */
     long connectionTimeout;
 
@@ -61,7 +64,9 @@ final class Layout {
         this.geography = geography;
         this.config = config;
         this.shards = shards;
-        this.partitions = partitions; byShards = new Divisor(shards); byPartitions = new Divisor(partitions);
+        this.partitions = partitions;
+        byShards = new Divisor(shards);
+        byPartitions = new Divisor(partitions);
         fullRegions = config.multiRegion ? geography.fullRegions() : 1;
         int full = fullRegions;
         journals = new Journal[shards][0];

@@ -325,15 +325,17 @@ final class Leader {
 
     /** Appends a decided transaction; durable once a quorum of replicas holds it. */
     Entry append(Certify request, long timestamp) {
-        Entry entry = self.layout().entries.create(
-                self.shard,
-                epoch,
-                log.last() + 1,
-                timestamp,
-                request.attempt,
-                request.rows,
-                request.locks,
-                request.shards);
+        Entry entry = self.layout()
+                .entries
+                .create(
+                        self.shard,
+                        epoch,
+                        log.last() + 1,
+                        timestamp,
+                        request.attempt,
+                        request.rows,
+                        request.locks,
+                        request.shards);
         self.rule(deciding(), "appends-while-it-serves");
         self.rule(self.clock.usable(), "appends-by-a-usable-clock");
         self.atLeast(timestamp, floor + 1, "appends-above-its-floor");

@@ -7,101 +7,154 @@ import dsqlsim.kernel.LongQueue;
  * are in the snapshot. It knows the true time at which each is on disk here.
  */
 final class Log {
-private final EntryQueue entries;
-/** When the newest entries are on disk, in their order; all before them are from {@link #restPersistedAt} on. */
-private final LongQueue persistedAt;
-private final long restPersistedAt;
-/** From then on all are on disk. */
-private long allPersistedAt;
-private long droppedThrough = -1;
-private long lastTimestamp = -1;
+    private final EntryQueue entries;
+    /** When the newest entries are on disk, in their order; all before them are from {@link #restPersistedAt} on. */
+    private final LongQueue persistedAt;
 
-Log() {
- entries = new EntryQueue();
- persistedAt = new LongQueue();
- restPersistedAt = 0;
-}
+    private final long restPersistedAt;
+    /** From then on all are on disk. */
+    private long allPersistedAt;
 
-private Log(Log other, LongQueue persistedAt, long restPersistedAt, long allPersistedAt) {
- this.entries = other.entries.copy();
- this.droppedThrough = other.droppedThrough;
- this.lastTimestamp = other.lastTimestamp;
- this.persistedAt = persistedAt;
- this.restPersistedAt = restPersistedAt;
- this.allPersistedAt = allPersistedAt;
-}
+    private long droppedThrough = -1;
+    private long lastTimestamp = -1;
 
-/** Sequence number of the oldest entry kept. */
-long first() { return entries.first(); }
+    Log() {
+        entries = new EntryQueue();
+        persistedAt = new LongQueue();
+        restPersistedAt = 0;
+    }
 
-/** Sequence number of the newest entry; one less than {@link #first} when empty. */
-long last() { return entries.last(); }
+    private Log(Log other, LongQueue persistedAt, long restPersistedAt, long allPersistedAt) {
+        this.entries = other.entries.copy();
+        this.droppedThrough = other.droppedThrough;
+        this.lastTimestamp = other.lastTimestamp;
+        this.persistedAt = persistedAt;
+        this.restPersistedAt = restPersistedAt;
+        this.allPersistedAt = allPersistedAt;
+    }
 
-long lastTimestamp() { return lastTimestamp; }
+    /** Sequence number of the oldest entry kept. */
+    long first() {
+        return entries.first();
+    }
 
-/** Over how much time the entries after a sequence number were committed, in nanoseconds. */
-long spanAfter(long sequence) { return sequence >= last() ? 0 : lastTimestamp - timestamp(Math.max(first(), sequence + 1)); }
+    /** Sequence number of the newest entry; one less than {@link #first} when empty. */
+    long last() {
+        return entries.last();
+    }
 
-boolean holds(long sequence) { return sequence >= first() && sequence <= last(); }
+    long lastTimestamp() {
+        return lastTimestamp;
+    }
 
-/** Whether it holds an entry, or has dropped what was at its place. */
-boolean has(Entry entry) { return entry.sequence < first() || entry.sequence <= last() && entries.isAt(entry.sequence, entry); }
+    /** Over how much time the entries after a sequence number were committed, in nanoseconds. */
+    long spanAfter(long sequence) {
+        return sequence >= last() ? 0 : lastTimestamp - timestamp(Math.max(first(), sequence + 1));
+    }
 
-Entry at(long sequence) { return entries.at(sequence); }
+    boolean holds(long sequence) {
+        return sequence >= first() && sequence <= last();
+    }
 
-long timestamp(long sequence) { return entries.timestamp(sequence); }
+    /** Whether it holds an entry, or has dropped what was at its place. */
+    boolean has(Entry entry) {
+        return entry.sequence < first() || entry.sequence <= last() && entries.isAt(entry.sequence, entry);
+    }
 
-long attempt(long sequence) { return entries.attempt(sequence); }
+    Entry at(long sequence) {
+        return entries.at(sequence);
+    }
 
-void append(Entry entry, long persisted) {
- entries.add(entry);
- lastTimestamp = entry.timestamp;
- persistedAt.add(persisted);
- allPersistedAt = Math.max(allPersistedAt, persisted);
-}
+    long timestamp(long sequence) {
+        return entries.timestamp(sequence);
+    }
 
-/** The newest sequence number that is on disk at a time. */
-long persistedThrough(long time) { return time >= allPersistedAt ? last() : last() - notPersistedAt(time); }
+    long attempt(long sequence) {
+        return entries.attempt(sequence);
+    }
 
-/** Whether all up to a sequence number is on disk at a time. */
-boolean isPersisted(long sequence, long time) { if (time >= allPersistedAt) { return sequence <= last(); }
- long position = persistedAt.end() - 1 - (last() - sequence);
- return sequence <= last() && (position < persistedAt.first() ? restPersistedAt : persistedAt.get(position)) <= time || persistedThrough(time) >= sequence;
-}
+    void append(Entry entry, long persisted) {
+        entries.add(entry);
+        lastTimestamp = entry.timestamp;
+        persistedAt.add(persisted);
+        allPersistedAt = Math.max(allPersistedAt, persisted);
+    }
 
-private long notPersistedAt(long time) {
- int count = 0;
- while (count < dated() && persistedAt.get(persistedAt.end() - 1 - count) > time) { count++; }
- return count == dated() && restPersistedAt > time ? entries.size() : count;
-}
+    /** The newest sequence number that is on disk at a time. */
+    long persistedThrough(long time) {
+        return time >= allPersistedAt ? last() : last() - notPersistedAt(time);
+    }
 
-/** Of how many entries it knows when they are on disk. */
-private long dated() { return persistedAt.end() - persistedAt.first(); }
+    /** Whether all up to a sequence number is on disk at a time. */
+    boolean isPersisted(long sequence, long time) {
+        if (time >= allPersistedAt) {
+            return sequence <= last();
+        }
+        long position = persistedAt.end() - 1 - (last() - sequence);
+        return sequence <= last()
+                        && (position < persistedAt.first() ? restPersistedAt : persistedAt.get(position)) <= time
+                || persistedThrough(time) >= sequence;
+    }
 
-void cutAfter(long sequence) {
- long before = last();
- entries.cutAfter(sequence);
- persistedAt.dropLast((int) Math.min(dated(), before - last()));
- lastTimestamp = entries.size() == 0 ? -1 : timestamp(last());
-}
+    private long notPersistedAt(long time) {
+        int count = 0;
+        while (count < dated() && persistedAt.get(persistedAt.end() - 1 - count) > time) {
+            count++;
+        }
+        return count == dated() && restPersistedAt > time ? entries.size() : count;
+    }
 
-/** Drops entries committed at or before a timestamp, up to a sequence number that is on disk, but for the newest. */
-void dropUpTo(long timestamp, long sequence) {
- while (entries.size() > 1 && first() <= sequence && entries.firstTimestamp() <= timestamp) { droppedThrough = entries.dropFirst(); }
- persistedAt.dropFirst((int) Math.max(0, dated() - Math.max(1, last() - sequence)));
-}
+    /** Of how many entries it knows when they are on disk. */
+    private long dated() {
+        return persistedAt.end() - persistedAt.first();
+    }
 
-/** The commit timestamp up to which entries have been dropped, or -1. */
-long droppedThrough() { return droppedThrough; }
+    void cutAfter(long sequence) {
+        long before = last();
+        entries.cutAfter(sequence);
+        persistedAt.dropLast((int) Math.min(dated(), before - last()));
+        lastTimestamp = entries.size() == 0 ? -1 : timestamp(last());
+    }
 
-/** The first sequence number after a commit timestamp; one more than {@link #last} when there is none. */
-long firstAfter(long timestamp) { long low = first(); long high = last() + 1; while (low < high) { long middle = (low + high) >>> 1; if (timestamp(middle) > timestamp) { high = middle; } else { low = middle + 1; } } return low; }
+    /** Drops entries committed at or before a timestamp, up to a sequence number that is on disk, but for the newest. */
+    void dropUpTo(long timestamp, long sequence) {
+        while (entries.size() > 1 && first() <= sequence && entries.firstTimestamp() <= timestamp) {
+            droppedThrough = entries.dropFirst();
+        }
+        persistedAt.dropFirst((int) Math.max(0, dated() - Math.max(1, last() - sequence)));
+    }
 
-/** The entries from a sequence number to another, both included, but for those that have been dropped. */
-Entry[] slice(long from, long to) { return entries.slice(Math.max(from, first()), to); }
+    /** The commit timestamp up to which entries have been dropped, or -1. */
+    long droppedThrough() {
+        return droppedThrough;
+    }
 
-Log copy() { return new Log(this, persistedAt.copy(), restPersistedAt, allPersistedAt); }
+    /** The first sequence number after a commit timestamp; one more than {@link #last} when there is none. */
+    long firstAfter(long timestamp) {
+        long low = first();
+        long high = last() + 1;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (timestamp(middle) > timestamp) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
 
-/** A copy whose entries are all on disk from a time on. */
-Log copyPersisted(long time) { return new Log(this, new LongQueue(), time, time); }
+    /** The entries from a sequence number to another, both included, but for those that have been dropped. */
+    Entry[] slice(long from, long to) {
+        return entries.slice(Math.max(from, first()), to);
+    }
+
+    Log copy() {
+        return new Log(this, persistedAt.copy(), restPersistedAt, allPersistedAt);
+    }
+
+    /** A copy whose entries are all on disk from a time on. */
+    Log copyPersisted(long time) {
+        return new Log(this, new LongQueue(), time, time);
+    }
 }

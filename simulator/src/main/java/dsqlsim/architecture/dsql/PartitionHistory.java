@@ -40,9 +40,11 @@ final class PartitionHistory {
     }
 
     /** When a row was committed last, or 0. */
-long lastCommitOf(int row) { return rows.lastCommitOf(layout.indexInPartition(row)); }
+    long lastCommitOf(int row) {
+        return rows.lastCommitOf(layout.indexInPartition(row));
+    }
 
-/** A replica's view before any entry. */
+    /** A replica's view before any entry. */
     ReplicaPosition begin() {
         return new ReplicaPosition(this, first);
     }
@@ -111,9 +113,11 @@ long lastCommitOf(int row) { return rows.lastCommitOf(layout.indexInPartition(ro
         }
 
         /** The history that it reads. */
-PartitionHistory history() { return history; }
+        PartitionHistory history() {
+            return history;
+        }
 
-/** Whether no version has been let go that a read as of a timestamp needs. */
+        /** Whether no version has been let go that a read as of a timestamp needs. */
         boolean keeps(long timestamp) {
             return history.rows.keeps(timestamp);
         }

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.world.Join;
 import dsqlsim.architecture.ClientMessages.ServerEnd;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
@@ -15,6 +14,7 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Version;
+import dsqlsim.world.Join;
 import dsqlsim.world.World;
 
 /** One query processor, lent to one connection. */
@@ -28,9 +28,8 @@ final class Session implements ServerEnd {
 
     final Connection connection;
     final ClientSite site;
-/** The reads of the running statement. */
-final Join reads;
-
+    /** The reads of the running statement. */
+    final Join reads;
 
     private final Config config;
     private final Layout layout;
@@ -73,7 +72,8 @@ final Join reads;
         this.config = host.config;
         this.layout = host.layout;
         this.world = host.world();
-        this.commit = new Commit(this); this.reads = new Join(world);
+        this.commit = new Commit(this);
+        this.reads = new Join(world);
         this.closesAt = world.now() + Math.min(config.connectionMaxAge, Long.MAX_VALUE - world.now());
     }
 
@@ -258,7 +258,8 @@ final Join reads;
         if (missing == 0) {
             finishStatement();
         } else if (host.readLane != null) {
-            host.readLane.start(readTimeout); reads.expect(missing, config.readTimeout);
+            host.readLane.start(readTimeout);
+            reads.expect(missing, config.readTimeout);
         }
     }
 
@@ -347,7 +348,8 @@ final Join reads;
         }
         host.rule(past || host.clock.usable(), "shows-by-a-usable-clock");
         host.rule(past || newestRead < host.clock.earliest(), "shows-what-is-past");
-        for (int i = plan.from(statement), to = plan.to(statement); i < to; i++) { Version shown = attempt.read[i];
+        for (int i = plan.from(statement), to = plan.to(statement); i < to; i++) {
+            Version shown = attempt.read[i];
             host.rule(answered[i] && (shown == null || shown.timestamp <= newestRead), "waits-for-every-row");
         }
         host.rule(newestRead < world.now() || misled || host.clock.error() > 0, "shows-nothing-that-is-to-come");

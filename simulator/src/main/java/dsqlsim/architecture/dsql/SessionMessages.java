@@ -1,6 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.world.World;
 import dsqlsim.architecture.ClientMessages.Answer;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientMessages.Question;
@@ -11,6 +10,7 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Version;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
+import dsqlsim.world.World;
 
 /** Messages between a client, its query processor and storage, in the order of a transaction, and the alarms of a session. */
 final class SessionMessages {
@@ -18,8 +18,11 @@ final class SessionMessages {
 
     /** A client asks something of its query processor. */
     static final class Ask extends Question<QueryProcessor, Session> {
-static Ask of(Session session, Attempt attempt, ClientRequest what, int statement) { Ask message = session.host.world().message(Kinds.STATEMENT, Ask::new);
-            message.set(session, attempt, what, statement); return message; }
+        static Ask of(Session session, Attempt attempt, ClientRequest what, int statement) {
+            Ask message = session.host.world().message(Kinds.STATEMENT, Ask::new);
+            message.set(session, attempt, what, statement);
+            return message;
+        }
 
         @Override
         protected void deliver() {
@@ -44,9 +47,12 @@ static Ask of(Session session, Attempt attempt, ClientRequest what, int statemen
 
     /** A query processor answers its client. */
     static final class Reply extends Answer<ClientSite, Session> {
-static Reply of(Session session, Attempt attempt, int what, int statement) { Reply message = session.host.world().message(Kinds.STATEMENT_DONE, Reply::new);
+        static Reply of(Session session, Attempt attempt, int what, int statement) {
+            Reply message = session.host.world().message(Kinds.STATEMENT_DONE, Reply::new);
             message.set(session, attempt, what, statement);
-            message.start = session.start(); return message; }
+            message.start = session.start();
+            return message;
+        }
 
         boolean leavesOpen() {
             return what == UNKNOWN;
@@ -69,21 +75,33 @@ static Reply of(Session session, Attempt attempt, int what, int statement) { Rep
         boolean elsewhere;
         boolean tooOld;
 
-static ReadDone of(StorageReplica.Read read, StorageReplica by, Version version, boolean elsewhere, boolean tooOld) { ReadDone message = by.world().message(Kinds.READ_DONE, ReadDone::new);
-            message.session = read.session; message.serial = read.serial; message.attempt = read.attempt; message.index = read.index; message.round = read.round;
+        static ReadDone of(
+                StorageReplica.Read read, StorageReplica by, Version version, boolean elsewhere, boolean tooOld) {
+            ReadDone message = by.world().message(Kinds.READ_DONE, ReadDone::new);
+            message.session = read.session;
+            message.serial = read.serial;
+            message.attempt = read.attempt;
+            message.index = read.index;
+            message.round = read.round;
             message.version = version;
             message.elsewhere = elsewhere;
-            message.tooOld = tooOld; return message; }
+            message.tooOld = tooOld;
+            return message;
+        }
 
         @Override
         protected void deliver() {
             session.onRead(this);
         }
 
-@Override
-protected void schedule(World world, long arrival) {
- if (serial == session.serial() && !elsewhere && !tooOld) { session.reads.schedule(this, arrival); } else { super.schedule(world, arrival); }
-}
+        @Override
+        protected void schedule(World world, long arrival) {
+            if (serial == session.serial() && !elsewhere && !tooOld) {
+                session.reads.schedule(this, arrival);
+            } else {
+                super.schedule(world, arrival);
+            }
+        }
 
         @Override
         protected void describe(Subject subject) {

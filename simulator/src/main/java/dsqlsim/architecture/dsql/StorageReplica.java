@@ -93,9 +93,11 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     }
 
     @Override
-public Object table() { return rows.history(); }
+    public Object table() {
+        return rows.history();
+    }
 
-// ---- the stream
+    // ---- the stream
 
     @Override
     public void onRelease(Crossbar crossbar, long after, long upTo, Entry[] entries) {
@@ -179,7 +181,8 @@ public Object table() { return rows.history(); }
             answer(m, read(m), false);
         } else {
             m.order = arrivals++;
-            m.retain(); parked.add(m);
+            m.retain();
+            parked.add(m);
         }
     }
 
@@ -332,14 +335,17 @@ public Object table() { return rows.history(); }
         private long arrivedAt;
         private long order;
 
-static Read of(Session session, long serial, long attempt, int index, int row, long start, int round) { Read message = session.host.world().message(Kinds.READ, Read::new);
+        static Read of(Session session, long serial, long attempt, int index, int row, long start, int round) {
+            Read message = session.host.world().message(Kinds.READ, Read::new);
             message.session = session;
             message.serial = serial;
             message.attempt = attempt;
             message.index = index;
             message.row = row;
             message.start = start;
-            message.round = round; return message; }
+            message.round = round;
+            return message;
+        }
 
         @Override
         protected void deliver() {

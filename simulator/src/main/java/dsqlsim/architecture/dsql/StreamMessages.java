@@ -1,6 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.world.World;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
 import dsqlsim.architecture.dsql.JournalMessages.Promise;
 import dsqlsim.architecture.dsql.MembershipMessages.Membership;
@@ -8,6 +7,7 @@ import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
+import dsqlsim.world.World;
 
 /**
  * Messages of the merged stream: journals report to crossbars, which release to storage and adjudicators. Each says what its sender knows of the
@@ -26,14 +26,17 @@ final class StreamMessages {
         Membership membership;
         private Crossbar[] group;
 
-static Report of(Journal journal, long epoch, long last, Entry entry, Entry[] more, Crossbar[] group) { Report message = journal.world().message(Kinds.REPORT, Report::new);
+        static Report of(Journal journal, long epoch, long last, Entry entry, Entry[] more, Crossbar[] group) {
+            Report message = journal.world().message(Kinds.REPORT, Report::new);
             message.journal = journal;
             message.epoch = epoch;
             message.last = last;
             message.entry = entry;
             message.more = more;
             message.membership = journal.membership();
-            message.group = group; return message; }
+            message.group = group;
+            return message;
+        }
 
         @Override
         protected void deliver() {
@@ -49,13 +52,25 @@ static Report of(Journal journal, long epoch, long last, Entry entry, Entry[] mo
             }
         }
 
-/** The report of a replica that comes after a quorum's changes nothing, whenever it arrives. */
-@Override
-protected void schedule(World world, long arrival) {
- if (isOldNews() && arrival < world.quietUntil() && world.simulation().mayRunAhead(arrival)) { world.simulation().ahead(arrival, this); } else { super.schedule(world, arrival); }
-}
+        /** The report of a replica that comes after a quorum's changes nothing, whenever it arrives. */
+        @Override
+        protected void schedule(World world, long arrival) {
+            if (isOldNews()
+                    && arrival < world.quietUntil()
+                    && world.simulation().mayRunAhead(arrival)) {
+                world.simulation().ahead(arrival, this);
+            } else {
+                super.schedule(world, arrival);
+            }
+        }
 
-private boolean isOldNews() { boolean old = to.knows(this); for (int i = 0; old && group != null && i < group.length; i++) { old = group[i].knows(this); } return old; }
+        private boolean isOldNews() {
+            boolean old = to.knows(this);
+            for (int i = 0; old && group != null && i < group.length; i++) {
+                old = group[i].knows(this);
+            }
+            return old;
+        }
 
         @Override
         protected void describe(Subject subject) {
@@ -90,12 +105,19 @@ private boolean isOldNews() { boolean old = to.knows(this); for (int i = 0; old 
         Membership membership;
         private Crossbar[] group;
 
-static PromiseReport of(Promise promise, Journal journal, long through, Crossbar[] group) { PromiseReport message = journal.world().message(Kinds.PROMISE_REPORT, PromiseReport::new);
-            message.leader = promise.leader;message.epoch = promise.epoch;message.afterSequence = promise.afterSequence;message.floor = promise.floor;message.index = promise.index;
+        static PromiseReport of(Promise promise, Journal journal, long through, Crossbar[] group) {
+            PromiseReport message = journal.world().message(Kinds.PROMISE_REPORT, PromiseReport::new);
+            message.leader = promise.leader;
+            message.epoch = promise.epoch;
+            message.afterSequence = promise.afterSequence;
+            message.floor = promise.floor;
+            message.index = promise.index;
             message.journal = journal;
             message.through = through;
             message.membership = journal.membership();
-            message.group = group; return message; }
+            message.group = group;
+            return message;
+        }
 
         @Override
         protected void deliver() {
@@ -211,17 +233,33 @@ static PromiseReport of(Promise promise, Journal journal, long through, Crossbar
 
     /** Part of the merged stream on its way to the zone's subscribers. */
     static final class Release extends Event {
-        private final Crossbar crossbar; private int incarnation; Membership membership; long after; long upTo; Entry[] entries;
+        private final Crossbar crossbar;
+        private int incarnation;
+        Membership membership;
+        long after;
+        long upTo;
+        Entry[] entries;
 
-Release(Crossbar crossbar) { this.crossbar = crossbar; }
+        Release(Crossbar crossbar) {
+            this.crossbar = crossbar;
+        }
 
-static Release of(Crossbar crossbar, long after, long upTo, Entry[] entries) { Release release = crossbar.releases.take(); release.incarnation = crossbar.incarnation(); release.membership = crossbar.membership(); release.after = after; release.upTo = upTo; release.entries = entries; return release; }
+        static Release of(Crossbar crossbar, long after, long upTo, Entry[] entries) {
+            Release release = crossbar.releases.take();
+            release.incarnation = crossbar.incarnation();
+            release.membership = crossbar.membership();
+            release.after = after;
+            release.upTo = upTo;
+            release.entries = entries;
+            return release;
+        }
 
         @Override
         protected void fire() {
             if (crossbar.incarnation() == incarnation) {
                 crossbar.arrive(this);
-            } crossbar.releases.giveBack(this);
+            }
+            crossbar.releases.giveBack(this);
         }
 
         @Override
