@@ -1,5 +1,6 @@
 package dsqlsim.check;
 
+import dsqlsim.kernel.LongQueue;
 import dsqlsim.kernel.RowTable;
 
 /**
@@ -20,26 +21,14 @@ final class LastReads {
     private long span = 1;
     private long since;
 
-    /** A ring of the reads that are not sorted in: start timestamp, what was seen, and the row. */
-    private long[] unsorted = new long[64 * FIELDS];
-
-    private int head;
-    private int tail;
+    /** The reads that are not sorted in: start timestamp, what was seen, and the row. */
+    private final LongQueue unsorted = new LongQueue();
     private long highest;
 
     /** A row was read; {@code saw} is the commit timestamp of the version, 0 for the row's first state. */
     void read(int row, long start, long saw) {
         highest = Math.max(highest, start);
-        while (head != tail && unsorted[head] < start - RowHistory.KEPT_NANOS) {
-            head = next(head);
-        }
-        unsorted[tail] = start;
-        unsorted[tail + SAW] = saw;
-        unsorted[tail + ROW] = row;
-        tail = next(tail);
-        if (tail == head) {
-            grow();
-        }
+        while (!unsorted.isEmpty() && oldest(0) < start - RowHistory.KEPT_NANOS) { unsorted.dropFirst(FIELDS); } unsorted.add(start); unsorted.add(saw); unsorted.add(row);
     }
 
     /** True if the last read of a row should have seen a commit, and saw something older. */
@@ -49,8 +38,7 @@ final class LastReads {
 
     /** The highest start timestamp at which a row was read; 0 before the first read, and when it was long ago. */
     long at(int row) {
-        for (; head != tail; head = next(head)) {
-            sortIn((int) unsorted[head + ROW], unsorted[head], unsorted[head + SAW]);
+        for (; !unsorted.isEmpty(); unsorted.dropFirst(FIELDS)) { sortIn((int) oldest(ROW), oldest(0), oldest(SAW));
         }
         return byRow.get(row);
     }
@@ -74,16 +62,5 @@ final class LastReads {
         }
     }
 
-    private int next(int place) {
-        return place + FIELDS == unsorted.length ? 0 : place + FIELDS;
-    }
-
-    private void grow() {
-        long[] wider = new long[2 * unsorted.length];
-        System.arraycopy(unsorted, head, wider, 0, unsorted.length - head);
-        System.arraycopy(unsorted, 0, wider, unsorted.length - head, head);
-        head = 0;
-        tail = unsorted.length;
-        unsorted = wider;
-    }
+    private long oldest(int field) { return unsorted.get(unsorted.first() + field); }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.check;
 
+import dsqlsim.kernel.LongQueue;
 import dsqlsim.kernel.RowTable;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
@@ -30,7 +31,7 @@ final class RowHistory {
     private final RowTable newest = new RowTable(1);
 
     private final CommittedVersions versions = new CommittedVersions();
-    private final IntQueue replaced = new IntQueue();
+    private final LongQueue replaced = new LongQueue();
     private final int[] expected = new int[TOGETHER];
     private final int[] fetched = new int[TOGETHER];
     private int expectedCount;
@@ -238,12 +239,12 @@ final class RowHistory {
     /** Gives back versions that were replaced long ago. */
     private void expire(long now) {
         for (int i = 0; i < 2 && !replaced.isEmpty(); i++) {
-            int node = replaced.first();
+            int node = (int) replaced.get(replaced.first());
             int after = newer(node);
             if (timestamp(after) > now - KEPT_NANOS) {
                 return;
             }
-            replaced.remove();
+            replaced.dropFirst(1);
             int before = older(node);
             versions.older(after, before > NONE ? before : FORGOTTEN);
             if (before > NONE) {
@@ -253,34 +254,5 @@ final class RowHistory {
         }
     }
 
-    /** First in, first out, without boxing. */
-    static final class IntQueue {
-        private int[] ring = new int[1024];
-        private int head;
-        private int size;
-
-        boolean isEmpty() {
-            return size == 0;
-        }
-
-        void add(int value) {
-            if (size == ring.length) {
-                int[] wider = new int[2 * size];
-                System.arraycopy(ring, head, wider, 0, size - head);
-                System.arraycopy(ring, 0, wider, size - head, head);
-                ring = wider;
-                head = 0;
-            }
-            ring[head + size++ & ring.length - 1] = value;
-        }
-
-        int first() {
-            return ring[head];
-        }
-
-        void remove() {
-            head = head + 1 & ring.length - 1;
-            size--;
-        }
-    }
+    
 }

@@ -1,5 +1,6 @@
 package dsqlsim.kernel;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
@@ -13,7 +14,7 @@ public final class LongQueue {
     /** A ring, by the number of the page. */
     private long[][] pages = new long[2][];
 
-    private long[] spare;
+    private final ArrayDeque<long[]> spare = new ArrayDeque<>(1);
     private long first;
     private long end;
 
@@ -47,7 +48,7 @@ public final class LongQueue {
     /** Drops so many of the oldest. */
     public void dropFirst(int count) {
         for (long full = first | PAGE - 1; full < first + count; full += PAGE) {
-            spare = pages[page(full)];
+            spare.push(pages[page(full)]);
             pages[page(full)] = null;
         }
         first += count;
@@ -81,7 +82,6 @@ public final class LongQueue {
                 pages[page(position)] = old[page(position) & old.length - 1];
             }
         }
-        pages[page(end)] = spare == null ? new long[PAGE] : spare;
-        spare = null;
+        pages[page(end)] = spare.isEmpty() ? new long[PAGE] : spare.pop();
     }
 }

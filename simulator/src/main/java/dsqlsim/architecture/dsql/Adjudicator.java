@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.kernel.Recycler;
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
@@ -40,7 +41,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     private LongObjectMap<Certify> underCheck = new LongObjectMap<>();
 
     /** How many decisions are scheduled. */
-    private int due;
+    private int due; private final Recycler<Decide> decisions = new Recycler<>(() -> new Decide(this));
 
     /** Last commits of this shard's rows, from all journals; only a leader needs it, and makes it from {@link #followed}. */
     ConflictTable table;
@@ -363,7 +364,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         } else {
             underCheck.put(m.attempt, m);
             due++;
-            world.simulation().at(at, new Decide(this, m));
+            world.simulation().at(at, Decide.of(this, m));
         }
     }
 
@@ -429,20 +430,17 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     /** A decision that is due when the adjudicator has worked its way to it. */
     static final class Decide extends Event {
         private final Adjudicator adjudicator;
-        private final int incarnation;
-        private final Certify request;
+        private int incarnation; private Certify request;
 
-        Decide(Adjudicator adjudicator, Certify request) {
-            this.adjudicator = adjudicator;
-            this.incarnation = adjudicator.incarnation();
-            this.request = request;
-        }
+private Decide(Adjudicator adjudicator) { this.adjudicator = adjudicator; }
+
+static Decide of(Adjudicator adjudicator, Certify request) { Decide decide = adjudicator.decisions.take(); decide.incarnation = adjudicator.incarnation(); decide.request = request; return decide; }
 
         @Override
         protected void fire() {
             if (adjudicator.incarnation() == incarnation && !adjudicator.deferred(this)) {
                 adjudicator.due--;
-                adjudicator.decide(request);
+                adjudicator.decide(request); adjudicator.decisions.giveBack(this);
             }
         }
 

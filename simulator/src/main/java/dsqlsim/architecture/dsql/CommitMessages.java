@@ -74,25 +74,17 @@ final class CommitMessages {
 
         /** The rows of a shard that are written or locked. */
         int[] writtenOn(int shard, Layout layout) {
-            int[] written = Arrays.copyOf(rows, rows.length + locks.length);
+            if (locks.length == 0) { return on(shard, rows, layout); } int[] written = Arrays.copyOf(rows, rows.length + locks.length);
             System.arraycopy(locks, 0, written, rows.length, locks.length);
             return on(shard, written, layout);
         }
 
         /** The rows of a shard that are only read. */
         int[] readOn(int shard, Layout layout) {
-            return reads.length == 0 ? reads : on(shard, reads.clone(), layout);
+            return reads.length == 0 ? reads : on(shard, reads, layout);
         }
 
-        /** Keeps the rows of a shard, in the array that it is given. */
-        private static int[] on(int shard, int[] rows, Layout layout) {
-            int count = 0;
-            for (int row : rows) {
-                if (layout.shardOf(row) == shard) {
-                    rows[count++] = row;
-                }
-            }
-            return Arrays.copyOf(rows, count);
+        private static int[] on(int shard, int[] rows, Layout layout) { int count = 0; for (int row : rows) { count += layout.shardOf(row) == shard ? 1 : 0; } int[] own = new int[count]; count = 0; for (int row : rows) { if (layout.shardOf(row) == shard) { own[count++] = row; } } return own;
         }
 
         @Override
@@ -181,17 +173,16 @@ final class CommitMessages {
 
     /** The coordinator appended the transaction: the reservation becomes a commit at {@code timestamp}. */
     static final class GoAhead extends Message<Adjudicator> {
-        final long attempt;
-        final int tryNumber;
-        final long timestamp;
-        final long coordinatorEpoch;
+        long attempt;
+        int tryNumber;
+        long timestamp;
+        long coordinatorEpoch;
 
-        GoAhead(long attempt, int tryNumber, long timestamp, long coordinatorEpoch) {
-            this.attempt = attempt;
-            this.tryNumber = tryNumber;
-            this.timestamp = timestamp;
-            this.coordinatorEpoch = coordinatorEpoch;
-        }
+static GoAhead of(Adjudicator by, long attempt, int tryNumber, long timestamp, long coordinatorEpoch) { GoAhead message = by.world().message(Kinds.GO_AHEAD, GoAhead::new);
+            message.attempt = attempt;
+            message.tryNumber = tryNumber;
+            message.timestamp = timestamp;
+            message.coordinatorEpoch = coordinatorEpoch; return message; }
 
         /** The shard that coordinates the transaction. */
         int coordinator() {
@@ -223,18 +214,17 @@ final class CommitMessages {
 
     /** The coordinator abandoned a try: its reservations may go. */
     static final class ReleaseReservation extends Message<Adjudicator> {
-        final long attempt;
-        final int tryNumber;
-        final long coordinatorEpoch;
+        long attempt;
+        int tryNumber;
+        long coordinatorEpoch;
         /** The commit timestamp that some vote did not reach to: candidates of a later try start above it; -1 if that was not why. */
-        final long missed;
+        long missed;
 
-        ReleaseReservation(long attempt, int tryNumber, long coordinatorEpoch, long missed) {
-            this.attempt = attempt;
-            this.tryNumber = tryNumber;
-            this.coordinatorEpoch = coordinatorEpoch;
-            this.missed = missed;
-        }
+static ReleaseReservation of(Adjudicator by, long attempt, int tryNumber, long coordinatorEpoch, long missed) { ReleaseReservation message = by.world().message(Kinds.RELEASE_PROMISE, ReleaseReservation::new);
+            message.attempt = attempt;
+            message.tryNumber = tryNumber;
+            message.coordinatorEpoch = coordinatorEpoch;
+            message.missed = missed; return message; }
 
         /** The shard that coordinates the transaction. */
         int coordinator() {

@@ -155,11 +155,11 @@ final class Coordination {
     }
 
     private void goAhead(Adjudicator voter, long attempt, int tryNumber, long timestamp) {
-        world.send(self, voter, new GoAhead(attempt, tryNumber, timestamp, leader.epoch()));
+        world.send(self, voter, GoAhead.of(self, attempt, tryNumber, timestamp, leader.epoch()));
     }
 
     private void release(Adjudicator voter, long attempt, int tryNumber, long missed) {
-        world.send(self, voter, new ReleaseReservation(attempt, tryNumber, leader.epoch(), missed));
+        world.send(self, voter, ReleaseReservation.of(self, attempt, tryNumber, leader.epoch(), missed));
     }
 
     /** Forgets ballots of which nothing can come any more: until then a try that was abandoned stays abandoned. */
