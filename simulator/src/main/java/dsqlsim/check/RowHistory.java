@@ -34,7 +34,7 @@ final class RowHistory {
     private final LongQueue replaced = new LongQueue();
     private final int[] expected = new int[TOGETHER];
     private final int[] fetched = new int[TOGETHER];
-    private int expectedCount;
+    private int expectedCount; private long forgottenThrough = -1; private long forgottenAt;
 
     /** Keeps the compiler from leaving out {@link #prefetch}. */
     long prefetched;
@@ -200,7 +200,13 @@ final class RowHistory {
         return attempt.outcome == Outcome.COMMITTED && !attempt.plan.readOnly() && attempt.commit >= 0;
     }
 
-    /** How many versions are kept. */
+    /** The only version that is kept of a row counts as its initial state from now on. */
+void forget(int rowNumber, long now) { int node = newest(rowNumber); forgottenThrough = Math.max(forgottenThrough, timestamp(node)); forgottenAt = now; versions.giveBack(node); newest.remove(rowNumber); }
+
+/** True if an attempt may have read a version of that time before it was {@linkplain #forget forgotten}. */
+boolean mayBeForgotten(long timestamp, Attempt reader) { return timestamp <= forgottenThrough && reader.beganAt <= forgottenAt; }
+
+/** How many versions are kept. */
     int size() {
         return versions.size();
     }

@@ -1,5 +1,6 @@
 package dsqlsim.check;
 
+import dsqlsim.txn.Survivors.CopyTable;
 import dsqlsim.check.Checkers.Limits;
 import dsqlsim.check.Findings.Instant;
 import dsqlsim.txn.Survivors;
@@ -18,23 +19,21 @@ final class StorageAudit {
     private final RowHistory rows;
     private final Findings ofCopies;
     private final Findings ofAll;
-    private final long retention;
+    private final long retention; private final long age;
 
     StorageAudit(RowHistory rows, Limits limits, Findings ofCopies, Findings ofAll) {
         this.rows = rows;
         this.retention = limits.retention();
-        this.ofCopies = ofCopies;
+        this.age = limits.age(); this.ofCopies = ofCopies;
         this.ofAll = ofAll;
     }
 
     void read(List<Survivors.Copy> copies, long now) {
-        Survivors.Copy[] serving = copies.stream()
-                .filter(copy -> copy.serves() && copy.watermark() > now - retention)
-                .toArray(Survivors.Copy[]::new);
+        Survivors.Copy[] serving = serving(copies, now);
         if (serving.length == 0) {
             return;
         }
-        Survivors.Copy[] foremost = foremost(serving);
+        CopyTable[] tables = tables(serving);
         long common = Arrays.stream(serving)
                 .mapToLong(Survivors.Copy::watermark)
                 .min()
@@ -47,36 +46,39 @@ final class StorageAudit {
             }
             rows.prefetch(some);
             for (int i = 0; i < count; i++) {
-                if (!isSettled(foremost, common, some[i])) {
+                if (!isSettled(tables, common, some[i])) {
                     read(serving, some[i]);
                 }
             }
         }
     }
 
-    /** Of the copies that share a table the one that claims most. */
-    private static Survivors.Copy[] foremost(Survivors.Copy[] copies) {
-        List<Survivors.Copy> sorted = new ArrayList<>(Arrays.asList(copies));
-        sorted.sort(Comparator.comparingLong(copy -> -copy.watermark()));
-        List<Survivors.Copy> foremost = new ArrayList<>();
-        for (Survivors.Copy copy : sorted) {
-            if (foremost.stream().noneMatch(other -> other.table() == copy.table())) {
-                foremost.add(copy);
-            }
-        }
-        return foremost.toArray(Survivors.Copy[]::new);
-    }
+    /**
+ * Rows that nobody has written for longer than anything is kept, and that every copy shows as they were decided, are forgotten here
+ * and there: no transaction can tell that from their first state.
+ */
+void forgetOldRows(List<Survivors.Copy> copies, long now) {
+ long before = now - Math.min(now, Math.max(retention, age)) - RowHistory.KEPT_NANOS;
+ CopyTable[] tables = tables(serving(copies, now));
+ for (int row = rows.next(0); row >= 0 && before > 0 && tables.length > 0; row = rows.next(row + 1)) {
+  if (rows.older(rows.newest(row)) <= RowHistory.NONE && isSettled(tables, before, row)) {
+   rows.forget(row, now);
+   for (CopyTable table : tables) { if (table.has(row)) { table.forget(row); } }
+  }
+ }
+}
 
-    /** Whether a row was last written before a time that all have passed, and every table shows that: then every copy does. */
-    private boolean isSettled(Survivors.Copy[] foremost, long common, int row) {
-        int newest = rows.newest(row);
-        for (Survivors.Copy copy : foremost) {
-            if (copy.has(row) && !copy.shows(row, rows.timestamp(newest), rows.writer(newest))) {
-                return false;
-            }
-        }
-        return rows.timestamp(newest) <= common;
-    }
+private Survivors.Copy[] serving(List<Survivors.Copy> copies, long now) { return copies.stream().filter(copy -> copy.serves() && copy.watermark() > now - retention).toArray(Survivors.Copy[]::new); }
+
+private static CopyTable[] tables(Survivors.Copy[] copies) { return Arrays.stream(copies).map(Survivors.Copy::table).distinct().toArray(CopyTable[]::new); }
+
+/** Whether a row was last written by a time, and is so in every table, of which there is one: then every copy that has come so far shows it. */
+private boolean isSettled(CopyTable[] tables, long by, int row) {
+ int newest = rows.newest(row);
+ boolean found = false;
+ for (int i = 0; i < tables.length && rows.timestamp(newest) <= by; i++) { if (tables[i].has(row)) { if (!tables[i].isNewest(row, rows.timestamp(newest), rows.writer(newest))) { return false; } found = true; } }
+ return found;
+}
 
     private void read(Survivors.Copy[] serving, int row) {
         int newest = rows.newest(row);

@@ -176,7 +176,9 @@ final class SurroundingServices {
         return dnsNames.name(workload);
     }
 
-    /** True if any workload goes by DNS. */
+    boolean hasCache() { return cache != null; }
+
+/** True if any workload goes by DNS. */
     boolean hasNames() {
         return dnsNames != null;
     }

@@ -47,17 +47,21 @@ public interface Survivors {
         /** The newest version of a row at or before a timestamp; null is the row's first state. */
         Version asOf(int row, long timestamp);
 
-        /** True if that is, as of its watermark, the version that a writer committed at a time. */
-        default boolean shows(int row, long timestamp, long writer) {
-            Version version = asOf(row, watermark());
-            return version != null && version.timestamp == timestamp && version.writer == writer;
-        }
+        /** The table that it answers {@link #asOf} from, while it serves; copies of one partition may share it. */
+CopyTable table();
+}
 
-        /** The table that it answers {@link #asOf} from, while it serves: copies of one partition may share it. */
-        default Object table() {
-            return this;
-        }
-    }
+/** The versions of a partition's rows. */
+interface CopyTable {
+/** True if a row belongs to its partition. */
+boolean has(int row);
+
+/** True if the newest version of a row is that which a writer committed at a time. */
+boolean isNewest(int row, long timestamp, long writer);
+
+/** The newest version of a row counts as its first state from now on, and so takes no memory. */
+void forget(int row);
+}
 
     /** Every copy, snapshots too, that replicates a whole journal; none for designs that are not audited so. */
     default List<Copy> copies() {

@@ -123,7 +123,7 @@ final class Archive {
         }
 
         @Override
-        public Object table() {
+        public Survivors.CopyTable table() {
             return partitions[partition].history();
         }
     }

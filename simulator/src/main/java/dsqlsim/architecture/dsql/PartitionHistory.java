@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.txn.Survivors.CopyTable;
 import dsqlsim.txn.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.List;
  * <p>What a replica shows is exactly what it applied: a read looks no further than its own watermark, and versions beyond that are
  * newer.
  */
-final class PartitionHistory {
+final class PartitionHistory implements CopyTable {
     private static final int SWEEP = 4096;
 
     private final Layout layout;
@@ -39,7 +40,16 @@ final class PartitionHistory {
         this.first = first;
     }
 
-    /** When a row was committed last, or 0. */
+    @Override
+public boolean has(int row) { return layout.partitionOf(row) == partition; }
+
+@Override
+public boolean isNewest(int row, long timestamp, long writer) { return rows.isNewest(layout.indexInPartition(row), timestamp, writer); }
+
+@Override
+public void forget(int row) { rows.forget(layout.indexInPartition(row)); }
+
+/** When a row was committed last, or 0. */
     long lastCommitOf(int row) {
         return rows.lastCommitOf(layout.indexInPartition(row));
     }

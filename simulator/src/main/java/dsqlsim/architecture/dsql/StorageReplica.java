@@ -93,7 +93,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     }
 
     @Override
-    public Object table() {
+    public Survivors.CopyTable table() {
         return rows.history();
     }
 
