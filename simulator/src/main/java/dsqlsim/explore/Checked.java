@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.explore.LongerTwin.CalmerTwin;
 import dsqlsim.report.SafetyResult;
@@ -105,11 +106,7 @@ final class Checked {
         long most = Math.max(EVENTS_MAX, scenario.durationNanos() / 1_000_000_000L * EVENTS_PER_SECOND_MAX);
         Options options = Options.STANDARD
                 .observing(also == null ? watch : new Observers(watch, also))
-                .listening((number, time, kind, node) -> {
-                    if (number > most) {
-                        throw new TooManyEvents();
-                    }
-                });
+                .listening(new EventLimit(most));
         try {
             SafetyRun result = Experiment.check(scenario, architecture, scenario.seed(), options, end);
             return new Result(judge(result, watch, budget), result, watch);
@@ -166,4 +163,8 @@ final class Checked {
     private static String rule(String message) {
         return NUMBER.matcher(message).replaceAll("n");
     }
+
+/** Ends a run after so many events. */
+private record EventLimit(long after) implements EventListener { @Override
+public void fired(long number, long timeNanos, int kind, int node) { throw new TooManyEvents(); } }
 }

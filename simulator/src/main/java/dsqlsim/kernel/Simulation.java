@@ -19,11 +19,11 @@ public final class Simulation {
     private final LadderQueue far = new LadderQueue();
     private final long seed;
 
-    private EventListener listener;
+    private EventListener listener; private long listensAfter = Long.MAX_VALUE;
     private long now;
     private long horizon;
     private long aheadUntil = -1;
-    private long firedAhead;
+    
     private long sequence;
     private long pending;
     private long fired;
@@ -57,7 +57,7 @@ public final class Simulation {
 
     /** Whether an event that is due at a time may run {@link #ahead}: not past where the run halts, nor while somebody is told of each in turn. */
     public boolean mayRunAhead(long timeNanos) {
-        return timeNanos <= horizon && listener == null;
+        return timeNanos <= horizon && fired < listensAfter;
     }
 
     /**
@@ -75,7 +75,7 @@ public final class Simulation {
         now = present;
         Invariant.check(sequence == rank + 1, "an event that ran ahead scheduled another");
         aheadUntil = Math.max(aheadUntil, timeNanos);
-        firedAhead++;
+        
         return rank;
     }
 
@@ -93,10 +93,7 @@ public final class Simulation {
         return aheadUntil;
     }
 
-    /** How many of the events that have fired ran {@link #ahead}. */
-    public long firedAhead() {
-        return firedAhead;
-    }
+    
 
     /** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
     public void cancel(Event event) {
@@ -160,7 +157,7 @@ public final class Simulation {
 
     /** Names who is told of every event just before it fires; null for nobody. */
     public void onEvent(EventListener told) {
-        this.listener = told;
+        this.listener = told; listensAfter = told == null ? Long.MAX_VALUE : told.after();
     }
 
     /** How many events have fired. */
@@ -196,7 +193,7 @@ public final class Simulation {
         event.place = null;
         pending--;
         long number = ++fired;
-        if (listener != null) {
+        if (number > listensAfter) {
             listener.fired(number, now, event.kind(), event.node());
         }
         try {
@@ -211,6 +208,9 @@ public final class Simulation {
     public interface EventListener {
         /** The event with this number (1 for the first of the run) fires at {@code timeNanos}. */
         void fired(long number, long timeNanos, int kind, int node);
+
+/** It is not told of so many events at the start of a run. */
+default long after() { return 0; }
     }
 
     /** An event failed, which is a fault of the simulator itself: says which one, and with what seed to see it fail again. */

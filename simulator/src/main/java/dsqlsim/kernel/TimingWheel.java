@@ -12,6 +12,12 @@ final class TimingWheel extends WaitingEvents {
     /** So many events it passes at most to find the place of one. */
     private static final int STEPS_MAX = 8;
 
+private static final long DE_BRUIJN = 0x03F79D71B4CB0A89L;
+private static final byte[] BIT_OF = new byte[Long.SIZE];
+
+static { for (int bit = 0; bit < Long.SIZE; bit++) { BIT_OF[(int) (DE_BRUIJN << bit >>> 58)] = (byte) bit; } }
+
+
     private final Event[] heads = new Event[TICKS];
     /** One bit for each tick that has an event, and one for each word of those. */
     private final long[] filled = new long[Long.SIZE];
@@ -30,10 +36,10 @@ final class TimingWheel extends WaitingEvents {
                 return null;
             }
             long later = filledWords & -2L << word;
-            word = Long.numberOfTrailingZeros(later != 0 ? later : filledWords);
+            word = lowestBit(later != 0 ? later : filledWords);
             bits = filled[word];
         }
-        return heads[word << 6 | Long.numberOfTrailingZeros(bits)];
+        return heads[word << 6 | lowestBit(bits)];
     }
 
     /** Takes an event, unless it is too far away or its tick is crowded. */
@@ -102,9 +108,9 @@ final class TimingWheel extends WaitingEvents {
     long idleUntil() {
         long until = Simulation.LAST_NANOS;
         for (long words = filledWords; words != 0; words &= words - 1) {
-            int word = Long.numberOfTrailingZeros(words);
+            int word = lowestBit(words);
             for (long bits = filled[word]; bits != 0; bits &= bits - 1) {
-                for (Event each = heads[word << 6 | Long.numberOfTrailingZeros(bits)]; each != null; each = each.next) {
+                for (Event each = heads[word << 6 | lowestBit(bits)]; each != null; each = each.next) {
                     until = each.routine() ? until : Math.min(until, each.time);
                 }
             }
@@ -115,4 +121,7 @@ final class TimingWheel extends WaitingEvents {
     private static int tick(long time) {
         return (int) (time >>> TICK_BITS) & TICKS - 1;
     }
+
+/** {@link Long#numberOfTrailingZeros} without its branches, which only the optimising compiler takes away. */
+private static int lowestBit(long bits) { return BIT_OF[(int) ((bits & -bits) * DE_BRUIJN >>> 58)]; }
 }

@@ -74,10 +74,7 @@ public abstract class Node {
         return downHolds == 0;
     }
 
-    /** True while no fault holds this node or slows it. */
-    final boolean undisturbed() {
-        return downHolds + pauseHolds + diskHolds == 0 && slowdowns.isEmpty();
-    }
+    
 
     public final boolean paused() {
         return pauseHolds > 0;

@@ -39,6 +39,10 @@ public final class World {
 
     private int rulesVersion;
     private boolean impairs;
+/** How many times faults hold or slow nodes now. */
+private int holds;
+
+
     private long nextFault;
     private long messages;
     private Traffic traffic;
@@ -228,17 +232,10 @@ public final class World {
 
     /**
      * Until when nothing is due but routine, so that parts may leave out what nobody would notice. It is never quiet while a fault holds a
-     * node or a link, or while somebody follows the messages. Asks every node and every event, so ask rarely.
+     * node or a link, or while somebody follows the messages. Asks every event, so ask rarely.
      */
     public long idleUntil() {
-        if (traffic != null || !rules.isEmpty()) {
-            return now();
-        }
-        for (Node each : nodes) {
-            if (!each.undisturbed()) {
-                return now();
-            }
-        }
+        if (traffic != null || !rules.isEmpty() || holds > 0) { return now(); }
         return simulation.idleUntil();
     }
 
@@ -257,12 +254,12 @@ public final class World {
         nextFault = time;
     }
 
-    private void disturb() {
+    private void disturb(int moreHolds) { holds += moreHolds;
         Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead");
     }
 
     private void rulesChanged() {
-        disturb();
+        disturb(0);
         rulesVersion++;
         impairs = rules.stream().anyMatch(rule -> !rule.cuts());
     }
@@ -292,45 +289,40 @@ public final class World {
 
     /** The process dies; its host resets its connections. */
     public void crash(Node node) {
-        disturb();
-        node.holdDown(false);
+        disturb(1); node.holdDown(false);
     }
 
     /** Power is lost: the process dies and nobody is told. */
     public void cutPower(Node node) {
-        disturb();
-        node.holdDown(true);
+        disturb(1); node.holdDown(true);
     }
 
     public void restart(Node node) {
-        disturb();
-        node.releaseDown();
+        disturb(-1); node.releaseDown();
     }
 
     public void pause(Node node) {
-        disturb();
-        node.holdStill();
+        disturb(1); node.holdStill();
     }
 
     public void resume(Node node) {
-        disturb();
-        node.releaseStill();
+        disturb(-1); node.releaseStill();
     }
 
     public void slow(Node node, Slowdown by) {
-        node.slowdowns.add(by);
+        disturb(1); node.slowdowns.add(by);
     }
 
     public void unslow(Node node, Slowdown by) {
-        node.slowdowns.remove(by);
+        disturb(-1); node.slowdowns.remove(by);
     }
 
     public void stallDisk(Node node) {
-        node.holdDisk();
+        disturb(1); node.holdDisk();
     }
 
     public void unstallDisk(Node node) {
-        node.releaseDisk();
+        disturb(-1); node.releaseDisk();
     }
 
     /** Is told of every message of a world: for traces, and only while somebody wants one. It must not change anything. */
