@@ -74,9 +74,11 @@ public final class Checkers implements Observer {
     }
 
     /** Lets checks and storage forget rows that are older than every retention. */
-public void forgetOldRows(List<Survivors.Copy> copies, long now) { storage.forgetOldRows(copies, now); }
+    public void forgetOldRows(List<Survivors.Copy> copies, long now) {
+        storage.forgetOldRows(copies, now);
+    }
 
-/** The run is over at {@code now}; the audit has been finished before. */
+    /** The run is over at {@code now}; the audit has been finished before. */
     public void finish(long now) {
         all.forEach(checker -> checker.finish(now));
     }

@@ -23,12 +23,18 @@ final class LastReads {
 
     /** The reads that are not sorted in: start timestamp, what was seen, and the row. */
     private final LongQueue unsorted = new LongQueue();
+
     private long highest;
 
     /** A row was read; {@code saw} is the commit timestamp of the version, 0 for the row's first state. */
     void read(int row, long start, long saw) {
         highest = Math.max(highest, start);
-        while (!unsorted.isEmpty() && oldest(0) < start - RowHistory.KEPT_NANOS) { unsorted.dropFirst(FIELDS); } unsorted.add(start); unsorted.add(saw); unsorted.add(row);
+        while (!unsorted.isEmpty() && oldest(0) < start - RowHistory.KEPT_NANOS) {
+            unsorted.dropFirst(FIELDS);
+        }
+        unsorted.add(start);
+        unsorted.add(saw);
+        unsorted.add(row);
     }
 
     /** True if the last read of a row should have seen a commit, and saw something older. */
@@ -38,7 +44,8 @@ final class LastReads {
 
     /** The highest start timestamp at which a row was read; 0 before the first read, and when it was long ago. */
     long at(int row) {
-        for (; !unsorted.isEmpty(); unsorted.dropFirst(FIELDS)) { sortIn((int) oldest(ROW), oldest(0), oldest(SAW));
+        for (; !unsorted.isEmpty(); unsorted.dropFirst(FIELDS)) {
+            sortIn((int) oldest(ROW), oldest(0), oldest(SAW));
         }
         return byRow.get(row);
     }
@@ -62,5 +69,7 @@ final class LastReads {
         }
     }
 
-    private long oldest(int field) { return unsorted.get(unsorted.first() + field); }
+    private long oldest(int field) {
+        return unsorted.get(unsorted.first() + field);
+    }
 }

@@ -34,7 +34,9 @@ final class RowHistory {
     private final LongQueue replaced = new LongQueue();
     private final int[] expected = new int[TOGETHER];
     private final int[] fetched = new int[TOGETHER];
-    private int expectedCount; private long forgottenThrough = -1; private long forgottenAt;
+    private int expectedCount;
+    private long forgottenThrough = -1;
+    private long forgottenAt;
 
     /** Keeps the compiler from leaving out {@link #prefetch}. */
     long prefetched;
@@ -201,12 +203,20 @@ final class RowHistory {
     }
 
     /** The only version that is kept of a row counts as its initial state from now on. */
-void forget(int rowNumber, long now) { int node = newest(rowNumber); forgottenThrough = Math.max(forgottenThrough, timestamp(node)); forgottenAt = now; versions.giveBack(node); newest.remove(rowNumber); }
+    void forget(int rowNumber, long now) {
+        int node = newest(rowNumber);
+        forgottenThrough = Math.max(forgottenThrough, timestamp(node));
+        forgottenAt = now;
+        versions.giveBack(node);
+        newest.remove(rowNumber);
+    }
 
-/** True if an attempt may have read a version of that time before it was {@linkplain #forget forgotten}. */
-boolean mayBeForgotten(long timestamp, Attempt reader) { return timestamp <= forgottenThrough && reader.beganAt <= forgottenAt; }
+    /** True if an attempt may have read a version of that time before it was {@linkplain #forget forgotten}. */
+    boolean mayBeForgotten(long timestamp, Attempt reader) {
+        return timestamp <= forgottenThrough && reader.beganAt <= forgottenAt;
+    }
 
-/** How many versions are kept. */
+    /** How many versions are kept. */
     int size() {
         return versions.size();
     }
@@ -259,6 +269,4 @@ boolean mayBeForgotten(long timestamp, Attempt reader) { return timestamp <= for
             versions.giveBack(node);
         }
     }
-
-    
 }

@@ -1,13 +1,11 @@
 package dsqlsim.check;
 
-import dsqlsim.txn.Survivors.CopyTable;
 import dsqlsim.check.Checkers.Limits;
 import dsqlsim.check.Findings.Instant;
 import dsqlsim.txn.Survivors;
+import dsqlsim.txn.Survivors.CopyTable;
 import dsqlsim.txn.Version;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -19,12 +17,14 @@ final class StorageAudit {
     private final RowHistory rows;
     private final Findings ofCopies;
     private final Findings ofAll;
-    private final long retention; private final long age;
+    private final long retention;
+    private final long age;
 
     StorageAudit(RowHistory rows, Limits limits, Findings ofCopies, Findings ofAll) {
         this.rows = rows;
         this.retention = limits.retention();
-        this.age = limits.age(); this.ofCopies = ofCopies;
+        this.age = limits.age();
+        this.ofCopies = ofCopies;
         this.ofAll = ofAll;
     }
 
@@ -54,31 +54,48 @@ final class StorageAudit {
     }
 
     /**
- * Rows that nobody has written for longer than anything is kept, and that every copy shows as they were decided, are forgotten here
- * and there: no transaction can tell that from their first state.
- */
-void forgetOldRows(List<Survivors.Copy> copies, long now) {
- long before = now - Math.min(now, Math.max(retention, age)) - RowHistory.KEPT_NANOS;
- CopyTable[] tables = tables(serving(copies, now));
- for (int row = rows.next(0); row >= 0 && before > 0 && tables.length > 0; row = rows.next(row + 1)) {
-  if (rows.older(rows.newest(row)) <= RowHistory.NONE && isSettled(tables, before, row)) {
-   rows.forget(row, now);
-   for (CopyTable table : tables) { if (table.has(row)) { table.forget(row); } }
-  }
- }
-}
+     * Rows that nobody has written for longer than anything is kept, and that every copy shows as they were decided, are forgotten here
+     * and there: no transaction can tell that from their first state.
+     */
+    void forgetOldRows(List<Survivors.Copy> copies, long now) {
+        long before = now - Math.min(now, Math.max(retention, age)) - RowHistory.KEPT_NANOS;
+        CopyTable[] tables = tables(serving(copies, now));
+        for (int row = rows.next(0); row >= 0 && before > 0 && tables.length > 0; row = rows.next(row + 1)) {
+            if (rows.older(rows.newest(row)) <= RowHistory.NONE && isSettled(tables, before, row)) {
+                rows.forget(row, now);
+                for (CopyTable table : tables) {
+                    if (table.has(row)) {
+                        table.forget(row);
+                    }
+                }
+            }
+        }
+    }
 
-private Survivors.Copy[] serving(List<Survivors.Copy> copies, long now) { return copies.stream().filter(copy -> copy.serves() && copy.watermark() > now - retention).toArray(Survivors.Copy[]::new); }
+    private Survivors.Copy[] serving(List<Survivors.Copy> copies, long now) {
+        return copies.stream()
+                .filter(copy -> copy.serves() && copy.watermark() > now - retention)
+                .toArray(Survivors.Copy[]::new);
+    }
 
-private static CopyTable[] tables(Survivors.Copy[] copies) { return Arrays.stream(copies).map(Survivors.Copy::table).distinct().toArray(CopyTable[]::new); }
+    private static CopyTable[] tables(Survivors.Copy[] copies) {
+        return Arrays.stream(copies).map(Survivors.Copy::table).distinct().toArray(CopyTable[]::new);
+    }
 
-/** Whether a row was last written by a time, and is so in every table, of which there is one: then every copy that has come so far shows it. */
-private boolean isSettled(CopyTable[] tables, long by, int row) {
- int newest = rows.newest(row);
- boolean found = false;
- for (int i = 0; i < tables.length && rows.timestamp(newest) <= by; i++) { if (tables[i].has(row)) { if (!tables[i].isNewest(row, rows.timestamp(newest), rows.writer(newest))) { return false; } found = true; } }
- return found;
-}
+    /** Whether a row was last written by a time, and is so in every table, of which there is one: then every copy that has come so far shows it. */
+    private boolean isSettled(CopyTable[] tables, long by, int row) {
+        int newest = rows.newest(row);
+        boolean found = false;
+        for (int i = 0; i < tables.length && rows.timestamp(newest) <= by; i++) {
+            if (tables[i].has(row)) {
+                if (!tables[i].isNewest(row, rows.timestamp(newest), rows.writer(newest))) {
+                    return false;
+                }
+                found = true;
+            }
+        }
+        return found;
+    }
 
     private void read(Survivors.Copy[] serving, int row) {
         int newest = rows.newest(row);

@@ -1,8 +1,8 @@
 package dsqlsim.explore;
 
-import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.explore.LongerTwin.CalmerTwin;
+import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.run.Experiment;
@@ -164,7 +164,11 @@ final class Checked {
         return NUMBER.matcher(message).replaceAll("n");
     }
 
-/** Ends a run after so many events. */
-private record EventLimit(long after) implements EventListener { @Override
-public void fired(long number, long timeNanos, int kind, int node) { throw new TooManyEvents(); } }
+    /** Ends a run after so many events. */
+    private record EventLimit(long after) implements EventListener {
+        @Override
+        public void fired(long number, long timeNanos, int kind, int node) {
+            throw new TooManyEvents();
+        }
+    }
 }

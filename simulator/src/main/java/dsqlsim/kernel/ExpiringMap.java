@@ -48,10 +48,6 @@ public final class ExpiringMap {
         return position < pairs.first() ? LongMap.ABSENT : pairs.get(position + 1);
     }
 
-    public boolean contains(long id) {
-        return get(id) != LongMap.ABSENT;
-    }
-
     /** How many of the values that were put it still has, those that were replaced too. */
     public long size() {
         return (pairs.end() - pairs.first()) / 2;

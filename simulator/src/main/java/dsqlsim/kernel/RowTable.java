@@ -147,17 +147,25 @@ public final class RowTable {
     }
 
     /** Sets all numbers of a row to 0; where few rows are used, it takes no memory then. */
-public void remove(int row) {
- int place = find(row);
- if (place == NOWHERE) { return; }
- if (page == dense || page.length == width * PAGE) { set(place, 0); Arrays.fill(page, place + 1, place + width, 0); return; }
- System.arraycopy(page, place + width, page, place, page.length - width - place);
- Arrays.fill(page, page.length - width, page.length, UNUSED);
- listed--;
- if (page[0] == UNUSED) { pages[row >>> PAGE_BITS] = null; }
-}
+    public void remove(int row) {
+        int place = find(row);
+        if (place == NOWHERE) {
+            return;
+        }
+        if (page == dense || page.length == width * PAGE) {
+            set(place, 0);
+            Arrays.fill(page, place + 1, place + width, 0);
+            return;
+        }
+        System.arraycopy(page, place + width, page, place, page.length - width - place);
+        Arrays.fill(page, page.length - width, page.length, UNUSED);
+        listed--;
+        if (page[0] == UNUSED) {
+            pages[row >>> PAGE_BITS] = null;
+        }
+    }
 
-/** The first row from one on whose first number is not 0, or -1. */
+    /** The first row from one on whose first number is not 0, or -1. */
     public int next(int from) {
         for (int row = from; row < denseRows; row++) {
             if (dense[width * row] != 0) {

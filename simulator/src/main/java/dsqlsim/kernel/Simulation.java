@@ -19,11 +19,12 @@ public final class Simulation {
     private final LadderQueue far = new LadderQueue();
     private final long seed;
 
-    private EventListener listener; private long listensAfter = Long.MAX_VALUE;
+    private EventListener listener;
+    private long listensAfter = Long.MAX_VALUE;
     private long now;
     private long horizon;
     private long aheadUntil = -1;
-    
+
     private long sequence;
     private long pending;
     private long fired;
@@ -75,7 +76,7 @@ public final class Simulation {
         now = present;
         Invariant.check(sequence == rank + 1, "an event that ran ahead scheduled another");
         aheadUntil = Math.max(aheadUntil, timeNanos);
-        
+
         return rank;
     }
 
@@ -92,8 +93,6 @@ public final class Simulation {
     public long aheadUntil() {
         return aheadUntil;
     }
-
-    
 
     /** Cancels a pending event, wherever it waits; does nothing to one that is not pending. */
     public void cancel(Event event) {
@@ -157,7 +156,8 @@ public final class Simulation {
 
     /** Names who is told of every event just before it fires; null for nobody. */
     public void onEvent(EventListener told) {
-        this.listener = told; listensAfter = told == null ? Long.MAX_VALUE : told.after();
+        this.listener = told;
+        listensAfter = told == null ? Long.MAX_VALUE : told.after();
     }
 
     /** How many events have fired. */
@@ -209,8 +209,10 @@ public final class Simulation {
         /** The event with this number (1 for the first of the run) fires at {@code timeNanos}. */
         void fired(long number, long timeNanos, int kind, int node);
 
-/** It is not told of so many events at the start of a run. */
-default long after() { return 0; }
+        /** It is not told of so many events at the start of a run. */
+        default long after() {
+            return 0;
+        }
     }
 
     /** An event failed, which is a fault of the simulator itself: says which one, and with what seed to see it fail again. */

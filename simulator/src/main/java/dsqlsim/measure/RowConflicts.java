@@ -40,10 +40,13 @@ final class RowConflicts {
     List<HotKey> hottest(IntFunction<String> names) {
         countAll();
         PriorityQueue<long[]> top = new PriorityQueue<>((a, b) -> compare(a, b));
-        long[] counted = new long[3]; for (int row = counts.next(0); row >= 0; row = counts.next(row + 1)) {
+        long[] counted = new long[3];
+        for (int row = counts.next(0); row >= 0; row = counts.next(row + 1)) {
             int place = counts.find(row);
             long conflicts = counts.at(place, 1);
-            counted[0] = row; counted[1] = counts.at(place) - conflicts; counted[2] = conflicts;
+            counted[0] = row;
+            counted[1] = counts.at(place) - conflicts;
+            counted[2] = conflicts;
             if (top.size() < SHOWN || compare(counted, top.peek()) > 0) {
                 top.add(counted.clone());
             }

@@ -1,10 +1,10 @@
 package dsqlsim.run;
 
-import dsqlsim.fault.ClockFault;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Guarantees;
+import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.Target;
 import dsqlsim.kernel.Randomness;
@@ -42,7 +42,7 @@ public final class Experiment {
     /** So many events lie between two audits of a deployment at least, that they cost little beside them. */
     private static final int AUDIT_EVERY = 500;
 
-private static final long FORGET_EVERY = 120_000_000_000L;
+    private static final long FORGET_EVERY = 120_000_000_000L;
 
     final Scenario scenario;
     final Architecture architecture;
@@ -219,7 +219,8 @@ private static final long FORGET_EVERY = 120_000_000_000L;
         long slice = timed ? Math.max(1, Math.min(SLICE_MAX, scenario.durationNanos() / SLICES)) : SLICE_MAX;
         long readEvery = timed ? scenario.durationNanos() / STORAGE_READS : STORAGE_READS * SLICE_MAX;
         long nextRead = readEvery;
-        long nextAudit = 0; long nextForgetting = mayForgetRows() ? FORGET_EVERY : Long.MAX_VALUE;
+        long nextAudit = 0;
+        long nextForgetting = mayForgetRows() ? FORGET_EVERY : Long.MAX_VALUE;
         while (simulation.now() < scenario.durationNanos() && !stopped) {
             simulation.runUntil(Math.min(scenario.durationNanos(), simulation.now() + slice));
             if (options.checks() && simulation.fired() >= nextAudit) {
@@ -230,7 +231,11 @@ private static final long FORGET_EVERY = 120_000_000_000L;
             if (simulation.now() >= nextRead && simulation.now() < scenario.durationNanos()) {
                 listeners.readStorage(simulation.now());
                 nextRead += readEvery;
-            } if (simulation.now() >= nextForgetting) { listeners.checkers.forgetOldRows(deployment.survivors().copies(), simulation.now()); nextForgetting += FORGET_EVERY; }
+            }
+            if (simulation.now() >= nextForgetting) {
+                listeners.checkers.forgetOldRows(deployment.survivors().copies(), simulation.now());
+                nextForgetting += FORGET_EVERY;
+            }
             if (options.progress() != null) {
                 options.progress().accept(share(timed));
             }
@@ -238,9 +243,15 @@ private static final long FORGET_EVERY = 120_000_000_000L;
     }
 
     /** Whether nobody can tell an old version from a row's first state. Histories and caches can, and a clock that is far behind waits for it. */
-private boolean mayForgetRows() { return options.checks() && options.observer() == null && !surroundings.hasCache() && scenario.clocks().isEmpty() && scenario.faults().stream().noneMatch(each -> each.action() instanceof ClockFault); }
+    private boolean mayForgetRows() {
+        return options.checks()
+                && options.observer() == null
+                && !surroundings.hasCache()
+                && scenario.clocks().isEmpty()
+                && scenario.faults().stream().noneMatch(each -> each.action() instanceof ClockFault);
+    }
 
-/** How much of the run is done: of its time or of its attempts, whichever ends it sooner. */
+    /** How much of the run is done: of its time or of its attempts, whichever ends it sooner. */
     private double share(boolean timed) {
         double ofTime = timed ? (double) simulation.now() / scenario.durationNanos() : 0;
         double ofAttempts = scenario.stopAttempts() > 0 ? (double) clients.attempts() / scenario.stopAttempts() : 0;

@@ -176,9 +176,11 @@ final class SurroundingServices {
         return dnsNames.name(workload);
     }
 
-    boolean hasCache() { return cache != null; }
+    boolean hasCache() {
+        return cache != null;
+    }
 
-/** True if any workload goes by DNS. */
+    /** True if any workload goes by DNS. */
     boolean hasNames() {
         return dnsNames != null;
     }

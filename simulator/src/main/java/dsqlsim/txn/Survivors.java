@@ -48,20 +48,20 @@ public interface Survivors {
         Version asOf(int row, long timestamp);
 
         /** The table that it answers {@link #asOf} from, while it serves; copies of one partition may share it. */
-CopyTable table();
-}
+        CopyTable table();
+    }
 
-/** The versions of a partition's rows. */
-interface CopyTable {
-/** True if a row belongs to its partition. */
-boolean has(int row);
+    /** The versions of a partition's rows. */
+    interface CopyTable {
+        /** True if a row belongs to its partition. */
+        boolean has(int row);
 
-/** True if the newest version of a row is that which a writer committed at a time. */
-boolean isNewest(int row, long timestamp, long writer);
+        /** True if the newest version of a row is that which a writer committed at a time. */
+        boolean isNewest(int row, long timestamp, long writer);
 
-/** The newest version of a row counts as its first state from now on, and so takes no memory. */
-void forget(int row);
-}
+        /** The newest version of a row counts as its first state from now on, and so takes no memory. */
+        void forget(int row);
+    }
 
     /** Every copy, snapshots too, that replicates a whole journal; none for designs that are not audited so. */
     default List<Copy> copies() {

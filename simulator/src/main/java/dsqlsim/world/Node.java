@@ -74,8 +74,6 @@ public abstract class Node {
         return downHolds == 0;
     }
 
-    
-
     public final boolean paused() {
         return pauseHolds > 0;
     }

@@ -39,9 +39,8 @@ public final class World {
 
     private int rulesVersion;
     private boolean impairs;
-/** How many times faults hold or slow nodes now. */
-private int holds;
-
+    /** How many times faults hold or slow nodes now. */
+    private int holds;
 
     private long nextFault;
     private long messages;
@@ -235,7 +234,9 @@ private int holds;
      * node or a link, or while somebody follows the messages. Asks every event, so ask rarely.
      */
     public long idleUntil() {
-        if (traffic != null || !rules.isEmpty() || holds > 0) { return now(); }
+        if (traffic != null || !rules.isEmpty() || holds > 0) {
+            return now();
+        }
         return simulation.idleUntil();
     }
 
@@ -254,7 +255,8 @@ private int holds;
         nextFault = time;
     }
 
-    private void disturb(int moreHolds) { holds += moreHolds;
+    private void disturb(int moreHolds) {
+        holds += moreHolds;
         Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead");
     }
 
@@ -289,40 +291,49 @@ private int holds;
 
     /** The process dies; its host resets its connections. */
     public void crash(Node node) {
-        disturb(1); node.holdDown(false);
+        disturb(1);
+        node.holdDown(false);
     }
 
     /** Power is lost: the process dies and nobody is told. */
     public void cutPower(Node node) {
-        disturb(1); node.holdDown(true);
+        disturb(1);
+        node.holdDown(true);
     }
 
     public void restart(Node node) {
-        disturb(-1); node.releaseDown();
+        disturb(-1);
+        node.releaseDown();
     }
 
     public void pause(Node node) {
-        disturb(1); node.holdStill();
+        disturb(1);
+        node.holdStill();
     }
 
     public void resume(Node node) {
-        disturb(-1); node.releaseStill();
+        disturb(-1);
+        node.releaseStill();
     }
 
     public void slow(Node node, Slowdown by) {
-        disturb(1); node.slowdowns.add(by);
+        disturb(1);
+        node.slowdowns.add(by);
     }
 
     public void unslow(Node node, Slowdown by) {
-        disturb(-1); node.slowdowns.remove(by);
+        disturb(-1);
+        node.slowdowns.remove(by);
     }
 
     public void stallDisk(Node node) {
-        disturb(1); node.holdDisk();
+        disturb(1);
+        node.holdDisk();
     }
 
     public void unstallDisk(Node node) {
-        disturb(-1); node.releaseDisk();
+        disturb(-1);
+        node.releaseDisk();
     }
 
     /** Is told of every message of a world: for traces, and only while somebody wants one. It must not change anything. */

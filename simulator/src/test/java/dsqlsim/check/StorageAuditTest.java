@@ -10,6 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StorageAuditTest {
+    /** When a commit at 10 is older than all that is kept. */
+    private static final long LATER = 110 + RowHistory.KEPT_NANOS;
+
     private final RowHistory rows = new RowHistory();
     private final Findings ofCopies = new Findings("convergence", "all is shown");
     private final Findings ofAll = new Findings("convergence", "all is shown");
@@ -57,6 +60,27 @@ class StorageAuditTest {
         assertThat(ofCopies.violated()).isFalse();
     }
 
+    @Test
+    void anOldRowThatAllShowIsForgottenHereAndThere() {
+        commit(1, 10, 1);
+        Copy copy = copy(LATER, 10);
+        audit.forgetOldRows(List.of(copy), LATER - 1);
+        assertThat(rows.size()).isOne();
+
+        audit.forgetOldRows(List.of(copy), LATER);
+        assertThat(rows.size()).isZero();
+        assertThat(copy.asOf(1, LATER)).isNull();
+    }
+
+    @Test
+    void whatOneCopyLacksIsNotForgotten() {
+        commit(1, 10, 1);
+        List<Survivors.Copy> copies = List.of(copy(LATER, 10), copy(LATER));
+        audit.forgetOldRows(copies, LATER);
+        audit.read(copies, LATER);
+        assertThat(ofCopies.anomalies()).containsEntry("wrong-copy", 1L);
+    }
+
     private void commit(int row, long timestamp, long attempt) {
         rows.add(row, timestamp, attempt, timestamp);
     }
@@ -70,8 +94,8 @@ class StorageAuditTest {
         return copy;
     }
 
-    private static final class Copy implements Survivors.Copy {
-        private final RowVersions rows = new RowVersions();
+    private static final class Copy implements Survivors.Copy, Survivors.CopyTable {
+        private RowVersions rows = new RowVersions();
         private final long watermark;
         private boolean serves = true;
 
@@ -107,6 +131,22 @@ class StorageAuditTest {
         @Override
         public Version asOf(int row, long timestamp) {
             return rows.asOf(row, timestamp);
+        }
+
+        @Override
+        public Survivors.CopyTable table() {
+            return this;
+        }
+
+        @Override
+        public boolean isNewest(int row, long timestamp, long writer) {
+            Version newest = rows.newest(row);
+            return newest != null && newest.timestamp == timestamp && newest.writer == writer;
+        }
+
+        @Override
+        public void forget(int row) {
+            rows = new RowVersions();
         }
     }
 }

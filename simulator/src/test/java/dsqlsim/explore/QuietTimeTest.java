@@ -7,12 +7,13 @@ import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.trace.Tracer;
+import dsqlsim.txn.Observer;
 import dsqlsim.world.Message;
 import dsqlsim.world.World;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** While nothing happens promises are left out, unless somebody follows the messages. Nothing else may tell the two apart. */
+/** Promises are left out while nothing happens, and messages run ahead and are used again, unless somebody follows them. Nothing else may tell the two apart. */
 class QuietTimeTest {
     private static final int SCENARIOS = Integer.getInteger("dsqlsim.quiet", 30);
 
@@ -32,6 +33,42 @@ class QuietTimeTest {
             shortened += some.run().events() < all.run().events() ? 1 : 0;
         }
         assertThat(shortened).as("runs in which something was left out").isGreaterThan(SCENARIOS / 2);
+    }
+
+    @Test
+    void whatRunsAheadChangesNothing() throws Exception {
+        int ranAhead = 0;
+        for (int number = 0; number < 3 * SCENARIOS; number++) {
+            Scenario scenario = Checked.read(Exploration.drawn(13, number, number % 3 == 0 ? Budget.LIES : Budget.ANY));
+            OutOfTurn inTurn = new OutOfTurn();
+            OutOfTurn ahead = new OutOfTurn();
+            RunResult expected =
+                    run(scenario, Options.STANDARD.observing(inTurn).listening((event, time, kind, node) -> {}));
+
+            assertThat(run(scenario, Options.STANDARD.observing(ahead)))
+                    .as("scenario %s", number)
+                    .isEqualTo(expected);
+            assertThat(run(scenario, Options.STANDARD.tracing(List.of(new Follower())))
+                            .run()
+                            .fingerprint())
+                    .as("scenario %s with new messages", number)
+                    .isEqualTo(expected.run().fingerprint());
+            assertThat(inTurn.seen).isFalse();
+            ranAhead += ahead.seen ? 1 : 0;
+        }
+        assertThat(ranAhead).as("runs in which something ran ahead").isGreaterThan(SCENARIOS / 2);
+    }
+
+    /** Notices when it is told of a later time before an earlier one. */
+    private static final class OutOfTurn implements Observer {
+        private long latest;
+        private boolean seen;
+
+        @Override
+        public void stored(int shard, int member, long epoch, long through, long now) {
+            seen |= now < latest;
+            latest = now;
+        }
     }
 
     /** The same scenario with one transaction in five seconds, and time after its faults. */

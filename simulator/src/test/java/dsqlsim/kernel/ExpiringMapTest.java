@@ -1,22 +1,40 @@
-package dsqlsim.architecture.dsql;
+package dsqlsim.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 
 class ExpiringMapTest {
-    @Test
-    void aValueIsRememberedForTheSpanAndForgottenAfterTwo() {
-        ExpiringMap<String> recent = new ExpiringMap<>(100);
-        recent.put(1, "one", 10);
-        for (long now = 20; now <= 110; now += 10) {
-            recent.put(1_000 + now, "other", now);
-            assertThat(recent.get(1)).isEqualTo("one");
+    /** Old ids are asked for seldom, so that they are searched, or often, so that they are sorted in. */
+    @Property(tries = 60)
+    void aValueIsRememberedForTheSpanAndForgottenAfterTwo(
+            @ForAll long seed,
+            @ForAll @IntRange(min = 1, max = 4000) int span,
+            @ForAll @IntRange(min = 1, max = 100) int askEvery) {
+        SplittableRandom random = new SplittableRandom(seed);
+        ExpiringMap map = new ExpiringMap(span);
+        Map<Long, Long> putAt = new HashMap<>();
+        for (long now = 1; now < 10_000; now++) {
+            long id = id(random, now - random.nextInt(20));
+            map.put(id, now, now);
+            putAt.put(id, now);
+            long asked = id(random, now % askEvery == 0 ? random.nextLong(now) : now);
+            Long then = putAt.get(asked);
+            if (then == null || now - then > 2 * span + 1) {
+                assertThat(map.get(asked)).isEqualTo(LongMap.ABSENT);
+            } else if (now - then <= span) {
+                assertThat(map.get(asked)).isEqualTo(then);
+            }
         }
-        for (long now = 120; now <= 320; now += 10) {
-            recent.put(1_000 + now, "other", now);
-        }
-        assertThat(recent.get(1)).isNull();
-        assertThat(recent.get(1_320)).isEqualTo("other");
+        assertThat(map.size()).isBetween((long) span, 2L * span + 2);
+    }
+
+    private static long id(SplittableRandom random, long serial) {
+        return (random.nextLong(2) << 51) + serial;
     }
 }

@@ -35,6 +35,19 @@ class RowTableTest {
         assertThat(asMap(table)).isEqualTo(expected);
     }
 
+    @Property(tries = 200)
+    void aRowThatWasRemovedBeginsAnew(@ForAll("rows") List<Integer> rows) {
+        RowTable table = new RowTable(2);
+        TreeMap<Integer, Long> expected = new TreeMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            count(table, rows.get(i));
+            expected.merge(rows.get(i), 1L, Long::sum);
+            table.remove(rows.get(i / 3));
+            expected.remove(rows.get(i / 3));
+        }
+        assertThat(asMap(table)).isEqualTo(expected);
+    }
+
     private static void count(RowTable table, int row) {
         int place = table.reach(row);
         table.set(place, table.at(place) + 1);

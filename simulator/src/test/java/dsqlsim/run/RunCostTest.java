@@ -17,7 +17,7 @@ class RunCostTest {
             dsqlsim: 1
             name: cost
             question: What does a transaction cost?
-            duration: 20s
+            duration: 80s
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1, partitions: 1}
             workload:
               - name: clients
@@ -31,16 +31,15 @@ class RunCostTest {
 
     @Test
     void aSmallTransactionIsSomeFortyEvents() throws InvalidScenario {
-        cost(10_000); // Classes are loaded, and tables of distributions made.
+
         Cost cost = cost(10_000);
         assertThat(cost.events).isLessThan(51);
-        assertThat(cost.bytes).isLessThan(6_200);
+        assertThat(cost.bytes).isLessThan(1);
     }
 
     @Test
     void rowsThatNobodyTouchesCostNothing() throws InvalidScenario {
-        cost(10_000);
-        assertThat(cost(100_000_000).bytes).isLessThan(7_500);
+        assertThat(cost(100_000_000).bytes).isLessThan(1);
     }
 
     @Test
@@ -53,14 +52,15 @@ class RunCostTest {
 
     private record Cost(double events, double bytes) {}
 
-    /** Per transaction, of a run with so many rows. */
+    /** Per transaction, in the second half of a run with so many rows: by then tables have their size. */
     private Cost cost(int rows) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("cost", SCENARIO.formatted(rows), List.of());
-        long before = thread.getCurrentThreadAllocatedBytes();
-        RunResult result = Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
-        long bytes = thread.getCurrentThreadAllocatedBytes() - before;
-        long transactions =
+        long[] allocated = new long[2];
+        Options options = Options.STANDARD.reporting(
+                done -> allocated[done <= 0.5 ? 0 : 1] = thread.getCurrentThreadAllocatedBytes());
+        RunResult result = Experiment.run(scenario, scenario.topology().design(), 1, options);
+        double transactions = (double)
                 result.phases().get(0).workloads().get(0).transactions().succeeded();
-        return new Cost((double) result.run().events() / transactions, (double) bytes / transactions);
+        return new Cost(result.run().events() / transactions, 2 * (allocated[1] - allocated[0]) / transactions);
     }
 }

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.dsql;
 
-import dsqlsim.kernel.Recycler;
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
@@ -9,6 +8,7 @@ import dsqlsim.architecture.dsql.StreamMessages.Resync;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.LongObjectMap;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -41,7 +41,9 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     private LongObjectMap<Certify> underCheck = new LongObjectMap<>();
 
     /** How many decisions are scheduled. */
-    private int due; private final Recycler<Decide> decisions = new Recycler<>(() -> new Decide(this));
+    private int due;
+
+    private final Recycler<Decide> decisions = new Recycler<>(() -> new Decide(this));
 
     /** Last commits of this shard's rows, from all journals; only a leader needs it, and makes it from {@link #followed}. */
     ConflictTable table;
@@ -430,17 +432,26 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     /** A decision that is due when the adjudicator has worked its way to it. */
     static final class Decide extends Event {
         private final Adjudicator adjudicator;
-        private int incarnation; private Certify request;
+        private int incarnation;
+        private Certify request;
 
-private Decide(Adjudicator adjudicator) { this.adjudicator = adjudicator; }
+        private Decide(Adjudicator adjudicator) {
+            this.adjudicator = adjudicator;
+        }
 
-static Decide of(Adjudicator adjudicator, Certify request) { Decide decide = adjudicator.decisions.take(); decide.incarnation = adjudicator.incarnation(); decide.request = request; return decide; }
+        static Decide of(Adjudicator adjudicator, Certify request) {
+            Decide decide = adjudicator.decisions.take();
+            decide.incarnation = adjudicator.incarnation();
+            decide.request = request;
+            return decide;
+        }
 
         @Override
         protected void fire() {
             if (adjudicator.incarnation() == incarnation && !adjudicator.deferred(this)) {
                 adjudicator.due--;
-                adjudicator.decide(request); adjudicator.decisions.giveBack(this);
+                adjudicator.decide(request);
+                adjudicator.decisions.giveBack(this);
             }
         }
 

@@ -74,7 +74,10 @@ final class CommitMessages {
 
         /** The rows of a shard that are written or locked. */
         int[] writtenOn(int shard, Layout layout) {
-            if (locks.length == 0) { return on(shard, rows, layout); } int[] written = Arrays.copyOf(rows, rows.length + locks.length);
+            if (locks.length == 0) {
+                return on(shard, rows, layout);
+            }
+            int[] written = Arrays.copyOf(rows, rows.length + locks.length);
             System.arraycopy(locks, 0, written, rows.length, locks.length);
             return on(shard, written, layout);
         }
@@ -84,7 +87,19 @@ final class CommitMessages {
             return reads.length == 0 ? reads : on(shard, reads, layout);
         }
 
-        private static int[] on(int shard, int[] rows, Layout layout) { int count = 0; for (int row : rows) { count += layout.shardOf(row) == shard ? 1 : 0; } int[] own = new int[count]; count = 0; for (int row : rows) { if (layout.shardOf(row) == shard) { own[count++] = row; } } return own;
+        private static int[] on(int shard, int[] rows, Layout layout) {
+            int count = 0;
+            for (int row : rows) {
+                count += layout.shardOf(row) == shard ? 1 : 0;
+            }
+            int[] own = new int[count];
+            count = 0;
+            for (int row : rows) {
+                if (layout.shardOf(row) == shard) {
+                    own[count++] = row;
+                }
+            }
+            return own;
         }
 
         @Override
@@ -178,11 +193,14 @@ final class CommitMessages {
         long timestamp;
         long coordinatorEpoch;
 
-static GoAhead of(Adjudicator by, long attempt, int tryNumber, long timestamp, long coordinatorEpoch) { GoAhead message = by.world().message(Kinds.GO_AHEAD, GoAhead::new);
+        static GoAhead of(Adjudicator by, long attempt, int tryNumber, long timestamp, long coordinatorEpoch) {
+            GoAhead message = by.world().message(Kinds.GO_AHEAD, GoAhead::new);
             message.attempt = attempt;
             message.tryNumber = tryNumber;
             message.timestamp = timestamp;
-            message.coordinatorEpoch = coordinatorEpoch; return message; }
+            message.coordinatorEpoch = coordinatorEpoch;
+            return message;
+        }
 
         /** The shard that coordinates the transaction. */
         int coordinator() {
@@ -220,11 +238,14 @@ static GoAhead of(Adjudicator by, long attempt, int tryNumber, long timestamp, l
         /** The commit timestamp that some vote did not reach to: candidates of a later try start above it; -1 if that was not why. */
         long missed;
 
-static ReleaseReservation of(Adjudicator by, long attempt, int tryNumber, long coordinatorEpoch, long missed) { ReleaseReservation message = by.world().message(Kinds.RELEASE_PROMISE, ReleaseReservation::new);
+        static ReleaseReservation of(Adjudicator by, long attempt, int tryNumber, long coordinatorEpoch, long missed) {
+            ReleaseReservation message = by.world().message(Kinds.RELEASE_PROMISE, ReleaseReservation::new);
             message.attempt = attempt;
             message.tryNumber = tryNumber;
             message.coordinatorEpoch = coordinatorEpoch;
-            message.missed = missed; return message; }
+            message.missed = missed;
+            return message;
+        }
 
         /** The shard that coordinates the transaction. */
         int coordinator() {

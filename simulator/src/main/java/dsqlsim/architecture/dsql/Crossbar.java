@@ -201,7 +201,7 @@ final class Crossbar extends DsqlNode {
             world.observer()
                     .delivered(place, next.shard, next.sequence, next.timestamp, next.attempt, next.rows, world.now());
         }
-        Entry[] entries = count == 0 ? NONE : Arrays.copyOf(batch, count);
+        Entry[] entries = count == 0 ? NONE : count == 1 ? batch[0].alone : Arrays.copyOf(batch, count);
         long after = config.bug(PlantedBug.RELEASES_OVER_A_GAP) ? released : Math.max(released, historyFrom);
         release(Math.min(upTo, after), upTo, entries);
         boolean sweeps = upTo / SWEEP_EVERY > released / SWEEP_EVERY;

@@ -25,6 +25,9 @@ final class Entry {
 
     final int index;
 
+/** A list of nothing but this, as most releases are. */
+final Entry[] alone = {this};
+
     Entry(
             int shard,
             long epoch,

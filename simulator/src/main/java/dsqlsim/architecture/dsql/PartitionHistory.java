@@ -41,15 +41,21 @@ final class PartitionHistory implements CopyTable {
     }
 
     @Override
-public boolean has(int row) { return layout.partitionOf(row) == partition; }
+    public boolean has(int row) {
+        return layout.partitionOf(row) == partition;
+    }
 
-@Override
-public boolean isNewest(int row, long timestamp, long writer) { return rows.isNewest(layout.indexInPartition(row), timestamp, writer); }
+    @Override
+    public boolean isNewest(int row, long timestamp, long writer) {
+        return rows.isNewest(layout.indexInPartition(row), timestamp, writer);
+    }
 
-@Override
-public void forget(int row) { rows.forget(layout.indexInPartition(row)); }
+    @Override
+    public void forget(int row) {
+        rows.forget(layout.indexInPartition(row));
+    }
 
-/** When a row was committed last, or 0. */
+    /** When a row was committed last, or 0. */
     long lastCommitOf(int row) {
         return rows.lastCommitOf(layout.indexInPartition(row));
     }

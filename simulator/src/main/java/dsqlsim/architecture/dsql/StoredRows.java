@@ -56,12 +56,17 @@ final class StoredRows {
         return newest.get(row);
     }
 
-    boolean isNewest(int row, long timestamp, long writer) { int place = newest.find(row); return place != RowTable.NOWHERE && newest.at(place) == timestamp && newest.at(place, WRITER) == writer; }
+    boolean isNewest(int row, long timestamp, long writer) {
+        int place = newest.find(row);
+        return place != RowTable.NOWHERE && newest.at(place) == timestamp && newest.at(place, WRITER) == writer;
+    }
 
-/** A row is in its initial state again. */
-void forget(int row) { newest.remove(row); }
+    /** A row is in its initial state again. */
+    void forget(int row) {
+        newest.remove(row);
+    }
 
-private boolean isKept(long version) {
+    private boolean isKept(long version) {
         return version >= replaced.first();
     }
 

@@ -2,6 +2,8 @@ package dsqlsim.architecture.dsql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JournalFeedTest {
@@ -23,9 +25,9 @@ class JournalFeedTest {
     void anEntryIsCertainWhenAQuorumHoldsIt() {
         Entry first = Rows.entry(1, 1, 100, 5);
         holds(0, 1, first);
-        assertThat(feed.merging()).isEmpty();
+        assertThat(merging()).isEmpty();
         holds(2, 1, first);
-        assertThat(feed.merging()).containsExactly(first);
+        assertThat(merging()).containsExactly(first);
         assertThat(feed.passed()).isEqualTo(100);
     }
 
@@ -34,17 +36,17 @@ class JournalFeedTest {
         Entry first = Rows.entry(1, 1, 100, 5);
         holds(0, 1, first);
         holds(0, 1, first);
-        assertThat(feed.merging()).isEmpty();
+        assertThat(merging()).isEmpty();
     }
 
     @Test
     void reportsUnderDifferentLogEpochsMakeNoQuorum() {
         holds(0, 1, Rows.entry(1, 1, 100, 5));
         holds(1, 2, Rows.entry(2, 1, 150, 5));
-        assertThat(feed.merging()).isEmpty();
+        assertThat(merging()).isEmpty();
         Entry adopted = Rows.entry(2, 1, 150, 5);
         holds(2, 2, adopted);
-        assertThat(feed.merging()).extracting(each -> each.timestamp).containsExactly(150L);
+        assertThat(merging()).extracting(each -> each.timestamp).containsExactly(150L);
     }
 
     @Test
@@ -77,7 +79,7 @@ class JournalFeedTest {
         assertThat(feed.advance()).isFalse();
         feed.offer(first, 1);
         assertThat(feed.advance()).isTrue();
-        assertThat(feed.merging()).containsExactly(first, second);
+        assertThat(merging()).containsExactly(first, second);
     }
 
     @Test
@@ -127,7 +129,7 @@ class JournalFeedTest {
             feed.advance();
             assertThat(feed.passed()).isEqualTo(10L * n + 5);
         }
-        assertThat(feed.merging()).hasSize(1000);
+        assertThat(merging()).hasSize(1000);
     }
 
     @Test
@@ -139,5 +141,14 @@ class JournalFeedTest {
         assertThat(feed.lost()).isFalse();
         assertThat(feed.certain()).isEqualTo(30);
         assertThat(feed.passed()).isEqualTo(700);
+    }
+
+    /** Takes all that waits for the merge. */
+    private List<Entry> merging() {
+        List<Entry> all = new ArrayList<>();
+        while (feed.nextTimestamp() != JournalFeed.NOTHING) {
+            all.add(feed.poll());
+        }
+        return all;
     }
 }

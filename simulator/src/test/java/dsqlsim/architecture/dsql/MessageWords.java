@@ -4,7 +4,9 @@ import dsqlsim.architecture.dsql.MembershipMessages.Membership;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
@@ -155,27 +157,37 @@ final class MessageWords {
         for (Class<?> holder : MESSAGES) {
             for (Class<?> type : holder.getDeclaredClasses()) {
                 if (type.getSimpleName().equals(name)) {
-                    return (Message<N>) make(type.getDeclaredConstructors()[0], sender, given);
+                    return (Message<N>) make(maker(type), sender, given);
                 }
             }
         }
         throw new IllegalArgumentException("no message " + name);
     }
 
-    private Object make(Constructor<?> constructor, Node sender, Map<String, String> given) {
+    private static Executable maker(Class<?> type) {
+        for (Method each : type.getDeclaredMethods()) {
+            if (each.getName().equals("of")) {
+                return each;
+            }
+        }
+        return type.getDeclaredConstructors()[0];
+    }
+
+    private Object make(Executable maker, Node sender, Map<String, String> given) {
         List<Object> values = new ArrayList<>();
-        for (Parameter each : constructor.getParameters()) {
+        for (Parameter each : maker.getParameters()) {
             String text = given.remove(each.getName());
             boolean none = text == null && each.getName().equals("goneThrough");
             values.add(argument(each.getType(), none ? "-1" : text, sender));
         }
         if (!given.isEmpty()) {
-            throw new IllegalArgumentException(
-                    constructor.getDeclaringClass().getSimpleName() + " has no " + given.keySet());
+            throw new IllegalArgumentException(maker.getDeclaringClass().getSimpleName() + " has no " + given.keySet());
         }
         try {
-            constructor.setAccessible(true);
-            return constructor.newInstance(values.toArray());
+            maker.setAccessible(true);
+            return maker instanceof Method of
+                    ? of.invoke(null, values.toArray())
+                    : ((Constructor<?>) maker).newInstance(values.toArray());
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }
