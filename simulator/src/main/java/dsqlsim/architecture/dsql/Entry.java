@@ -25,8 +25,8 @@ final class Entry {
 
     final int index;
 
-/** A list of nothing but this, as most releases are. */
-final Entry[] alone = {this};
+    /** A list of nothing but this, as most releases are. */
+    final Entry[] alone = {this};
 
     Entry(
             int shard,

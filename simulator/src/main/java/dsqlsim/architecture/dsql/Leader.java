@@ -3,6 +3,7 @@ package dsqlsim.architecture.dsql;
 import dsqlsim.architecture.dsql.Acknowledgements.Pending;
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.ElectionMessages.Adopt;
+import dsqlsim.architecture.dsql.EntryPage.Entries;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAlive;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAliveDone;
 import dsqlsim.kernel.Randomness;
@@ -325,17 +326,16 @@ final class Leader {
 
     /** Appends a decided transaction; durable once a quorum of replicas holds it. */
     Entry append(Certify request, long timestamp) {
-        Entry entry = self.layout()
-                .entries
-                .create(
-                        self.shard,
-                        epoch,
-                        log.last() + 1,
-                        timestamp,
-                        request.attempt,
-                        request.rows,
-                        request.locks,
-                        request.shards);
+        Entries entries = self.layout().entries;
+        Entry entry = entries.create(
+                self.shard,
+                epoch,
+                log.last() + 1,
+                timestamp,
+                request.attempt,
+                request.rows,
+                request.locks,
+                request.shards);
         self.rule(deciding(), "appends-while-it-serves");
         self.rule(self.clock.usable(), "appends-by-a-usable-clock");
         self.atLeast(timestamp, floor + 1, "appends-above-its-floor");
