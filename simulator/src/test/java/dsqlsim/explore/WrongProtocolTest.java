@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
-    private static final Path SOURCES = Path.of("src/main/java/dsqlsim/architecture/dsql");
+    private static final Path PACKAGES = Path.of("src/main/java/dsqlsim");
+    private static final Path SOURCES = PACKAGES.resolve("architecture/dsql");
     private static final String WANTED = System.getProperty("dsqlsim.wrong", "soon");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     private static final int SOON = 5;
@@ -99,8 +100,9 @@ public class WrongProtocolTest {
             for (int i = 0; i < changes.size(); ) {
                 if (changes.get(i).startsWith("in ")) {
                     String type = changes.get(i++).substring(3) + ".java";
-                    file = folder.resolve(type);
-                    written.add(Files.copy(SOURCES.resolve(type), file));
+                    Path source = type.contains("/") ? PACKAGES.resolve(type) : SOURCES.resolve(type);
+                    file = folder.resolve(source.getFileName());
+                    written.add(Files.copy(source, file));
                 }
                 List<String> old = marked("-", i);
                 List<String> now = marked("+", i + old.size());
