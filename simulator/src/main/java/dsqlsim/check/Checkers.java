@@ -73,9 +73,9 @@ public final class Checkers implements Observer {
         storage.read(copies, now);
     }
 
-    /** Lets checks and storage forget rows that are older than every retention. */
-    public void forgetOldRows(List<Survivors.Copy> copies, long now) {
-        storage.forgetOldRows(copies, now);
+    /** Lets checks and storage forget rows that are older than every retention, at a time that every clock has passed. */
+    public void forgetOldRows(List<Survivors.Copy> copies, long past) {
+        storage.forgetOldRows(copies, past);
     }
 
     /** The run is over at {@code now}; the audit has been finished before. */
@@ -101,6 +101,7 @@ public final class Checkers implements Observer {
     @Override
     public void started(Attempt attempt) {
         writers.started(attempt);
+        storage.started(attempt);
         rows.expect(attempt.plan.rows);
         for (Observer each : transactions) {
             each.started(attempt);

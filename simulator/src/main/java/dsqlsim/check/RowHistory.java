@@ -35,8 +35,6 @@ final class RowHistory {
     private final int[] expected = new int[TOGETHER];
     private final int[] fetched = new int[TOGETHER];
     private int expectedCount;
-    private long forgottenThrough = -1;
-    private long forgottenAt;
 
     /** Keeps the compiler from leaving out {@link #prefetch}. */
     long prefetched;
@@ -203,17 +201,9 @@ final class RowHistory {
     }
 
     /** The only version that is kept of a row counts as its initial state from now on. */
-    void forget(int rowNumber, long now) {
-        int node = newest(rowNumber);
-        forgottenThrough = Math.max(forgottenThrough, timestamp(node));
-        forgottenAt = now;
-        versions.giveBack(node);
+    void forget(int rowNumber) {
+        versions.giveBack(newest(rowNumber));
         newest.remove(rowNumber);
-    }
-
-    /** True if an attempt may have read a version of that time before it was {@linkplain #forget forgotten}. */
-    boolean mayBeForgotten(long timestamp, Attempt reader) {
-        return timestamp <= forgottenThrough && reader.beganAt <= forgottenAt;
     }
 
     /** How many versions are kept. */

@@ -217,9 +217,7 @@ final class SnapshotIsolation implements Checker {
                     new Instant(version.timestamp));
         } else if (expected > RowHistory.NONE && rows.timestamp(expected) > version.timestamp) {
             stale(attempt, row, version.timestamp, expected);
-        } else if (decisions
-                && rows.find(row, version.timestamp, version.writer) == RowHistory.NONE
-                && !rows.mayBeForgotten(version.timestamp, attempt)) {
+        } else if (decisions && rows.find(row, version.timestamp, version.writer) == RowHistory.NONE) {
             findings.found(
                     rows.wroteLately(row, version.writer) ? "G1b" : "G1a",
                     "attempt #%d read row %d as written by #%d at %s, which never committed that",

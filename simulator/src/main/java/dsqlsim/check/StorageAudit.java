@@ -2,9 +2,12 @@ package dsqlsim.check;
 
 import dsqlsim.check.Checkers.Limits;
 import dsqlsim.check.Findings.Instant;
+import dsqlsim.kernel.LongMap;
+import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Survivors;
 import dsqlsim.txn.Survivors.CopyTable;
 import dsqlsim.txn.Version;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -14,11 +17,17 @@ import java.util.List;
  * than storage keeps old versions is left out.
  */
 final class StorageAudit {
+    private static final int SWEEP = 128;
+
     private final RowHistory rows;
     private final Findings ofCopies;
     private final Findings ofAll;
     private final long retention;
     private final long age;
+    /** All attempts that are open, among some that have ended. */
+    private final List<Attempt> attempts = new ArrayList<>();
+
+    private int sweepAt = SWEEP;
 
     StorageAudit(RowHistory rows, Limits limits, Findings ofCopies, Findings ofAll) {
         this.rows = rows;
@@ -28,16 +37,25 @@ final class StorageAudit {
         this.ofAll = ofAll;
     }
 
+    void started(Attempt attempt) {
+        attempts.add(attempt);
+        if (attempts.size() >= sweepAt) {
+            dropEnded();
+        }
+    }
+
+    private void dropEnded() {
+        attempts.removeIf(each -> each.endedAt >= 0);
+        sweepAt = SWEEP + 2 * attempts.size();
+    }
+
     void read(List<Survivors.Copy> copies, long now) {
         Survivors.Copy[] serving = serving(copies, now);
         if (serving.length == 0) {
             return;
         }
         CopyTable[] tables = tables(serving);
-        long common = Arrays.stream(serving)
-                .mapToLong(Survivors.Copy::watermark)
-                .min()
-                .getAsLong();
+        long common = lowestWatermark(serving);
         int[] some = new int[RowHistory.TOGETHER];
         for (int row = rows.next(0); row >= 0; ) {
             int count = 0;
@@ -55,14 +73,27 @@ final class StorageAudit {
 
     /**
      * Rows that nobody has written for longer than anything is kept, and that every copy shows as they were decided, are forgotten here
-     * and there: no transaction can tell that from their first state.
+     * and there: no transaction can tell that from their first state. Copies that are down or lag count, too, and
+     * the rows of open attempts stay, for those are judged when they end.
+     *
+     * @param past a time that every clock has passed
      */
-    void forgetOldRows(List<Survivors.Copy> copies, long now) {
-        long before = now - Math.min(now, Math.max(retention, age)) - RowHistory.KEPT_NANOS;
-        CopyTable[] tables = tables(serving(copies, now));
-        for (int row = rows.next(0); row >= 0 && before > 0 && tables.length > 0; row = rows.next(row + 1)) {
-            if (rows.older(rows.newest(row)) <= RowHistory.NONE && isSettled(tables, before, row)) {
-                rows.forget(row, now);
+    void forgetOldRows(List<Survivors.Copy> copies, long past) {
+        Survivors.Copy[] all =
+                copies.stream().filter(copy -> copy.table() != null).toArray(Survivors.Copy[]::new);
+        long passed = Math.min(past, lowestWatermark(all));
+        long kept = Math.max(retention, age);
+        if (passed <= kept) {
+            return;
+        }
+        long before = passed - kept - RowHistory.KEPT_NANOS;
+        CopyTable[] tables = tables(all);
+        LongMap open = rowsOfOpenAttempts();
+        for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
+            if (rows.older(rows.newest(row)) <= RowHistory.NONE
+                    && isSettled(tables, before, row)
+                    && !open.contains(row)) {
+                rows.forget(row);
                 for (CopyTable table : tables) {
                     if (table.has(row)) {
                         table.forget(row);
@@ -70,6 +101,21 @@ final class StorageAudit {
                 }
             }
         }
+    }
+
+    private LongMap rowsOfOpenAttempts() {
+        dropEnded();
+        LongMap open = new LongMap();
+        for (Attempt attempt : attempts) {
+            for (int row : attempt.plan.rows) {
+                open.put(row, attempt.id);
+            }
+        }
+        return open;
+    }
+
+    private static long lowestWatermark(Survivors.Copy[] copies) {
+        return Arrays.stream(copies).mapToLong(Survivors.Copy::watermark).min().orElse(0);
     }
 
     private Survivors.Copy[] serving(List<Survivors.Copy> copies, long now) {

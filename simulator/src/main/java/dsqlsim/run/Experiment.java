@@ -5,6 +5,7 @@ import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Guarantees;
 import dsqlsim.fault.ClockFault;
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.Target;
 import dsqlsim.kernel.Randomness;
@@ -233,7 +234,7 @@ public final class Experiment {
                 nextRead += readEvery;
             }
             if (simulation.now() >= nextForgetting) {
-                listeners.checkers.forgetOldRows(deployment.survivors().copies(), simulation.now());
+                listeners.checkers.forgetOldRows(deployment.survivors().copies(), surelyPast());
                 nextForgetting += FORGET_EVERY;
             }
             if (options.progress() != null) {
@@ -248,7 +249,17 @@ public final class Experiment {
                 && options.observer() == null
                 && !surroundings.hasCache()
                 && scenario.clocks().isEmpty()
-                && scenario.faults().stream().noneMatch(each -> each.action() instanceof ClockFault);
+                && scenario.faults().stream()
+                        .noneMatch(
+                                each -> each.action() instanceof ClockFault || each.action() instanceof RandomFaults);
+    }
+
+    private long surelyPast() {
+        long past = simulation.now();
+        for (Node each : world.nodes()) {
+            past = Math.min(past, each.clock.earliest());
+        }
+        return past;
     }
 
     /** How much of the run is done: of its time or of its attempts, whichever ends it sooner. */

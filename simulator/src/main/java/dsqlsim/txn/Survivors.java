@@ -47,7 +47,7 @@ public interface Survivors {
         /** The newest version of a row at or before a timestamp; null is the row's first state. */
         Version asOf(int row, long timestamp);
 
-        /** The table that it answers {@link #asOf} from, while it serves; copies of one partition may share it. */
+        /** The table that it answers {@link #asOf} from, or null while it has none; copies of one partition may share it. */
         CopyTable table();
     }
 

@@ -3,6 +3,8 @@ package dsqlsim.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.check.Checkers.Limits;
+import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Plan;
 import dsqlsim.txn.RowVersions;
 import dsqlsim.txn.Survivors;
 import dsqlsim.txn.Version;
@@ -79,6 +81,29 @@ class StorageAuditTest {
         audit.forgetOldRows(copies, LATER);
         audit.read(copies, LATER);
         assertThat(ofCopies.anomalies()).containsEntry("wrong-copy", 1L);
+    }
+
+    @Test
+    void aCopyThatIsDownOrLagsKeepsARow() {
+        commit(1, 10, 1);
+        Copy down = copy(LATER);
+        down.serves = false;
+        audit.forgetOldRows(List.of(copy(LATER, 10), down), LATER);
+        audit.forgetOldRows(List.of(copy(LATER, 10), copy(9, 10)), LATER);
+        assertThat(rows.size()).isOne();
+    }
+
+    @Test
+    void anOpenAttemptKeepsItsRows() {
+        commit(1, 10, 1);
+        Attempt open = new Attempt(1, new Plan(0, 0, new int[] {1}, 0, 0, false, 1, 0), 1, 0, 0, 0);
+        audit.started(open);
+        audit.forgetOldRows(List.of(copy(LATER, 10)), LATER);
+        assertThat(rows.size()).isOne();
+
+        open.endedAt = LATER;
+        audit.forgetOldRows(List.of(copy(LATER, 10)), LATER);
+        assertThat(rows.size()).isZero();
     }
 
     private void commit(int row, long timestamp, long attempt) {

@@ -94,7 +94,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
 
     @Override
     public Survivors.CopyTable table() {
-        return rows.history();
+        return rows == null ? null : rows.history();
     }
 
     // ---- the stream

@@ -110,7 +110,7 @@ final class StoredRows {
     void undo(int row) {
         int place = newest.reach(row);
         long version = newest.at(place, OLDER);
-        if (isKept(version)) {
+        if (newest.at(place) != 0 && isKept(version)) {
             set(place, replaced.get(version), replaced.get(version + WRITER), replaced.get(version + OLDER));
             replaced.dropLast(FIELDS);
         } else {
