@@ -14,6 +14,8 @@ public final class Simulation {
 
     /** Up to so many pending events the near future is seldom crowded. */
     private static final int FEW = 3000;
+    /** No event runs further ahead, in nanoseconds. */
+    private static final long AHEAD_MAX = 1_000_000_000L;
 
     private final TimingWheel near = new TimingWheel();
     private final LadderQueue far = new LadderQueue();
@@ -23,7 +25,11 @@ public final class Simulation {
     private long listensAfter = Long.MAX_VALUE;
     private long now;
     private long horizon;
+    /** The last turn of the events that ran ahead, and the rank of the one whose turn it is. */
     private long aheadUntil = -1;
+
+    private long aheadRank;
+    private long turn;
 
     private long sequence;
     private long pending;
@@ -58,7 +64,7 @@ public final class Simulation {
 
     /** Whether an event that is due at a time may run {@link #ahead}: not past where the run halts, nor while somebody is told of each in turn. */
     public boolean mayRunAhead(long timeNanos) {
-        return timeNanos <= horizon && fired < listensAfter;
+        return timeNanos <= Math.min(horizon, now + AHEAD_MAX) && fired < listensAfter;
     }
 
     /**
@@ -71,11 +77,16 @@ public final class Simulation {
         reserve(timeNanos, event);
         long rank = event.rank;
         long present = now;
+        long presentTurn = turn;
         now = timeNanos;
         fire(event);
         now = present;
+        turn = presentTurn;
         Invariant.check(sequence == rank + 1, "an event that ran ahead scheduled another");
-        aheadUntil = Math.max(aheadUntil, timeNanos);
+        if (timeNanos >= aheadUntil) {
+            aheadUntil = timeNanos;
+            aheadRank = rank;
+        }
 
         return rank;
     }
@@ -170,9 +181,10 @@ public final class Simulation {
         return pending;
     }
 
-    /** When the next event is due that is not {@linkplain Event#routine routine}. Looks at all that is pending, so ask rarely. */
+    /** When the next event is due that is not {@linkplain Event#routine routine}; now, while one that ran ahead would still be pending. Looks at all that is pending, so ask rarely. */
     public long idleUntil() {
-        return Math.min(near.idleUntil(), far.idleUntil());
+        boolean toCome = aheadUntil > now || aheadUntil == now && aheadRank > turn;
+        return toCome ? now : Math.min(near.idleUntil(), far.idleUntil());
     }
 
     /** Gives an event its time and its rank among those of the same time; where it waits is up to the caller. */
@@ -192,6 +204,7 @@ public final class Simulation {
     void fire(Event event) {
         event.place = null;
         pending--;
+        turn = event.rank;
         long number = ++fired;
         if (number > listensAfter) {
             listener.fired(number, now, event.kind(), event.node());
