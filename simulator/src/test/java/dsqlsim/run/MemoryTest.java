@@ -15,7 +15,7 @@ class MemoryTest {
             + " adjudicator.lease-renewal: 20ms, adjudicator.lease: 300ms, adjudicator.election-timeout: 200ms..400ms}";
 
     /** Bounded, but not full yet: a number for each tenth of a second, the latest effects. */
-    private static final List<String> BOUNDED = List.of("OverTime.", "Atomicity.", "EntryRing.");
+    private static final List<String> BOUNDED = List.of("OverTime.", "Atomicity.", "WriteSkew.numbers.", "EntryRing.");
 
     private static Map<String, Long> after(String duration) {
         Scenario scenario = Told.scenario(
@@ -34,7 +34,7 @@ class MemoryTest {
     void fourTimesTheTimeKeepsNoMore() {
         Map<String, Long> shorter = after("150s");
         Map<String, Long> longer = after("600s");
-        assertThat(longer).containsKey("dsqlsim.architecture.dsql.Log.entries");
+        assertThat(longer).containsKey("dsqlsim.architecture.dsql.Log.entries.pages");
         longer.forEach((name, words) -> {
             if (BOUNDED.stream().noneMatch(name::contains)) {
                 long before = shorter.getOrDefault(name, 0L);

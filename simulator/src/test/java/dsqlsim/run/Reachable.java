@@ -66,13 +66,14 @@ final class Reachable {
 
     private void fields(Found found, Class<?> type) {
         long count = 2;
-        boolean map = type.getSimpleName().equals("LongMap");
+        boolean container =
+                Set.of("LongMap", "LongQueue", "ExpiringMap", "EntryQueue").contains(type.getSimpleName());
         for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
             for (Field field : each.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
                     count++;
                     if (!field.getType().isPrimitive()) {
-                        String owner = map ? found.name : each.getTypeName();
+                        String owner = container ? found.name : each.getTypeName();
                         visit(read(field, found.object), owner + "." + field.getName());
                     }
                 }

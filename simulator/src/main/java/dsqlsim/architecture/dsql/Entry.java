@@ -24,6 +24,8 @@ final class Entry {
     final EntryPage page;
 
     final int index;
+    /** Keeps all of its page objects while it is one itself, if it was made from columns. */
+    Entry[] unpackedWith;
 
     /** A list of nothing but this, as most releases are. */
     final Entry[] alone = {this};
@@ -56,7 +58,7 @@ final class Entry {
         this.partitions = bits;
     }
 
-    /** Whether another is the same entry: an old one is made anew from its page for each who asks. */
+    /** Whether another is the same entry: an old one may have been made anew from its page. */
     boolean is(Entry other) {
         return other != null && page == other.page && index == other.index;
     }

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 
@@ -24,6 +25,8 @@ final class EntryPage {
     private int[] rows;
 
     private int[] from;
+    /** Objects again, for as long as anybody has one of them: those who catch up ask for the same, and often. */
+    private WeakReference<Entry[]> unpacked;
 
     private EntryPage(Layout layout) {
         this.layout = layout;
@@ -38,7 +41,20 @@ final class EntryPage {
     }
 
     Entry get(int index) {
-        return objects != null ? objects[index] : unpack(index);
+        return objects != null ? objects[index] : unpack()[index];
+    }
+
+    private Entry[] unpack() {
+        Entry[] all = unpacked == null ? null : unpacked.get();
+        if (all == null) {
+            all = new Entry[SIZE];
+            for (int i = 0; i < SIZE; i++) {
+                all[i] = unpack(i);
+                all[i].unpackedWith = all;
+            }
+            unpacked = new WeakReference<>(all);
+        }
+        return all;
     }
 
     private Entry unpack(int index) {

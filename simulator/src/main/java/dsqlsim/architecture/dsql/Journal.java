@@ -340,9 +340,7 @@ final class Journal extends DsqlNode {
     /** Somebody has this replica's word that it has the log of an epoch on disk up to a sequence number: so it must be, if it has not moved on. */
     void tellStored(long epoch, long through) {
         rule(!up() || learner || keeps(epoch, through), "has-on-disk-what-it-said");
-        if (reports.isNews(epoch, through)) {
-            world.observer().stored(shard, member, epoch, through, world.now());
-        }
+        world.observer().stored(shard, member, epoch, through, world.now());
     }
 
     /** Somebody has this replica's word that it granted an epoch, or a lease up to a time. */

@@ -10,10 +10,6 @@ import dsqlsim.architecture.dsql.StreamMessages.Report;
 final class JournalReports {
     private final Journal self;
     private final Layout layout;
-    /** The furthest word of what it has on disk that has reached anybody. */
-    private long saidUnder = -1;
-
-    private long saidThrough;
 
     JournalReports(Journal self) {
         this.self = self;
@@ -107,15 +103,5 @@ final class JournalReports {
                         entries,
                         through,
                         gone ? log.droppedThrough() : -1));
-    }
-
-    /** Its word that it has the log of an epoch up to a sequence number reaches somebody: answers whether nobody had heard as much. */
-    boolean isNews(long epoch, long through) {
-        if (epoch == saidUnder && through <= saidThrough) {
-            return false;
-        }
-        saidUnder = epoch;
-        saidThrough = through;
-        return true;
     }
 }

@@ -61,8 +61,9 @@ final class Log {
         return entry.sequence < first() || entry.sequence <= last() && entries.isAt(entry.sequence, entry);
     }
 
+    /** Null if it does not hold that one. */
     Entry at(long sequence) {
-        return entries.at(sequence);
+        return holds(sequence) ? entries.at(sequence) : null;
     }
 
     long timestamp(long sequence) {

@@ -40,9 +40,10 @@ class EntryQueueTest {
             assertThat(again)
                     .isNotSameAs(all.get(i))
                     .usingRecursiveComparison()
-                    .ignoringFields("page", "alone")
+                    .ignoringFields("page", "alone", "unpackedWith")
                     .isEqualTo(all.get(i));
             assertThat(again.is(all.get(i))).isTrue();
+            assertThat(queue.at(i + 1)).as("for the next who asks").isSameAs(again);
             assertThat(again.is(all.get(i + EntryPage.SIZE))).isFalse();
         }
     }
