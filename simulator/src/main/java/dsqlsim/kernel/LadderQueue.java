@@ -88,12 +88,19 @@ final class LadderQueue extends WaitingEvents {
         return slots.sequence[isImmediate() ? immediate : due.first()];
     }
 
-    /** Takes out the first slot, and answers its event; null if that was cancelled or put off. */
-    Event removeFirst() {
+    /** Takes out the first slot, which is due now, and answers its event; null if that was cancelled or put off. */
+    Event removeFirst(long now) {
         int slot = isImmediate() ? removeImmediate() : due.removeFirst();
-        Event event = holds(slot) ? slots.event[slot] : null;
+        Event event = slots.event[slot];
         slots.release(slot);
-        if (event != null && event.rank != slots.sequence[slot]) {
+        if (event.slot != slot) {
+            return null;
+        }
+        event.slot = 0;
+        if (event.place != this) {
+            return null;
+        }
+        if (event.time > now) {
             add(slots.take(event));
             return null;
         }
@@ -313,9 +320,7 @@ final class LadderQueue extends WaitingEvents {
         }
 
         void release(int slot) {
-            if (event[slot].slot == slot) {
-                event[slot].slot = 0;
-            }
+
             next[slot] = free;
             free = slot;
         }

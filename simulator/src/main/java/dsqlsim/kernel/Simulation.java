@@ -146,7 +146,7 @@ public final class Simulation {
 
     private void stepFar(long time) {
         now = time;
-        Event event = far.removeFirst();
+        Event event = far.removeFirst(now);
         if (event instanceof LaneAlarm alarm) {
             alarm.place = null;
             alarm.fire();

@@ -31,13 +31,14 @@ final class TimingWheel extends WaitingEvents {
 
     /** The event that is due first, or null; none is due before now. */
     Event first(long now) {
+        if (filledWords == 0) {
+            return null;
+        }
         int from = tick(now);
         int word = from >>> 6;
         long bits = filled[word] & -1L << from;
         if (bits == 0) {
-            if (filledWords == 0) {
-                return null;
-            }
+
             long later = filledWords & -2L << word;
             word = lowestBit(later != 0 ? later : filledWords);
             bits = filled[word];
