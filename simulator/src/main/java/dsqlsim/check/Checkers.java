@@ -30,7 +30,6 @@ public final class Checkers implements Observer {
 
     /** One line each, in the order of results; {@code serializable} asks for more than snapshot isolation. Snapshot isolation comes before those that use its history of rows. */
     public Checkers(DurabilityAudit audit, Limits limits, boolean serializable) {
-
         Convergence convergence = new Convergence(entries);
         LockedRows locked = new LockedRows(rows, writers);
         all = List.of(

@@ -128,13 +128,14 @@ final class StorageAudit {
         return Arrays.stream(copies).map(Survivors.Copy::table).distinct().toArray(CopyTable[]::new);
     }
 
-    /** Whether a row was last written by a time, and is so in every table, of which there is one: then every copy that has come so far shows it. */
+    /** Whether a row was last written by a time, and is so in every table, of which there is at least one: then every copy that has come so far shows it. */
     private boolean isSettled(CopyTable[] tables, long by, int row) {
         int newest = rows.newest(row);
         boolean found = false;
         for (int i = 0; i < tables.length && rows.timestamp(newest) <= by; i++) {
             if (tables[i].has(row)) {
-                if (!tables[i].isNewest(row, rows.timestamp(newest), rows.writer(newest))) {
+                if (tables[i].lastCommitOf(row) != rows.timestamp(newest)
+                        || tables[i].lastWriterOf(row) != rows.writer(newest)) {
                     return false;
                 }
                 found = true;

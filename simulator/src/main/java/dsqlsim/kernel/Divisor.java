@@ -1,6 +1,6 @@
 package dsqlsim.kernel;
 
-/** A number by which many others, none below 0, are divided: by a multiplication, which takes a tenth of the time (Granlund and Montgomery 1994). */
+/** A number by which many others, none below 0, are divided: by a multiplication, which is faster (Granlund and Montgomery 1994). */
 public final class Divisor {
     private final int value;
     private final int shift;

@@ -320,7 +320,6 @@ final class LadderQueue extends WaitingEvents {
         }
 
         void release(int slot) {
-
             next[slot] = free;
             free = slot;
         }

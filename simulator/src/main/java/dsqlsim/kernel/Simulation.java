@@ -14,7 +14,7 @@ public final class Simulation {
 
     /** Up to so many pending events the near future is seldom crowded. */
     private static final int FEW = 3000;
-    /** No event runs further ahead, in nanoseconds. */
+    /** No event runs further ahead, in nanoseconds: less than the shortest {@linkplain #idleUntil idle time} that anybody makes use of. */
     private static final long AHEAD_MAX = 1_000_000_000L;
 
     private final TimingWheel near = new TimingWheel();

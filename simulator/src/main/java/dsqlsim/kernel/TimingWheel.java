@@ -38,7 +38,6 @@ final class TimingWheel extends WaitingEvents {
         int word = from >>> 6;
         long bits = filled[word] & -1L << from;
         if (bits == 0) {
-
             long later = filledWords & -2L << word;
             word = lowestBit(later != 0 ? later : filledWords);
             bits = filled[word];

@@ -56,8 +56,11 @@ public interface Survivors {
         /** True if a row belongs to its partition. */
         boolean has(int row);
 
-        /** True if the newest version of a row is that which a writer committed at a time. */
-        boolean isNewest(int row, long timestamp, long writer);
+        /** When a row was committed last, or 0. */
+        long lastCommitOf(int row);
+
+        /** The attempt that wrote it then; only if there is one. */
+        long lastWriterOf(int row);
 
         /** The newest version of a row counts as its first state from now on, and so takes no memory. */
         void forget(int row);

@@ -106,6 +106,13 @@ class StorageAuditTest {
         assertThat(rows.size()).isZero();
     }
 
+    @Test
+    void findsAnotherWriterAtTheRightTime() {
+        commit(1, 10, 7);
+        audit.read(List.of(copy(25, 10)), 30);
+        assertThat(ofCopies.anomalies()).containsEntry("wrong-copy", 1L);
+    }
+
     private void commit(int row, long timestamp, long attempt) {
         rows.add(row, timestamp, attempt, timestamp);
     }
@@ -164,9 +171,13 @@ class StorageAuditTest {
         }
 
         @Override
-        public boolean isNewest(int row, long timestamp, long writer) {
-            Version newest = rows.newest(row);
-            return newest != null && newest.timestamp == timestamp && newest.writer == writer;
+        public long lastCommitOf(int row) {
+            return rows.newest(row) == null ? 0 : rows.newest(row).timestamp;
+        }
+
+        @Override
+        public long lastWriterOf(int row) {
+            return rows.newest(row).writer;
         }
 
         @Override

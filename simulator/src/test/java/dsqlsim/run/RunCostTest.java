@@ -32,14 +32,19 @@ class RunCostTest {
     @Test
     void aSmallTransactionIsSomeFortyEvents() throws InvalidScenario {
 
+        cost(10_000); // Classes are loaded, and tables of distributions made.
         Cost cost = cost(10_000);
         assertThat(cost.events).isLessThan(51);
         assertThat(cost.bytes).isLessThan(1_200);
+        assertThat(cost.bytesWithSetUp).isLessThan(1_550);
     }
 
     @Test
     void rowsThatNobodyTouchesCostNothing() throws InvalidScenario {
-        assertThat(cost(100_000_000).bytes).isLessThan(1_200);
+        cost(10_000);
+        Cost cost = cost(100_000_000);
+        assertThat(cost.bytes).isLessThan(1_200);
+        assertThat(cost.bytesWithSetUp).isLessThan(1_850);
     }
 
     @Test
@@ -50,17 +55,22 @@ class RunCostTest {
         assertThat(result.run().events() / 600).isLessThan(500);
     }
 
-    private record Cost(double events, double bytes) {}
+    private record Cost(double events, double bytes, double bytesWithSetUp) {}
 
-    /** Per transaction, in the second half of a run with so many rows: by then tables have their size. */
+    /** Per transaction, of a run with so many rows; bytes of its second half, when tables have their size, and of all of it. */
     private Cost cost(int rows) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("cost", SCENARIO.formatted(rows), List.of());
         long[] allocated = new long[2];
         Options options = Options.STANDARD.reporting(
                 done -> allocated[done <= 0.5 ? 0 : 1] = thread.getCurrentThreadAllocatedBytes());
+        long before = thread.getCurrentThreadAllocatedBytes();
         RunResult result = Experiment.run(scenario, scenario.topology().design(), 1, options);
+        long all = thread.getCurrentThreadAllocatedBytes() - before;
         double transactions = (double)
                 result.phases().get(0).workloads().get(0).transactions().succeeded();
-        return new Cost(result.run().events() / transactions, 2 * (allocated[1] - allocated[0]) / transactions);
+        return new Cost(
+                result.run().events() / transactions,
+                2 * (allocated[1] - allocated[0]) / transactions,
+                all / transactions);
     }
 }

@@ -25,8 +25,7 @@ public final class PerformanceTable {
     private static final String[] SCENARIOS = {"plain", "speed", "cold-rows", "many-shards", "idle", "start"};
 
     /** The compilers that the launcher chooses for short runs, and for long ones. */
-    private static final List<String> QUICK =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1");
+    private static final List<String> QUICK = List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1");
 
     private static final List<String> OPTIMISING =
             List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600", "-XX:MaxInlineLevel=6");

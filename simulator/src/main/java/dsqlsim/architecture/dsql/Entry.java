@@ -24,7 +24,7 @@ final class Entry {
     final EntryPage page;
 
     final int index;
-    /** Keeps all of its page objects while it is one itself, if it was made from columns. */
+    /** The entries that were unpacked together with this one, or null. Never read: it keeps the weak reference of its page alive. */
     Entry[] unpackedWith;
 
     /** A list of nothing but this, as most releases are. */

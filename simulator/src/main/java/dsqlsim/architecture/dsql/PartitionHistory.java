@@ -46,8 +46,8 @@ final class PartitionHistory implements CopyTable {
     }
 
     @Override
-    public boolean isNewest(int row, long timestamp, long writer) {
-        return rows.isNewest(layout.indexInPartition(row), timestamp, writer);
+    public long lastWriterOf(int row) {
+        return rows.lastWriterOf(layout.indexInPartition(row));
     }
 
     @Override
@@ -55,8 +55,8 @@ final class PartitionHistory implements CopyTable {
         rows.forget(layout.indexInPartition(row));
     }
 
-    /** When a row was committed last, or 0. */
-    long lastCommitOf(int row) {
+    @Override
+    public long lastCommitOf(int row) {
         return rows.lastCommitOf(layout.indexInPartition(row));
     }
 

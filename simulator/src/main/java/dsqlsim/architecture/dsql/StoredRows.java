@@ -56,9 +56,9 @@ final class StoredRows {
         return newest.get(row);
     }
 
-    boolean isNewest(int row, long timestamp, long writer) {
-        int place = newest.find(row);
-        return place != RowTable.NOWHERE && newest.at(place) == timestamp && newest.at(place, WRITER) == writer;
+    /** The attempt that wrote it then; only if there is one. */
+    long lastWriterOf(int row) {
+        return newest.at(newest.find(row), WRITER);
     }
 
     /** A row is in its initial state again. */
