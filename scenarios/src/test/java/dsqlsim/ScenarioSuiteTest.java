@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every bundled scenario, run twice: both runs agree on every event and every byte, a third in which events run ahead has the same result, all that it expects holds, and its
+ * Every bundled scenario, run twice: both runs agree on every event and every byte, a third without a listener has the same result, all that it expects holds, and its
  * fingerprint is the known one. After a change that is meant to change what happens, {@code -Ddsqlsim.update=true} writes the
  * fingerprints anew.
  */
@@ -67,9 +67,7 @@ class ScenarioSuiteTest {
         assertThat(verification.difference()).isEmpty();
         RunResult result = verification.trial().result();
         say(result);
-        assertThat(trial(scenario, null).result())
-                .as("with events that run ahead")
-                .isEqualTo(result);
+        assertThat(trial(scenario, null).result()).as("without a listener").isEqualTo(result);
         assertThat(result.verdict()).as(failures(result)).isEqualTo(RunVerdict.MET);
         fingerprint(name, result.run().fingerprint());
     }

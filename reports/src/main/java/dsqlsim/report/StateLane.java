@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.RunResult.SystemEvent;
@@ -33,8 +34,8 @@ record StateLane(String name, List<Stretch> stretches) {
     private static Map<Integer, List<SystemEvent>> leaders(RunResult result) {
         Map<Integer, List<SystemEvent>> byShard = new TreeMap<>();
         for (SystemEvent event : result.events()) {
-            boolean counts =
-                    event.type().equals("leader-elected") || event.type().equals("leader-lost");
+            boolean counts = event.type().equals(EventTypes.LEADER_ELECTED)
+                    || event.type().equals(EventTypes.LEADER_LOST);
             if (counts && event.shard() != null) {
                 byShard.computeIfAbsent(event.shard(), any -> new ArrayList<>()).add(event);
             }
@@ -47,7 +48,7 @@ record StateLane(String name, List<Stretch> stretches) {
         for (int i = 0; i < events.size(); i++) {
             SystemEvent event = events.get(i);
             double until = i + 1 < events.size() ? events.get(i + 1).at() : end;
-            if (event.type().equals("leader-elected")) {
+            if (event.type().equals(EventTypes.LEADER_ELECTED)) {
                 stretches.add(new Stretch(
                         event.at(), until, event.node() + ", epoch " + event.epoch(), regionOf(event.node(), result)));
             } else {
@@ -62,9 +63,9 @@ record StateLane(String name, List<Stretch> stretches) {
         double evictedAt = -1;
         for (SystemEvent event : result.events()) {
             boolean its = (PLANE + region).equals(event.node());
-            if (its && event.type().equals("eviction-decided") && evictedAt < 0) {
+            if (its && event.type().equals(EventTypes.EVICTION_DECIDED) && evictedAt < 0) {
                 evictedAt = event.at();
-            } else if (its && event.type().equals("readmitted") && evictedAt >= 0) {
+            } else if (its && event.type().equals(EventTypes.READMITTED) && evictedAt >= 0) {
                 stretches.add(new Stretch(evictedAt, event.at(), "evicted", -1));
                 evictedAt = -1;
             }

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -302,8 +303,8 @@ public final class Story {
     /** An event in words: {@code leader elected: shard 1, adjudicator-1.us-east-1b, epoch 2}. */
     public static String happened(SystemEvent event) {
         return switch (event.type()) {
-            case "eviction-decided" -> TopologyMoment.region(event) + " evicted, epoch " + event.epoch();
-            case "readmitted" -> TopologyMoment.region(event) + " readmitted, epoch " + event.epoch();
+            case EventTypes.EVICTION_DECIDED -> TopologyMoment.region(event) + " evicted, epoch " + event.epoch();
+            case EventTypes.READMITTED -> TopologyMoment.region(event) + " readmitted, epoch " + event.epoch();
             default -> detailed(event);
         };
     }

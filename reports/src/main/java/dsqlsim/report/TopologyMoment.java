@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Timeline.SystemMap;
 import java.util.ArrayList;
@@ -50,7 +51,10 @@ record TopologyMoment(
 
     private static boolean tells(SystemEvent event) {
         return switch (event.type()) {
-            case "leader-elected", "leader-lost", "eviction-decided", "readmitted" -> true;
+            case EventTypes.LEADER_ELECTED,
+                    EventTypes.LEADER_LOST,
+                    EventTypes.EVICTION_DECIDED,
+                    EventTypes.READMITTED -> true;
             default -> false;
         };
     }
@@ -85,10 +89,10 @@ record TopologyMoment(
 
     private static void apply(SystemEvent event, Map<Integer, String> leaders, Set<String> evicted) {
         switch (event.type()) {
-            case "leader-elected" -> leaders.put(event.shard(), event.node());
-            case "leader-lost" -> leaders.remove(event.shard());
-            case "eviction-decided" -> evicted.add(region(event));
-            case "readmitted" -> evicted.remove(region(event));
+            case EventTypes.LEADER_ELECTED -> leaders.put(event.shard(), event.node());
+            case EventTypes.LEADER_LOST -> leaders.remove(event.shard());
+            case EventTypes.EVICTION_DECIDED -> evicted.add(region(event));
+            case EventTypes.READMITTED -> evicted.remove(region(event));
             default -> {}
         }
     }

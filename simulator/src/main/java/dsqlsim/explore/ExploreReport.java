@@ -1,6 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.event.EventTypes;
 import dsqlsim.explore.Coverage.Phase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,15 +13,15 @@ import java.util.TreeMap;
 /** The result of an exploration, for a screen: how sure it makes, what was seen, and what never was. */
 public final class ExploreReport {
     private static final Map<String, String> INTERESTING = Map.ofEntries(
-            Map.entry("leader-elected", "elections"),
-            Map.entry("fenced", "fencings"),
-            Map.entry("eviction-decided", "evictions"),
-            Map.entry("readmitted", "returns of a region"),
-            Map.entry("hand-over", "hand-overs"),
+            Map.entry(EventTypes.LEADER_ELECTED, "elections"),
+            Map.entry(EventTypes.FENCED, "fencings"),
+            Map.entry(EventTypes.EVICTION_DECIDED, "evictions"),
+            Map.entry(EventTypes.READMITTED, "returns of a region"),
+            Map.entry(EventTypes.HAND_OVER, "hand-overs"),
             Map.entry("abandoned", "multi-shard tries abandoned"),
             Map.entry("unknown-outcome", "unknown outcomes"),
-            Map.entry("promise-expired", "promise expiries"),
-            Map.entry("replica-replaced", "storage replicas replaced"),
+            Map.entry(EventTypes.PROMISE_EXPIRED, "promise expiries"),
+            Map.entry(EventTypes.REPLICA_REPLACED, "storage replicas replaced"),
             Map.entry("slow", "runs too short for what comes back slowly, and did in a run of three times the length"),
             Map.entry("overloaded", "runs that drowned in retries, and came back with less load"),
             Map.entry("quorum-lost", "runs that stood still since too few replicas were left (never survivable)"),

@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -338,7 +339,7 @@ public final class ViolationStory {
 
         @Override
         public void happened(String type, int node, int shard, long epoch, long now) {
-            if (!type.equals("leader-elected") && !type.equals("candidacy")) {
+            if (!type.equals(EventTypes.LEADER_ELECTED) && !type.equals(EventTypes.CANDIDACY)) {
                 add(now, shard < 0 ? "system" : "shard " + shard, 0, "%s", type);
             }
         }

@@ -62,17 +62,24 @@ public final class Simulation {
         at(now + delayNanos, event);
     }
 
-    /** Whether an event that is due at a time may run {@link #ahead}: not past where the run halts, nor while somebody is told of each in turn. */
+    /**
+     * Returns true if an event due at a time may run {@link #ahead}: it is within the horizon, and no listener is active.
+     *
+     * @deprecated Running events ahead saves no measurable time. Schedule them with {@link #at}.
+     */
+    @Deprecated
     public boolean mayRunAhead(long timeNanos) {
         return timeNanos <= Math.min(horizon, now + AHEAD_MAX) && fired < listensAfter;
     }
 
     /**
-     * Fires an event at once that is due later, with the clock at its time: it needs no turn in the queue. Nobody else may see or
-     * change before then what it sees and changes, and it may schedule nothing.
+     * Fires a future event immediately, with the clock at its due time. Nothing else may access its state before that time, and
+     * it must not schedule events.
      *
-     * @return the rank that it would have had among the events of its time
+     * @return the rank that the event would have had among the events of its time
+     * @deprecated Running events ahead saves no measurable time. Schedule them with {@link #at}.
      */
+    @Deprecated
     public long ahead(long timeNanos, Event event) {
         reserve(timeNanos, event);
         long rank = event.rank;
@@ -91,7 +98,12 @@ public final class Simulation {
         return rank;
     }
 
-    /** Schedules an event for the turn that another would have had, which ran {@link #ahead} to a time after now. */
+    /**
+     * Schedules an event with the time and rank of another event that ran {@link #ahead}.
+     *
+     * @deprecated Running events ahead saves no measurable time. Schedule them with {@link #at}.
+     */
+    @Deprecated
     public void inTurnOf(long timeNanos, long rank, Event event) {
         reserve(timeNanos, event);
         event.rank = rank;
@@ -100,7 +112,12 @@ public final class Simulation {
         }
     }
 
-    /** The latest time to which an event ran {@link #ahead}, or -1. */
+    /**
+     * Returns the latest time to which an event ran {@link #ahead}, or -1.
+     *
+     * @deprecated Running events ahead saves no measurable time. Schedule them with {@link #at}.
+     */
+    @Deprecated
     public long aheadUntil() {
         return aheadUntil;
     }

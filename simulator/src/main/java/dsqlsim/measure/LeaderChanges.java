@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
@@ -10,11 +11,6 @@ import java.util.List;
  * successor's election ({@code leader-gap}) and first acknowledgement ({@code failover-gap}).
  */
 final class LeaderChanges implements Observer {
-    /** Of the mark that a leader was lost; its cause may follow after a hyphen, as in {@code leader-lost-crash}. */
-    private static final String LOST = "leader-lost";
-
-    private static final String ELECTED = "elected";
-    private static final String HAND_OVER = "hand-over";
     private static final int KEPT_MAX = 10_000;
     private static final long NONE = -1;
 
@@ -57,9 +53,10 @@ final class LeaderChanges implements Observer {
 
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
-        if (type.equals(ELECTED)) {
+        if (type.equals(EventTypes.ELECTED)) {
             elected(shard, epoch, now);
-        } else if ((type.startsWith(LOST) || type.equals(HAND_OVER)) && find(shard) == null) {
+        } else if ((type.startsWith(EventTypes.LEADER_LOST) || type.equals(EventTypes.HAND_OVER))
+                && find(shard) == null) {
             Change change = new Change(shard, now, epoch, cause(type));
             open.add(change);
             if (changes.size() < KEPT_MAX) {
@@ -98,7 +95,7 @@ final class LeaderChanges implements Observer {
             return;
         }
         Change change = find(shard);
-        if (change != null && change.electedAt == NONE && !change.cause.equals(HAND_OVER)) {
+        if (change != null && change.electedAt == NONE && !change.cause.equals(EventTypes.HAND_OVER)) {
             open.remove(change);
             changes.remove(change);
         }
@@ -116,10 +113,10 @@ final class LeaderChanges implements Observer {
     }
 
     private static String cause(String type) {
-        if (type.equals(HAND_OVER)) {
+        if (type.equals(EventTypes.HAND_OVER)) {
             return type;
         }
-        return type.equals(LOST) ? "lost" : type.substring(LOST.length() + 1);
+        return type.equals(EventTypes.LEADER_LOST) ? "lost" : type.substring(EventTypes.LEADER_LOST.length() + 1);
     }
 
     private Change find(int shard) {

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,33 +15,33 @@ public final class MetricCatalog {
     public static final List<String> OPERATIONS = List.of("read", "write", "connect");
     /** The types of events that {@code time-to} and {@code events} are asked about, in the order of a story. */
     public static final List<String> EVENTS = List.of(
-            "endpoint-unhealthy",
-            "endpoint-healthy",
-            "fail-open",
-            "endpoint-taken-out",
-            "endpoint-put-back",
-            "rerouted",
-            "alarm-raised",
-            "alarm-cleared",
-            "alarm-without-data",
-            "operator-decided",
-            "operation-refused",
-            "cluster-state",
-            "cache-failed-over",
-            "cache-promoted",
-            "eviction-proposed",
-            "eviction-decided",
-            "readmitted",
-            "failure-detected",
-            "reader-missed",
-            "restarted",
-            "restored",
-            "backup-unusable",
-            "replica-replaced",
-            "standby-promoted",
-            "standby-ready",
-            "leader-lost",
-            "leader-elected");
+            EventTypes.ENDPOINT_UNHEALTHY,
+            EventTypes.ENDPOINT_HEALTHY,
+            EventTypes.FAIL_OPEN,
+            EventTypes.ENDPOINT_TAKEN_OUT,
+            EventTypes.ENDPOINT_PUT_BACK,
+            EventTypes.REROUTED,
+            EventTypes.ALARM_RAISED,
+            EventTypes.ALARM_CLEARED,
+            EventTypes.ALARM_WITHOUT_DATA,
+            EventTypes.OPERATOR_DECIDED,
+            EventTypes.OPERATION_REFUSED,
+            EventTypes.CLUSTER_STATE,
+            EventTypes.CACHE_FAILED_OVER,
+            EventTypes.CACHE_PROMOTED,
+            EventTypes.EVICTION_PROPOSED,
+            EventTypes.EVICTION_DECIDED,
+            EventTypes.READMITTED,
+            EventTypes.FAILURE_DETECTED,
+            EventTypes.READER_MISSED,
+            EventTypes.RESTARTED,
+            EventTypes.RESTORED,
+            EventTypes.BACKUP_UNUSABLE,
+            EventTypes.REPLICA_REPLACED,
+            EventTypes.STANDBY_PROMOTED,
+            EventTypes.STANDBY_READY,
+            EventTypes.LEADER_LOST,
+            EventTypes.LEADER_ELECTED);
     /** The values that {@code safety(check)} can be compared with. */
     public static final List<String> VERDICTS = List.of("ok", "violated", "unknown", "not-promised");
 

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,12 +49,12 @@ final class NotedEvents implements Observer {
 
     @Override
     public void injected(int fault, long now) {
-        add(new Mark(now, "fault-injected", -1, -1, -1, fault));
+        add(new Mark(now, EventTypes.FAULT_INJECTED, -1, -1, -1, fault));
     }
 
     @Override
     public void healed(int fault, long now) {
-        add(new Mark(now, "fault-healed", -1, -1, -1, fault));
+        add(new Mark(now, EventTypes.FAULT_HEALED, -1, -1, -1, fault));
     }
 
     private void add(Mark mark) {

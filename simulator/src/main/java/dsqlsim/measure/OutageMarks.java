@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.measure.NotedEvents.Mark;
 import dsqlsim.measure.SeriesOutages.Absence;
 import java.util.Arrays;
@@ -49,7 +50,7 @@ final class OutageMarks {
         long faults = 0;
         for (Mark mark : all) {
             boolean counts = mark.at() <= time && mark.fault() >= 0 && !isAnswer(mark);
-            faults += !counts ? 0 : mark.type().equals("fault-injected") ? 1 : -1;
+            faults += !counts ? 0 : mark.type().equals(EventTypes.FAULT_INJECTED) ? 1 : -1;
         }
         return faults > 0;
     }
@@ -100,7 +101,7 @@ final class OutageMarks {
     }
 
     private boolean isHealing(Mark mark) {
-        return mark.type().equals("fault-healed") && !isAnswer(mark);
+        return mark.type().equals(EventTypes.FAULT_HEALED) && !isAnswer(mark);
     }
 
     /** True if a fault was over about when the outage was. */
@@ -110,7 +111,8 @@ final class OutageMarks {
 
     /** When the region itself was let in again. */
     long readmitted() {
-        return last(mark -> mark.type().equals("readmitted") && regionOfNode.applyAsInt(mark.node()) == region);
+        return last(
+                mark -> mark.type().equals(EventTypes.READMITTED) && regionOfNode.applyAsInt(mark.node()) == region);
     }
 
     /**
@@ -122,8 +124,10 @@ final class OutageMarks {
         long at = NONE;
         for (int i = first < 0 ? marks.size() : first; i < marks.size(); i++) {
             Mark mark = marks.get(i);
-            boolean successor = mark.type().equals("leader-elected") && !has(mark.shard(), i, "leader-elected");
-            if (successor && (i == first || has(mark.shard(), first, "leader-lost", "stepped-down"))) {
+            boolean successor =
+                    mark.type().equals(EventTypes.LEADER_ELECTED) && !has(mark.shard(), i, EventTypes.LEADER_ELECTED);
+            if (successor
+                    && (i == first || has(mark.shard(), first, EventTypes.LEADER_LOST, EventTypes.STEPPED_DOWN))) {
                 at = at(mark);
             }
         }
@@ -132,8 +136,8 @@ final class OutageMarks {
 
     private int firstElection() {
         for (int i = 0; i < marks.size(); i++) {
-            if (marks.get(i).type().equals("leader-elected")
-                    && !has(marks.get(i).shard(), i, "hand-over")) {
+            if (marks.get(i).type().equals(EventTypes.LEADER_ELECTED)
+                    && !has(marks.get(i).shard(), i, EventTypes.HAND_OVER)) {
                 return i;
             }
         }
@@ -148,7 +152,7 @@ final class OutageMarks {
 
     /** When clients of the region were served by another endpoint, as they found it: by name, or by trying. */
     long rerouted(boolean byName) {
-        return last(mark -> mark.type().equals("rerouted")
+        return last(mark -> mark.type().equals(EventTypes.REROUTED)
                 && plan.workloads().stream()
                         .anyMatch(load -> load.name().equals(mark.subject())
                                 && load.region() == region
@@ -157,6 +161,6 @@ final class OutageMarks {
 
     /** When the name of the database came to mean another machine. */
     long renamed() {
-        return last(mark -> mark.type().equals("rerouted") && mark.subject() == null);
+        return last(mark -> mark.type().equals(EventTypes.REROUTED) && mark.subject() == null);
     }
 }

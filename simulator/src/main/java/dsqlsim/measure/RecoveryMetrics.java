@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.measure.Metric.Argument;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Restriction;
@@ -144,6 +145,6 @@ final class RecoveryMetrics {
     }
 
     private static boolean injects(Mark mark, int fault) {
-        return mark.fault() == fault && mark.type().equals("fault-injected");
+        return mark.fault() == fault && mark.type().equals(EventTypes.FAULT_INJECTED);
     }
 }

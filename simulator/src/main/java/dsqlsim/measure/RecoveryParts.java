@@ -2,6 +2,7 @@ package dsqlsim.measure;
 
 import static dsqlsim.measure.OutageMarks.NONE;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.measure.SeriesOutages.Absence;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -76,7 +77,7 @@ final class RecoveryParts {
     private void steps() {
         long readmitted = marks.readmitted();
         long chosen = marks.rerouted(true);
-        long away = marks.first("endpoint-unhealthy", "endpoint-taken-out");
+        long away = marks.first(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.ENDPOINT_TAKEN_OUT);
         if (readmitted != NONE) {
             part("fault", marks.healedUpTo(readmitted));
             part("readmit", readmitted);
@@ -101,32 +102,32 @@ final class RecoveryParts {
 
     /** How the database, or people for it, put something else in the place of what had failed. */
     private void database() {
-        long evicted = marks.first("eviction-decided");
+        long evicted = marks.first(EventTypes.EVICTION_DECIDED);
         long elected = marks.elected();
-        long rebuilt = marks.lastUpTo(outage.to(), "restored", "replica-replaced");
+        long rebuilt = marks.lastUpTo(outage.to(), EventTypes.RESTORED, EventTypes.REPLICA_REPLACED);
         decided(outage.to());
         if (evicted != NONE) {
-            step("detect", marks.first("eviction-proposed"));
+            step("detect", marks.first(EventTypes.EVICTION_PROPOSED));
             step("evict", evicted);
         } else if (elected != NONE || rebuilt != NONE) {
-            long lost = marks.first("leader-lost");
+            long lost = marks.first(EventTypes.LEADER_LOST);
             if (!explained && lost > reached) {
                 part(
                         marks.struck(outage.from()) ? "detect" : "unexplained",
                         lost); // Ill, and nobody noticed until it was gone.
             }
-            step("detect", marks.first("candidacy", "failure-detected"));
+            step("detect", marks.first(EventTypes.CANDIDACY, EventTypes.FAILURE_DETECTED));
         }
-        step("rebuild", marks.first("instance-created"));
-        step("elect", Math.max(elected, marks.first("standby-promoted")));
+        step("rebuild", marks.first(EventTypes.INSTANCE_CREATED));
+        step("elect", Math.max(elected, marks.first(EventTypes.STANDBY_PROMOTED)));
         step("rebuild", rebuilt);
         restarted();
-        step("detect", marks.first("reader-missed"));
+        step("detect", marks.first(EventTypes.READER_MISSED));
     }
 
     /** A machine starts again when the fault is over, and not before. */
     private void restarted() {
-        long restarted = marks.lastUpTo(outage.to(), "restarted");
+        long restarted = marks.lastUpTo(outage.to(), EventTypes.RESTARTED);
         if (restarted > reached) {
             part("fault", marks.healedUpTo(restarted));
             part("rebuild", restarted);
@@ -136,9 +137,9 @@ final class RecoveryParts {
 
     /** Somebody acted by a time: noticing took until the alarm, the rest of it was theirs. */
     private void decided(long end) {
-        long decided = marks.lastUpTo(end, "operator-decided");
+        long decided = marks.lastUpTo(end, EventTypes.OPERATOR_DECIDED);
         if (decided != NONE) {
-            step("detect", marks.lastUpTo(decided, "alarm-raised", "failure-detected"));
+            step("detect", marks.lastUpTo(decided, EventTypes.ALARM_RAISED, EventTypes.FAILURE_DETECTED));
             step("decide", decided);
         }
     }

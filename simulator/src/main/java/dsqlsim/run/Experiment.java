@@ -4,27 +4,20 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Guarantees;
-import dsqlsim.fault.ClockFault;
-import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.RunningSystem;
-import dsqlsim.fault.Target;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.ledger.PlantedBug;
-import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.ClockSpec;
 import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.trace.Tracer.Tracers;
 import dsqlsim.txn.Observer;
 import dsqlsim.workload.Clients;
 import dsqlsim.workload.Keyspace;
-import dsqlsim.world.Clock;
 import dsqlsim.world.Geography;
-import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import java.util.List;
 import java.util.Locale;
@@ -32,18 +25,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * One run of one scenario on one architecture: a world is made, the design deployed, clients and faults set loose, and the result
- * read off.
+ * One run of one scenario on one architecture. The constructor builds the world, deploys the architecture, starts the clients and
+ * schedules the faults. The run then advances in slices of simulated time.
  */
 public final class Experiment {
+    /** A run has at least this many slices. Progress, audits and early ends are evaluated between slices. */
     private static final int SLICES = 200;
-    private static final long SLICE_MAX = 1_000_000_000L;
-    /** How often every copy of storage is read and checked in a run. */
-    private static final int STORAGE_READS = 8;
-    /** So many events lie between two audits of a deployment at least, that they cost little beside them. */
-    private static final int AUDIT_EVERY = 500;
 
-    private static final long FORGET_EVERY = 120_000_000_000L;
+    private static final long MAX_SLICE_NANOS = 1_000_000_000L;
 
     final Scenario scenario;
     final Architecture architecture;
@@ -115,21 +104,10 @@ public final class Experiment {
                         operators::actAfter,
                         surroundings.hasNames() ? surroundings::dns : null));
         places = new PlaceStates(world);
-        faults.schedule(simulation, observer, () -> {
-            places.note();
-            foreseeFaults();
-        });
-        foreseeFaults();
+        faults.schedule(simulation, observer, places::note);
         if (listeners.recorder != null) {
             listeners.recorder.clocks(places::clockBound);
             listeners.recorder.places(node -> world.node(node).region);
-        }
-    }
-
-    /** Where a run ends by a count of attempts, nobody can tell what will still arrive. */
-    private void foreseeFaults() {
-        if (scenario.stopAttempts() <= 0) {
-            world.noFaultBefore(faults.next());
         }
     }
 
@@ -151,12 +129,12 @@ public final class Experiment {
         return new Experiment(scenario, architecture, seed, options).run();
     }
 
-    /** Runs a scenario once, for nothing but what the checks say. */
+    /** Runs a scenario once with the safety checks and without measurements. */
     public static SafetyRun check(Scenario scenario, Architecture architecture, long seed, Options options) {
         return check(scenario, architecture, seed, options, EarlyEnd.NEVER);
     }
 
-    /** The same, for no longer than there is something to see. */
+    /** Runs a scenario once with the safety checks and without measurements, until its end or an early end. */
     public static SafetyRun check(
             Scenario scenario, Architecture architecture, long seed, Options options, EarlyEnd end) {
         Experiment experiment = new Experiment(scenario, architecture, seed, options.unmeasured());
@@ -169,13 +147,13 @@ public final class Experiment {
                 experiment.stopped);
     }
 
-    /** The seed of a replication, not negative: the first has the scenario's own. */
+    /** Derives the non-negative seed of a replication. The first replication uses the scenario's seed. */
     public static long seedOf(long seed, int replication) {
         long key = Randomness.key(Randomness.key(seed, "replication"), replication);
         return replication == 0 ? seed : key & Long.MAX_VALUE;
     }
 
-    /** The promises of a design that is set up as a scenario says. */
+    /** Returns the guarantees of an architecture in a scenario's configuration. */
     public static Guarantees guarantees(Scenario scenario, Architecture architecture) {
         return architecture.guarantees(new ScenarioFacts(scenario).setup());
     }
@@ -193,85 +171,48 @@ public final class Experiment {
     }
 
     private void play(EarlyEnd end) {
-        scenario.settings().unasked(() -> fire(end));
+        PeriodicChecks checks = new PeriodicChecks(this);
+        playUntil(() -> false, () -> {
+            checks.runDue();
+            stopped |= end.isReached(simulation.now(), deployment::waiting);
+        });
         listeners.finish(simulation.now());
     }
 
-    /** Fires events until the run or {@code over} says that it is enough; {@code stopped} is called whenever a listener stopped the simulation. */
-    void playUntil(BooleanSupplier over, Runnable whenStopped) {
-        long slice = Math.max(1, Math.min(SLICE_MAX, scenario.durationNanos() / SLICES));
+    /**
+     * Advances the run until it ends or {@code done} returns true. {@code afterSlice} runs after every slice. A listener that stops
+     * the simulation ends the current slice early.
+     */
+    void playUntil(BooleanSupplier done, Runnable afterSlice) {
+        long endNanos = scenario.durationNanos();
+        long sliceNanos = Math.max(1, Math.min(MAX_SLICE_NANOS, endNanos / SLICES));
         scenario.settings().unasked(() -> {
-            while (simulation.now() < scenario.durationNanos() && !stopped && !over.getAsBoolean()) {
-                long fired = simulation.fired();
-                simulation.runUntil(Math.min(scenario.durationNanos(), simulation.now() + slice));
+            while (simulation.now() < endNanos && !stopped && !done.getAsBoolean()) {
+                simulation.runUntil(Math.min(endNanos, simulation.now() + sliceNanos));
                 simulation.resume();
-                if (simulation.fired() > fired) {
-                    whenStopped.run();
-                }
+                afterSlice.run();
                 if (options.progress() != null) {
-                    options.progress().accept(share(true));
+                    options.progress().accept(progress());
                 }
             }
         });
     }
 
-    private void fire(EarlyEnd end) {
-        boolean timed = scenario.durationNanos() < Scenario.UNBOUNDED;
-        long slice = timed ? Math.max(1, Math.min(SLICE_MAX, scenario.durationNanos() / SLICES)) : SLICE_MAX;
-        long readEvery = timed ? scenario.durationNanos() / STORAGE_READS : STORAGE_READS * SLICE_MAX;
-        long nextRead = readEvery;
-        long nextAudit = 0;
-        long nextForgetting = mayForgetRows() ? FORGET_EVERY : Long.MAX_VALUE;
-        while (simulation.now() < scenario.durationNanos() && !stopped) {
-            simulation.runUntil(Math.min(scenario.durationNanos(), simulation.now() + slice));
-            if (options.checks() && simulation.fired() >= nextAudit) {
-                nextAudit = simulation.fired() + AUDIT_EVERY;
-                deployment.audit();
-            }
-            stopped |= end.isReached(simulation.now(), deployment::waiting);
-            if (simulation.now() >= nextRead && simulation.now() < scenario.durationNanos()) {
-                listeners.readStorage(simulation.now());
-                nextRead += readEvery;
-            }
-            if (simulation.now() >= nextForgetting) {
-                listeners.checkers.forgetOldRows(deployment.survivors().copies(), surelyPast());
-                nextForgetting += FORGET_EVERY;
-            }
-            if (options.progress() != null) {
-                options.progress().accept(share(timed));
-            }
-        }
+    /** Returns true if the scenario has a duration, and does not end only by its number of attempts. */
+    boolean isTimed() {
+        return scenario.durationNanos() < Scenario.UNBOUNDED;
     }
 
-    /** Whether nobody can tell an old version from a row's first state. Histories and caches can, and a clock that is far behind waits for it. */
-    private boolean mayForgetRows() {
-        return options.checks()
-                && options.observer() == null
-                && !surroundings.hasCache()
-                && scenario.clocks().isEmpty()
-                && scenario.faults().stream()
-                        .noneMatch(
-                                each -> each.action() instanceof ClockFault || each.action() instanceof RandomFaults);
-    }
-
-    private long surelyPast() {
-        long past = simulation.now();
-        for (Node each : world.nodes()) {
-            past = Math.min(past, each.clock.earliest());
-        }
-        return past;
-    }
-
-    /** How much of the run is done: of its time or of its attempts, whichever ends it sooner. */
-    private double share(boolean timed) {
-        double ofTime = timed ? (double) simulation.now() / scenario.durationNanos() : 0;
+    /** The completed fraction of the run: of its duration or of its attempts, whichever is greater. */
+    private double progress() {
+        double ofTime = isTimed() ? (double) simulation.now() / scenario.durationNanos() : 0;
         double ofAttempts = scenario.stopAttempts() > 0 ? (double) clients.attempts() / scenario.stopAttempts() : 0;
         return Math.min(1, Math.max(ofTime, ofAttempts));
     }
 
-    // ---- what it found
+    // ---- results
 
-    /** The results of the checks, judged by the promises of the design. */
+    /** The results of the safety checks, judged against the architecture's guarantees. */
     List<SafetyResult> safety() {
         return listeners.checkers.results(architecture.guarantees(setup)::promises);
     }
@@ -280,7 +221,7 @@ public final class Experiment {
         return String.format(Locale.ROOT, "%016x", value);
     }
 
-    /** A reason to end a run before its time, asked for some hundred times in it. */
+    /** A condition that ends a run early. It is evaluated after every slice. */
     @FunctionalInterface
     public interface EarlyEnd {
         EarlyEnd NEVER = (now, waiting) -> false;
@@ -288,66 +229,11 @@ public final class Experiment {
         boolean isReached(long now, Supplier<Waiting> waiting);
     }
 
-    /** Each node's clock: the ledger's values, and over them what the scenario says of clocks of its role and place. */
-    static final class NodeClocks {
-        private final Geography geography;
-        private final Settings settings;
-        private final List<ClockSpec> own;
-
-        NodeClocks(Geography geography, Settings settings, List<ClockSpec> own) {
-            this.geography = geography;
-            this.settings = settings;
-            this.own = own;
-        }
-
-        Clock of(Node node, long key) {
-            long offset = settings.nanos("clock.offset");
-            long bound = settings.nanos("clock.bound");
-            double drift = settings.number("clock.drift");
-            double growth = 0;
-            long every = 0;
-            for (ClockSpec spec : own) {
-                if (matches(spec.nodes(), node)) {
-                    offset = spec.offsetNanos() != null ? spec.offsetNanos() : offset;
-                    drift = spec.driftPpm() != null ? spec.driftPpm() : drift;
-                    if (spec.bound() != null) {
-                        bound = spec.bound().baseNanos();
-                        growth = spec.bound().growthPpm();
-                        every = spec.bound().everyNanos();
-                    }
-                }
-            }
-            long interval = settings.nanos("clock.sync-interval");
-            long disruption = settings.nanos("clock.disruption");
-            long phase = interval == Long.MAX_VALUE ? 0 : Randomness.below(key, interval);
-            return new Clock(
-                    new Clock.ClockSetting(
-                            offset,
-                            bound,
-                            drift,
-                            settings.text("faults.planted-bug").equals(PlantedBug.BOUND_IGNORES_DRIFT.label())
-                                    ? 0
-                                    : settings.number("clock.drift-bound"),
-                            interval,
-                            settings.nanos("clock.free-running-after"),
-                            settings.nanos("clock.void-after"),
-                            Math.round(growth * 1000),
-                            every),
-                    phase,
-                    Randomness.uniform(Randomness.key(key, "disruption")) < 0.5 ? disruption : -disruption);
-        }
-
-        private boolean matches(Target target, Node node) {
-            boolean role = target.role() == null || node.role.equals(target.role());
-            return target.contains(node, geography) && role && (target.shard() < 0 || target.shard() == node.shard);
-        }
-    }
-
     /**
-     * The results of the checks for a run of which nothing was measured.
+     * The results of the safety checks of a run without measurements.
      *
-     * @param events how many were simulated
-     * @param waiting who waited for whom in the end
+     * @param events number of simulated events
+     * @param waiting work that was still blocked at the end of the run
      */
     public record SafetyRun(
             List<SafetyResult> safety, long events, String fingerprint, Waiting waiting, boolean endedEarly) {

@@ -14,15 +14,12 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
 
 /** The faults of a scenario on a run's time line, and whether each had anything to do. */
 final class FaultTimeline {
     private final Scenario scenario;
     private final Architecture architecture;
     private final RunningSystem system;
-    /** When faults will begin and end. */
-    private final PriorityQueue<Long> coming = new PriorityQueue<>();
 
     /** By fault: how often it was injected, whether it was meant for nodes or links, and whether there were any. */
     private final long[] injections;
@@ -48,28 +45,19 @@ final class FaultTimeline {
                 scenario.settings(),
                 simulation.seed(),
                 scenario.durationNanos())) {
-            coming.add(each.at);
             simulation.at(each.at, new FaultEvent(each.fault, () -> {
-                coming.remove();
                 observer.injected(each.fault, simulation.now());
                 begin(each);
                 changed.run();
             }));
             if (each.until != Occurrence.NEVER) {
-                coming.add(each.until);
                 simulation.at(each.until, new FaultEvent(each.fault, () -> {
-                    coming.remove();
                     end(each);
                     changed.run();
                     observer.healed(each.fault, simulation.now());
                 }));
             }
         }
-    }
-
-    /** When the next fault begins or ends. */
-    long next() {
-        return coming.isEmpty() ? Simulation.LAST_NANOS : coming.peek();
     }
 
     /** An order that means nothing for the design is not given: nobody is there to decide it. */

@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment;
+import dsqlsim.event.EventTypes;
 import dsqlsim.run.FaultTimeline.FaultEvent;
 import dsqlsim.surroundings.Order;
 import dsqlsim.world.World;
@@ -34,7 +35,7 @@ final class Operators {
     /** Does an action now. Empty when it is under way, else why it is refused. */
     Optional<String> act(String action, Map<String, String> parameters) {
         Order order = new Order(action, parameters);
-        world.observer().noted("operator-decided", order.toString(), null, world.now());
+        world.observer().noted(EventTypes.OPERATOR_DECIDED, order.toString(), null, world.now());
         Optional<String> refusal =
                 others.containsKey(action) ? others.get(action).apply(order) : deployment.operate(action, parameters);
         refusal.ifPresent(why -> refuse(order, why));
@@ -58,7 +59,7 @@ final class Operators {
 
     /** Notes that an order was refused, and why. */
     void refuse(Order order, String why) {
-        world.observer().noted("operation-refused", order.toString(), why, world.now());
+        world.observer().noted(EventTypes.OPERATION_REFUSED, order.toString(), why, world.now());
         if (refused.size() < KEPT_MAX) {
             refused.add(String.format(Locale.ROOT, "%s at %.3f s was refused: %s", order, world.now() / 1e9, why));
         }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -63,6 +64,7 @@ public final class SteppedRun {
     private final Geography geography;
     private final List<EventView> views = new ArrayList<>();
     private final Set<Integer> involved = new LinkedHashSet<>();
+    private long eventsSeen;
 
     private SteppedRun(Experiment experiment, FollowedTransaction followed) {
         this.experiment = experiment;
@@ -85,7 +87,7 @@ public final class SteppedRun {
             Scenario scenario, Architecture architecture, long transaction, DoubleConsumer progress) {
         FollowedTransaction followed = new FollowedTransaction(transaction);
         SteppedRun run = new SteppedRun(experiment(scenario, architecture, followed, progress), followed);
-        run.experiment.playUntil(() -> followed.over() || run.views.size() >= VIEWS_MAX, () -> {
+        run.step(() -> followed.over() || run.views.size() >= VIEWS_MAX, () -> {
             if (followed.noted()) {
                 run.look();
             }
@@ -105,7 +107,7 @@ public final class SteppedRun {
                 run.experiment.simulation.stop();
             }
         });
-        run.experiment.playUntil(() -> run.views.size() >= EVERY_MAX, () -> {
+        run.step(() -> run.views.size() >= EVERY_MAX, () -> {
             if (run.experiment.simulation.fired() >= first) {
                 run.look();
             } else {
@@ -113,6 +115,16 @@ public final class SteppedRun {
             }
         });
         return run;
+    }
+
+    /** Advances the run until {@code done}, and calls {@code afterEvents} after every slice in which an event fired. */
+    private void step(BooleanSupplier done, Runnable afterEvents) {
+        experiment.playUntil(done, () -> {
+            if (experiment.simulation.fired() > eventsSeen) {
+                eventsSeen = experiment.simulation.fired();
+                afterEvents.run();
+            }
+        });
     }
 
     private static Experiment experiment(

@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.surroundings.CacheGate.Lookup;
 import dsqlsim.surroundings.CacheNode.CacheKinds;
@@ -96,7 +97,7 @@ final class CacheCluster {
     private void lead(CacheNode node) {
         if (node != primary) {
             primary = node;
-            world.observer().noted("cache-failed-over", node.name, null, world.now());
+            world.observer().noted(EventTypes.CACHE_FAILED_OVER, node.name, null, world.now());
         }
     }
 }

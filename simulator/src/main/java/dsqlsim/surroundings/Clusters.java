@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
@@ -274,7 +275,7 @@ public final class Clusters {
             if (state != next) {
                 state = next;
                 epoch++;
-                world.observer().noted("cluster-state", name, next.label(), world.now());
+                world.observer().noted(EventTypes.CLUSTER_STATE, name, next.label(), world.now());
             }
         }
 

@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
@@ -130,7 +131,8 @@ public final class Datastore {
         }
         primary = next;
         String detail = String.format(Locale.ROOT, "%d updates had not arrived, of %.3f s", behind, seconds);
-        world.observer().noted("cache-promoted", world.geography().regionName(next.region()), detail, world.now());
+        world.observer()
+                .noted(EventTypes.CACHE_PROMOTED, world.geography().regionName(next.region()), detail, world.now());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.surroundings.Alarm.Datapoints;
@@ -120,16 +121,16 @@ public final class Monitor extends Node {
         if (alarm.missing() == spec.alarm().of() && !saidWithoutData) {
             saidWithoutData = true;
             note(
-                    "alarm-without-data",
+                    EventTypes.ALARM_WITHOUT_DATA,
                     spec.alarmSeesMetric() ? "no datapoint in any period" : "looks at dimensions nobody writes");
         } else if (alarm.missing() == 0) {
             saidWithoutData = false;
         }
         if (now == Alarm.AlarmState.ALARM && before != Alarm.AlarmState.ALARM) {
-            note("alarm-raised", "about " + spec.watches() + ", which is " + state.get());
+            note(EventTypes.ALARM_RAISED, "about " + spec.watches() + ", which is " + state.get());
             inform();
         } else if (now != Alarm.AlarmState.ALARM && before == Alarm.AlarmState.ALARM) {
-            note("alarm-cleared", "about " + spec.watches());
+            note(EventTypes.ALARM_CLEARED, "about " + spec.watches());
         }
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
@@ -58,7 +59,7 @@ final class NameServers extends Node {
         boolean now = calledHealthy(endpoint);
         if (now != healthy[endpoint]) {
             healthy[endpoint] = now;
-            service.note(now ? "endpoint-healthy" : "endpoint-unhealthy", endpoint);
+            service.note(now ? EventTypes.ENDPOINT_HEALTHY : EventTypes.ENDPOINT_UNHEALTHY, endpoint);
             world.simulation().after(service.propagation(publications++), new Published(endpoint));
         }
     }
@@ -83,7 +84,11 @@ final class NameServers extends Node {
             answered[endpoint] = healthy[endpoint];
             if (!anyAnswered()) {
                 world.observer()
-                        .noted("fail-open", "all endpoints", "none is healthy, so all are answered", world.now());
+                        .noted(
+                                EventTypes.FAIL_OPEN,
+                                "all endpoints",
+                                "none is healthy, so all are answered",
+                                world.now());
             }
         }
     }

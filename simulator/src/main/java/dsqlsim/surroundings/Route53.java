@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.Settings;
@@ -109,7 +110,7 @@ public final class Route53 {
     /** An operator takes an endpoint out of all records, healthy or not, or puts it back. */
     public void takeOut(int endpoint, boolean out) {
         takenOut[endpoint] = out;
-        note(out ? "endpoint-taken-out" : "endpoint-put-back", endpoint);
+        note(out ? EventTypes.ENDPOINT_TAKEN_OUT : EventTypes.ENDPOINT_PUT_BACK, endpoint);
     }
 
     // ---- faults

@@ -1,6 +1,7 @@
 package dsqlsim.workload;
 
 import dsqlsim.architecture.Gateway;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.ledger.PlantedBug;
@@ -26,7 +27,7 @@ record ClientSide(
 
     /** The clients have moved: another region's endpoint has answered them. */
     void rerouted(int to) {
-        observer.noted("rerouted", spec.name(), "to " + places.regionName(to), now());
+        observer.noted(EventTypes.REROUTED, spec.name(), "to " + places.regionName(to), now());
     }
 
     /** A lane for timers of a length in nanoseconds, or null when that is {@link WorkloadSpec#NONE}. */

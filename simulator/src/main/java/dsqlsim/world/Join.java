@@ -3,9 +3,12 @@ package dsqlsim.world;
 import dsqlsim.kernel.Simulation;
 
 /**
- * Answers that a node waits for together: it takes note of each, in any order, and goes on when it has all. So all but one may
- * {@linkplain Simulation#ahead run ahead}, and that one takes the turn of whichever arrives last.
+ * A set of answers that a node waits for together. All but one may {@linkplain Simulation#ahead run ahead}, and the remaining
+ * one takes the turn of the last arrival.
+ *
+ * @deprecated Running events ahead saves no measurable time. Count the answers in their handler.
  */
+@Deprecated
 public final class Join {
     private final World world;
     private int missing;

@@ -5,25 +5,25 @@ import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
- * One direction between two nodes. It behaves as TCP: order is kept, a lost packet is a delay, duplicates do not reach the node;
- * while it is cut, what was sent waits, and after the connection timeout it is gone. Only a fault that asks for datagrams gives
- * raw loss, duplication and reordering. Heartbeats and the like may have a connection of their own: then a late one holds up no
- * commit.
+ * One direction of the connection between two nodes, with the behaviour of TCP. Messages stay in order, a lost packet becomes a
+ * delay, and duplicates are dropped. During a partition messages wait, and they are lost after the connection timeout.
+ *
+ * <p>Only a fault that asks for datagrams causes raw loss, duplication and reordering. Heartbeats can use a separate connection, so
+ * that a late heartbeat delays no commit.
  */
 final class Link {
     private static final long MINIMUM_RETRANSMIT = 200_000_000L;
-    /** As Linux has it: about a quarter of an hour. */
+    /** Retransmissions before TCP gives up. This is the Linux default, about 15 minutes. */
     private static final int TRIES = 15;
 
     private static final int STALLED_MAX = 20_000;
-    /** So many later packets must have arrived until one before them is taken for lost. */
-    private static final int LATER = 3;
+    /** Number of later packets that must arrive to trigger a fast retransmit. */
+    private static final int FAST_RETRANSMIT_PACKETS = 3;
 
-    /** The {@linkplain Event#kind kind} of the end of a connection. */
+    /** The {@linkplain Event#kind kind} of the event that breaks a connection. */
     private static final int BREAKS = 49;
 
     private static final LinkRule[] UNIMPAIRED = {};
@@ -33,25 +33,25 @@ final class Link {
     private final World world;
     private final Distribution delay;
     private final long key;
-    /** What is added to that between regions; null where nothing is. */
+    /** Extra tail latency between regions, or null if there is none. */
     private final Distribution tail;
 
-    private final Sequence words = new Sequence();
-    private final Sequence beats;
+    private final Sequence ordinary = new Sequence();
+    private final Sequence heartbeats;
 
     private int version = -1;
     private boolean cut;
     private LinkRule[] impairments = UNIMPAIRED;
-    /** When the latest packets left that were impaired, in turn. */
-    private final long[] departures = new long[LATER];
+    /** Ring buffer of the departure times of the latest impaired packets. */
+    private final long[] departures = new long[FAST_RETRANSMIT_PACKETS];
 
     private int departed;
     private final List<Message<?>> stalled = new ArrayList<>();
-    /** Messages that were lost with their connection, and have not been told yet. */
+    /** Messages lost with their connection whose endpoints have not been notified yet. */
     private final List<Message<?>> broken = new ArrayList<>();
 
     private long stalledSince;
-    /** Whether messages wait, or would if their connection had not broken since. */
+    /** True from the first stalled message until the partition heals, even if the connection broke meanwhile. */
     private boolean stalls;
 
     Link(World world, Node from, Node to) {
@@ -63,7 +63,7 @@ final class Link {
         this.tail = from.region == to.region || world.latency().tail().isZero()
                 ? null
                 : world.latency().tail();
-        this.beats = world.latency().heartbeatsApart() ? new Sequence() : words;
+        this.heartbeats = world.latency().heartbeatsApart() ? new Sequence() : ordinary;
     }
 
     long nominalDelay() {
@@ -78,7 +78,7 @@ final class Link {
     }
 
     boolean isImpaired() {
-        return !isCut() && (impairments.length > 0 || words.lastArrival > world.now() + retransmitTimeout());
+        return !isCut() && (impairments.length > 0 || ordinary.lastArrival() > world.now() + retransmitTimeout());
     }
 
     private void refresh() {
@@ -97,6 +97,7 @@ final class Link {
     }
 
     /** Sends a stamped message that leaves at {@code departAt}, now or later. */
+    @SuppressWarnings("deprecation") // Subclasses outside the project may override Message.schedule.
     void send(Message<?> message, long departAt) {
         if (isCut()) {
             stall(message);
@@ -108,8 +109,7 @@ final class Link {
             arrival = impaired(message, draw, departAt, arrival);
             if (arrival < 0) {
                 lost(message);
-                if (from.outside()
-                        || to.outside()) { // Nobody sends it again: both ends give the connection up in the end.
+                if (from.outside() || to.outside()) { // No retransmission follows, so both ends time out.
                     world.simulation().after(world.connectionTimeout(), new Deferred(BREAKS, message::brokeOff));
                 }
                 return;
@@ -120,14 +120,14 @@ final class Link {
         message.schedule(world, arrival);
     }
 
-    /** Sends a stamped message now, with those that left at this instant if it may travel with them; returns the bundle to join next. */
+    /** Sends a stamped message now, in the given bundle if it fits. Returns the bundle that the next message may join. */
     Bundle join(Bundle others, Message<?> message, int path) {
         if (isCut() || impairments.length > 0) {
             send(message, world.now());
             return others;
         }
         boolean together = others != null && others.takes(path);
-        long arrival = together ? others.arrival : world.now() + travel(Randomness.key(key, message.identity()));
+        long arrival = together ? others.arrival() : world.now() + travel(Randomness.key(key, message.identity()));
         long inOrder = inOrder(message, world.now(), arrival);
         if (inOrder > arrival) {
             world.simulation().at(inOrder, message);
@@ -143,25 +143,25 @@ final class Link {
         return own;
     }
 
-    /** The same for messages that go anywhere: they may share an event if no draw decides when they arrive, and that is the same. */
+    /** Bundles a message regardless of its destination, if its delay is constant and it arrives with the bundle. */
     Bundle joinIfSteady(Bundle others, Message<?> message) {
         boolean steady = delay.isConstant() && tail == null;
         if (!steady) {
             send(message, world.now());
             return others;
         }
-        boolean same = others != null && others.arrival == world.now() + delay.median();
+        boolean same = others != null && others.arrival() == world.now() + delay.median();
         return join(same ? others : null, message, -1);
     }
 
-    /** How long a message travels when nothing is wrong. */
+    /** Samples the one-way delay in normal operation. */
     private long travel(long draw) {
         long nanos = delay.sample(draw);
         return tail != null ? nanos + tail.sample(Randomness.mix(draw + 1)) : nanos;
     }
 
     private long inOrder(Message<?> message, long departAt, long arrival) {
-        return (message.ephemeral() ? beats : words).arrival(world.now(), departAt, arrival);
+        return (message.ephemeral() ? heartbeats : ordinary).arrival(world.now(), departAt, arrival);
     }
 
     /** The arrival under the active impairments, or -1 when a datagram is lost. */
@@ -174,7 +174,7 @@ final class Link {
             datagrams |= rule.datagrams();
             at += rule.addedDelay(own);
             if (rule.datagrams()) {
-                long packet = Randomness.key(own, departAt); // The same, sent again, has another chance.
+                long packet = Randomness.key(own, departAt); // A resent message gets a new random sample.
                 if (Randomness.uniform(packet) < rule.loss()) {
                     return -1;
                 }
@@ -187,26 +187,26 @@ final class Link {
                 at += retransmissions(rule, own, departAt, at - departAt);
             }
         }
-        departures[departed++ % LATER] = departAt;
+        departures[departed++ % FAST_RETRANSMIT_PACKETS] = departAt;
         return datagrams ? at : late(inOrder(message, departAt, at));
     }
 
-    /** Something was held up: whoever comes after it in order is, too, when nothing is wrong any more. */
+    /** Records a delayed arrival. Later messages queue behind it even after the fault heals. */
     private long late(long arrival) {
         world.delayedUntil(arrival);
         return arrival;
     }
 
     /**
-     * The delay that lost packets cost a TCP stream. The receiver's answers to later ones tell of the first loss, as soon as they
-     * came before, or a time-out does; of each further loss in a row a time-out, doubled each time. What is sent once it is healed
-     * gets through.
+     * The delay that packet loss adds to a TCP stream. A fast retransmit or a timeout, whichever is sooner, repairs the first loss.
+     * Each further loss costs a timeout, which doubles. A retransmission after the fault heals succeeds.
      */
     private long retransmissions(LinkRule rule, long own, long departAt, long travel) {
         long cost = 0;
         long timeout = retransmitTimeout();
-        long told = Math.max(0, departAt - departures[departed % LATER]) + 2 * travel; // Others may leave later.
-        long wait = departed < LATER ? timeout : Math.min(timeout, told);
+        long told = Math.max(0, departAt - departures[departed % FAST_RETRANSMIT_PACKETS])
+                + 2 * travel; // Others may leave later.
+        long wait = departed < FAST_RETRANSMIT_PACKETS ? timeout : Math.min(timeout, told);
         for (int i = 0; i < TRIES && departAt + cost < rule.endsAt(); i++) {
             if (Randomness.uniform(Randomness.mix(own + 16 + i)) >= rule.loss()) {
                 break;
@@ -222,7 +222,7 @@ final class Link {
         return Math.max(MINIMUM_RETRANSMIT, 4 * delay.median());
     }
 
-    /** Keeps a message that can't get through now; heartbeats and the like are not worth keeping. */
+    /** Holds a message during a partition. Ephemeral messages, such as heartbeats, are dropped. */
     void stall(Message<?> message) {
         if (message.ephemeral()) {
             lost(message);
@@ -248,7 +248,7 @@ final class Link {
         return new Deferred(BREAKS, () -> breakOff(since));
     }
 
-    /** The connection has broken, if what waited since a time still does: all of it is lost, and told so. */
+    /** Breaks the connection if the stall that began at {@code since} has timed out, and notifies the lost messages. */
     private void breakOff(long since) {
         if (stalls
                 && stalledSince == since
@@ -262,7 +262,7 @@ final class Link {
         due.forEach(Message::brokeOff);
     }
 
-    /** After rules changed: when the link is whole again, what waited arrives with the next retransmission, or is gone. */
+    /** Delivers the stalled messages with the next retransmission. Returns false if the link is still partitioned. */
     boolean resume() {
         if (isCut()) {
             return false;
@@ -289,7 +289,7 @@ final class Link {
         return true;
     }
 
-    // ---- who listens
+    // ---- tracing
 
     void held(Message<?> message) {
         if (world.traffic() != null) {
@@ -306,209 +306,6 @@ final class Link {
     void delivered(Message<?> message) {
         if (world.traffic() != null) {
             world.traffic().delivered(message);
-        }
-    }
-
-    /**
-     * Messages that do not overtake each other. Order is that of leaving: what leaves sooner overtakes what was announced to leave
-     * later.
-     */
-    static final class Sequence {
-        private static final long NEVER = Long.MAX_VALUE;
-
-        private long lastArrival;
-        /** The message that leaves next of those that leave later, and when it arrives; mostly there is no other. */
-        private long nextLeaves = NEVER;
-
-        private long nextArrives;
-        /** The others; null until there is one. */
-        private Departures later;
-
-        private int laterCount;
-
-        /** When a message arrives that leaves now or later and would arrive at {@code arrival} if it were alone. */
-        long arrival(long now, long departAt, long arrival) {
-            while (nextLeaves <= now) {
-                leave();
-            }
-            long alone = Math.max(lastArrival, arrival);
-            if (departAt <= now) {
-                lastArrival = alone;
-                return alone;
-            }
-            if (nextLeaves != NEVER) {
-                return announce(departAt, alone);
-            }
-            nextLeaves = departAt;
-            nextArrives = alone;
-            return alone;
-        }
-
-        private void leave() {
-            lastArrival = Math.max(lastArrival, nextArrives);
-            nextLeaves = NEVER;
-            if (laterCount > 0) {
-                takeNext();
-            }
-        }
-
-        private void takeNext() {
-            nextLeaves = later.firstLeaves();
-            nextArrives = later.removeFirst();
-            laterCount--;
-        }
-
-        private long announce(long departAt, long arrival) {
-            if (later == null) {
-                later = new Departures();
-            }
-            laterCount++;
-            if (departAt >= nextLeaves) {
-                return later.add(departAt, Math.max(arrival, nextArrives));
-            }
-            later.addFirst(nextLeaves, nextArrives);
-            laterCount++;
-            long at = later.add(departAt, arrival);
-            takeNext();
-            return at;
-        }
-    }
-
-    /** Messages of a link that have been handed over and will leave later, in the order of leaving, which is that of their arrival too. */
-    static final class Departures {
-        private long[] departAt = new long[4];
-        /** No message arrives before one that leaves sooner. */
-        private long[] arrival = new long[4];
-
-        private int head;
-        private int size;
-
-        /** Takes a message in that leaves at a time and would arrive at another; returns when it does. */
-        long add(long departs, long arrives) {
-            if (size == departAt.length) {
-                grow();
-            }
-            int place = size++;
-            while (place > 0 && departAt[index(place - 1)] > departs) {
-                departAt[index(place)] = departAt[index(place - 1)];
-                arrival[index(place)] = Math.max(arrives, arrival[index(place - 1)]);
-                place--;
-            }
-            long at = place == 0 ? arrives : Math.max(arrives, arrival[index(place - 1)]);
-            departAt[index(place)] = departs;
-            arrival[index(place)] = at;
-            return at;
-        }
-
-        void addFirst(long departs, long arrives) {
-            if (size == departAt.length) {
-                grow();
-            }
-            head = index(-1);
-            size++;
-            departAt[head] = departs;
-            arrival[head] = arrives;
-        }
-
-        long firstLeaves() {
-            return departAt[head];
-        }
-
-        /** Lets go of the one that leaves first; returns when it arrives. */
-        long removeFirst() {
-            long arrives = arrival[head];
-            head = index(1);
-            size--;
-            return arrives;
-        }
-
-        private int index(int place) {
-            return (head + place) & (departAt.length - 1);
-        }
-
-        private void grow() {
-            long[] moreDepartures = new long[departAt.length * 2];
-            long[] moreArrivals = new long[departAt.length * 2];
-            for (int i = 0; i < size; i++) {
-                moreDepartures[i] = departAt[index(i)];
-                moreArrivals[i] = arrival[index(i)];
-            }
-            departAt = moreDepartures;
-            arrival = moreArrivals;
-            head = 0;
-        }
-    }
-
-    /**
-     * Messages that left one place for another at one instant and travel together, as coalesced heartbeats do: one event carries them
-     * all. Each keeps its own sender, link and receiver, and meets on arrival what it would have met alone.
-     */
-    static final class Bundle extends Event {
-        private final World world;
-        /** When these messages left; a bundle takes more only at that instant. */
-        private long leftAt;
-
-        private long arrival;
-        /** The way that it takes, or -1 for any. */
-        private int path;
-
-        private Message<?>[] messages = new Message<?>[4];
-        private int count;
-        private boolean arrived;
-
-        Bundle(World world) {
-            this.world = world;
-        }
-
-        Bundle open(int way, long arrives) {
-            path = way;
-            leftAt = world.now();
-            arrival = arrives;
-            count = 0;
-            arrived = false;
-            return this;
-        }
-
-        void add(Message<?> message) {
-            if (count == messages.length) {
-                messages = Arrays.copyOf(messages, 2 * count);
-            }
-            messages[count++] = message;
-        }
-
-        /** True if a message that leaves now can still come along. */
-        boolean takes(int way) {
-            return path == way && leftAt == world.now() && !arrived;
-        }
-
-        /** Without any delay answers may come along, too. */
-        @Override
-        protected void fire() {
-            for (int i = 0; i < count; i++) {
-                messages[i].fire();
-            }
-            arrived = true;
-            world.spareBundles.giveBack(this);
-        }
-
-        @Override
-        protected boolean routine() {
-            for (int i = 0; i < count; i++) {
-                if (!messages[i].ephemeral()) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        @Override
-        protected int kind() {
-            return messages[0].kindNumber();
-        }
-
-        @Override
-        protected int node() {
-            return messages[0].node();
         }
     }
 }

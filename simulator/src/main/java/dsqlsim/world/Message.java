@@ -12,7 +12,7 @@ import dsqlsim.kernel.Recycler;
 public abstract class Message<N extends Node> extends Event {
     protected N to;
     Link link;
-    /** Where it goes when it was handled, or null. */
+    /** The pool that takes this message back after delivery, or null if it is not pooled. */
     Recycler<Message<?>> recycler;
 
     private long departAt;
@@ -35,7 +35,13 @@ public abstract class Message<N extends Node> extends Event {
         return ephemeral();
     }
 
-    /** Lets it arrive at a time: in its turn, unless nobody could tell if it ran ahead. */
+    /**
+     * Schedules the arrival of this message.
+     *
+     * @deprecated This hook exists for messages that run ahead, which saves no measurable time.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Subclasses override it.
     protected void schedule(World world, long arrival) {
         world.simulation().at(arrival, this);
     }
@@ -56,7 +62,9 @@ public abstract class Message<N extends Node> extends Event {
         return link.from;
     }
 
-    /** Somebody needs this after it was handled: it is not {@linkplain World#message used again}. */
+    /**
+     * Keeps a {@linkplain World#message pooled} message from being reused after delivery.
+     */
     public final void retain() {
         recycler = null;
     }
@@ -142,7 +150,7 @@ public abstract class Message<N extends Node> extends Event {
 
         Duplicate(Message<?> original) {
             this.original = original;
-            original.retain();
+            original.recycler = null;
         }
 
         @Override

@@ -5,7 +5,6 @@ import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.txn.Observer;
-import dsqlsim.world.Link.Bundle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -129,8 +128,8 @@ public final class World {
     // ---- messages
 
     /**
-     * A message of a frequent kind, all of whose fields are to be set: it may have served before, and serves again once it was handled,
-     * unless it is {@linkplain Message#retain retained}. While somebody follows the messages each is new.
+     * Returns a pooled message, whose fields the caller must all set. It returns to the pool after delivery unless it is
+     * {@linkplain Message#retain retained}. Tracing disables the pool.
      */
     @SuppressWarnings("unchecked") // A kind is one class.
     public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
@@ -241,20 +240,29 @@ public final class World {
     }
 
     /**
-     * Until when every node and link stays as it is, so that it is known now what a message will meet, and it may {@linkplain
-     * Simulation#ahead run ahead}. Never while messages may be lost or repeated, or somebody follows them.
+     * Returns the time until which no node or link changes, so that a message may {@linkplain Simulation#ahead run ahead}. It is
+     * zero unless {@link #noFaultBefore} was called, and while links are impaired or traced.
+     *
+     * @deprecated Running events ahead saves no measurable time, and no architecture does it.
      */
+    @Deprecated
     public long quietUntil() {
         return traffic != null || impairs ? 0 : nextFault;
     }
 
     // ---- faults
 
-    /** No fault begins or ends before a time. Until this is said, one may at any moment. */
+    /**
+     * Declares that no fault starts or ends before a time.
+     *
+     * @deprecated Only {@link #quietUntil} uses this.
+     */
+    @Deprecated
     public void noFaultBefore(long time) {
         nextFault = time;
     }
 
+    @SuppressWarnings("deprecation") // Guards the remaining callers of Simulation.ahead.
     private void disturb(int moreHolds) {
         holds += moreHolds;
         Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead");

@@ -13,7 +13,7 @@ import dsqlsim.world.World;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Promises are left out while nothing happens, and messages run ahead and are used again, unless somebody follows them. Nothing else may tell the two apart. */
+/** Idle periods skip closed timestamps unless a tracer is attached. Skipping, listening and tracing must not change a run. */
 class QuietTimeTest {
     private static final int SCENARIOS = Integer.getInteger("dsqlsim.quiet", 30);
 
@@ -36,27 +36,24 @@ class QuietTimeTest {
     }
 
     @Test
-    void whatRunsAheadChangesNothing() throws Exception {
-        int ranAhead = 0;
-        for (int number = 0; number < 3 * SCENARIOS; number++) {
+    void listenersAndTracersChangeNothing() throws Exception {
+        for (int number = 0; number < SCENARIOS; number++) {
             Scenario scenario = Checked.read(Exploration.drawn(13, number, number % 3 == 0 ? Budget.LIES : Budget.ANY));
-            OutOfTurn inTurn = new OutOfTurn();
-            OutOfTurn ahead = new OutOfTurn();
-            RunResult expected =
-                    run(scenario, Options.STANDARD.observing(inTurn).listening((event, time, kind, node) -> {}));
+            OutOfTurn order = new OutOfTurn();
+            RunResult expected = run(scenario, Options.STANDARD.observing(order));
 
-            assertThat(run(scenario, Options.STANDARD.observing(ahead)))
-                    .as("scenario %s", number)
+            assertThat(run(
+                            scenario,
+                            Options.STANDARD.observing(new OutOfTurn()).listening((event, time, kind, node) -> {})))
+                    .as("scenario %s with a listener", number)
                     .isEqualTo(expected);
             assertThat(run(scenario, Options.STANDARD.tracing(List.of(new Follower())))
                             .run()
                             .fingerprint())
-                    .as("scenario %s with new messages", number)
+                    .as("scenario %s with a tracer", number)
                     .isEqualTo(expected.run().fingerprint());
-            assertThat(inTurn.seen).isFalse();
-            ranAhead += ahead.seen ? 1 : 0;
+            assertThat(order.seen).as("an event ran ahead").isFalse();
         }
-        assertThat(ranAhead).as("runs in which something ran ahead").isGreaterThan(SCENARIOS / 2);
     }
 
     /** Notices when it is told of a later time before an earlier one. */

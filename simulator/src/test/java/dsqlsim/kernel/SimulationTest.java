@@ -134,6 +134,7 @@ class SimulationTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void itIsNotIdleBeforeTheTurnOfWhatRanAhead() {
         Simulation ahead = new Simulation(1);
         List<Long> idleUntil = new ArrayList<>();

@@ -4,6 +4,7 @@ import dsqlsim.architecture.aurora.ClusterMessages.Beat;
 import dsqlsim.architecture.aurora.ClusterMessages.PromotionOrder;
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
 import dsqlsim.architecture.aurora.Takeover.Closing;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
@@ -97,7 +98,7 @@ final class AuroraControlPlane extends Node {
         int index = index(reader);
         boolean heard = hears(reader);
         if (!heard && !missed[index]) {
-            happened("reader-missed", reader);
+            happened(EventTypes.READER_MISSED, reader);
         }
         missed[index] = !heard;
         return heard;
@@ -132,7 +133,7 @@ final class AuroraControlPlane extends Node {
                 replace();
             }
         } else if (writer == null || world.now() - heardAt[index(writer)] > config.detect) {
-            happened("failure-detected", writer);
+            happened(EventTypes.FAILURE_DETECTED, writer);
             replace();
         }
     }
@@ -164,7 +165,7 @@ final class AuroraControlPlane extends Node {
     private void promote(DbInstance target) {
         promoting = target;
         promotingSince = world.now();
-        happened("failover-started", target);
+        happened(EventTypes.FAILOVER_STARTED, target);
         world.send(this, target, new PromotionOrder(epoch + 1));
     }
 
@@ -201,7 +202,7 @@ final class AuroraControlPlane extends Node {
         promoting = null;
         creating = false;
         creation.cancel();
-        happened("writer-promoted", instance);
+        happened(EventTypes.WRITER_PROMOTED, instance);
         endpoints.learn(instance);
         toName = instance;
         naming.set((cluster.global == null ? config.dnsUpdate : config.globalDnsUpdate).sample(draw(2)));
@@ -212,7 +213,7 @@ final class AuroraControlPlane extends Node {
 
     private void name() {
         endpoints.name(toName);
-        happened("rerouted", toName);
+        happened(EventTypes.REROUTED, toName);
         toName = null;
     }
 

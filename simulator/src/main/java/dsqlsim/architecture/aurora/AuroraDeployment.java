@@ -5,6 +5,7 @@ import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
 import dsqlsim.engine.SqlGateway;
+import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
@@ -116,7 +117,7 @@ final class AuroraDeployment implements Deployment, Survivors {
             for (DbInstance each : cluster.instances) {
                 boolean writes = each.up() && each.state() == DbInstance.InstanceState.WRITER;
                 if (writes && (each.paused() || cluster.volume.reachable(each) < AuroraConfig.WRITE_QUORUM)) {
-                    world.observer().happened("leader-lost", each.id, 0, each.epoch(), world.now());
+                    world.observer().happened(EventTypes.LEADER_LOST, each.id, 0, each.epoch(), world.now());
                 }
             }
         }

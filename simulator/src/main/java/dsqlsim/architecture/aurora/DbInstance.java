@@ -8,6 +8,7 @@ import dsqlsim.engine.Instance;
 import dsqlsim.engine.Redo;
 import dsqlsim.engine.SqlMessages.SqlReply;
 import dsqlsim.engine.SqlSession;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.txn.Attempt;
@@ -122,7 +123,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     void create() {
         state = InstanceState.READER;
         readers.catchUp();
-        world.observer().happened("instance-created", id, -1, -1, world.now());
+        world.observer().happened(EventTypes.INSTANCE_CREATED, id, -1, -1, world.now());
         beat();
     }
 
@@ -179,7 +180,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         epoch = under;
         acknowledged = false;
         world.observer().leads(0, id, under, world.now());
-        world.observer().happened("leader-elected", id, 0, under, world.now());
+        world.observer().happened(EventTypes.LEADER_ELECTED, id, 0, under, world.now());
     }
 
     @Override
@@ -199,13 +200,13 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         state = InstanceState.READER;
         ordered = false;
         readers.catchUp();
-        world.observer().happened("writer-stepped-down", id, 0, epoch, world.now());
+        world.observer().happened(EventTypes.WRITER_STEPPED_DOWN, id, 0, epoch, world.now());
     }
 
     @Override
     protected void onCrash() {
         if (state == InstanceState.WRITER) {
-            world.observer().happened("leader-lost", id, 0, epoch, world.now());
+            world.observer().happened(EventTypes.LEADER_LOST, id, 0, epoch, world.now());
         }
         super.onCrash();
         log.stop();

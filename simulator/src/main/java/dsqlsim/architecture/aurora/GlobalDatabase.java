@@ -2,6 +2,7 @@ package dsqlsim.architecture.aurora;
 
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
 import dsqlsim.engine.Redo;
+import dsqlsim.event.EventTypes;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.ArrayDeque;
@@ -185,7 +186,7 @@ final class GlobalDatabase {
             here.agent.follow(other.server);
         } else {
             if (wrote) {
-                happened("snapshot-kept", here);
+                happened(EventTypes.SNAPSHOT_KEPT, here);
             }
             rebuild(here);
         }
@@ -199,7 +200,7 @@ final class GlobalDatabase {
             rebuilding[cluster.region] = true;
             cluster.agent.detach();
             cluster.rebuilding(true);
-            happened("rebuild-started", cluster);
+            happened(EventTypes.REBUILD_STARTED, cluster);
             rebuilds[cluster.region].set(config.rebuildTime.sample(cluster.control.draw(11)));
         }
     }
@@ -215,7 +216,7 @@ final class GlobalDatabase {
         cluster.instances.forEach(DbInstance::reread);
         cluster.rebuilding(false);
         cluster.agent.follow(primary.server);
-        happened("rebuilt", cluster);
+        happened(EventTypes.REBUILT, cluster);
     }
 
     /** A region's control plane is back, and goes on with what it was doing. */
@@ -264,7 +265,7 @@ final class GlobalDatabase {
                 return false;
             }
             if (held.isEmpty()) {
-                writer.world().observer().happened("commits-blocked", writer.id, -1, -1, writer.now());
+                writer.world().observer().happened(EventTypes.COMMITS_BLOCKED, writer.id, -1, -1, writer.now());
             }
             held.add(redo);
             check.ensure(CHECK_AGAIN);
@@ -285,7 +286,7 @@ final class GlobalDatabase {
             if (!held.isEmpty()) {
                 check.set(CHECK_AGAIN);
             } else {
-                holder.world().observer().happened("commits-unblocked", holder.id, -1, -1, holder.now());
+                holder.world().observer().happened(EventTypes.COMMITS_UNBLOCKED, holder.id, -1, -1, holder.now());
             }
         }
 

@@ -7,6 +7,7 @@ import dsqlsim.architecture.aurora.StorageMessages.Filled;
 import dsqlsim.architecture.aurora.StorageMessages.LogRecords;
 import dsqlsim.architecture.aurora.StorageMessages.LogRecordsStored;
 import dsqlsim.architecture.aurora.Volume.Epochs;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Node;
 import dsqlsim.world.Timer;
@@ -160,7 +161,7 @@ final class StorageCopy extends Node {
 
     private void repaired() {
         lost = false;
-        world.observer().happened("replica-replaced", id, -1, -1, world.now());
+        world.observer().happened(EventTypes.REPLICA_REPLACED, id, -1, -1, world.now());
         askPeer();
     }
 

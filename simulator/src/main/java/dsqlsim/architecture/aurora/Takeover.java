@@ -1,6 +1,7 @@
 package dsqlsim.architecture.aurora;
 
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
+import dsqlsim.event.EventTypes;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 
@@ -66,7 +67,7 @@ final class Takeover {
     }
 
     void start() {
-        happened(planned ? "switchover-ordered" : "failover-ordered");
+        happened(planned ? EventTypes.SWITCHOVER_ORDERED : EventTypes.FAILOVER_ORDERED);
         if (planned) {
             step = TakeoverStep.MARKER;
             on();
@@ -127,7 +128,7 @@ final class Takeover {
 
     private void look() {
         if (to.volume.installed() >= marker) {
-            happened("marker-reached");
+            happened(EventTypes.MARKER_REACHED);
             to.agent.detach();
             await(TakeoverStep.SERVICE, to.config.switchoverTime.sample(to.control.draw(10)));
         } else if (world.now() - startedAt > to.config.switchoverTimeout) {
@@ -138,7 +139,7 @@ final class Takeover {
     }
 
     private void abandon() {
-        happened("switchover-abandoned");
+        happened(EventTypes.SWITCHOVER_ABANDONED);
         step = TakeoverStep.ABANDONED;
         reopen();
     }
@@ -157,7 +158,7 @@ final class Takeover {
         if (to.control.hasReader()) {
             promote();
         } else {
-            happened("instance-ordered");
+            happened(EventTypes.INSTANCE_ORDERED);
             to.control.additions().ensure();
             await(TakeoverStep.INSTANCE, LOOK_AGAIN);
         }
@@ -175,7 +176,7 @@ final class Takeover {
     /** It writes. */
     void done() {
         step = TakeoverStep.DONE;
-        happened(planned ? "switchover-done" : "failover-done");
+        happened(planned ? EventTypes.SWITCHOVER_DONE : EventTypes.FAILOVER_DONE);
     }
 
     private void happened(String type) {
@@ -210,7 +211,7 @@ final class Takeover {
             }
             if (marker == NONE) {
                 marker = NOT_KNOWN_YET;
-                self.happened("writes-stopped", writer);
+                self.happened(EventTypes.WRITES_STOPPED, writer);
                 writer.close(() -> {
                     marker = cluster.volume.installed();
                     tell(writer, successor);
@@ -232,7 +233,7 @@ final class Takeover {
             if (underWay()) {
                 marker = NONE;
                 DbInstance writer = self.writer();
-                self.happened("writes-resumed", writer);
+                self.happened(EventTypes.WRITES_RESUMED, writer);
                 if (writer != null) {
                     writer.reopen();
                 }

@@ -5,6 +5,7 @@ import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
 import dsqlsim.architecture.dsql.ElectionMessages.LeaderHeard;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.LongObjectMap;
 import dsqlsim.kernel.Randomness;
@@ -197,7 +198,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             leader.stop();
             leader = null;
             table = null;
-            world.observer().happened("stepped-down", id, shard, election.knownEpoch(), world.now());
+            world.observer().happened(EventTypes.STEPPED_DOWN, id, shard, election.knownEpoch(), world.now());
             election.hearAfresh();
             become(why);
         }
@@ -404,7 +405,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     protected void onCrash() {
         boolean led = leader != null;
         if (led) {
-            world.observer().happened("leader-lost", id, shard, leader.epoch(), world.now());
+            world.observer().happened(EventTypes.LEADER_LOST, id, shard, leader.epoch(), world.now());
             leader.stop();
             leader = null;
         }

@@ -7,6 +7,7 @@ import dsqlsim.architecture.dsql.MembershipMessages.MembershipNews;
 import dsqlsim.architecture.dsql.MembershipMessages.PassedOver;
 import dsqlsim.architecture.dsql.MembershipMessages.Proposal;
 import dsqlsim.architecture.dsql.MembershipMessages.ServeNews;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -225,7 +226,7 @@ final class ControlPlane extends DsqlNode {
         boolean first = own.epoch() < next.epoch();
         own.cast(next);
         if (first) {
-            world.observer().happened("eviction-proposed", id, -1, next.epoch(), world.now());
+            world.observer().happened(EventTypes.EVICTION_PROPOSED, id, -1, next.epoch(), world.now());
         }
         ask(next);
     }
@@ -310,7 +311,13 @@ final class ControlPlane extends DsqlNode {
         rule(!evicts || membership.evicted() < 0, "one-region-is-out-at-a-time");
         rule(!evicts || layout.known.journalsCount(region), "an-eviction-leaves-a-quorum");
         int whom = layout.controlPlanes[evicts ? proposed.evicted() : membership.evicted()].id;
-        world.observer().happened(evicts ? "eviction-decided" : "readmitted", whom, -1, proposed.epoch(), world.now());
+        world.observer()
+                .happened(
+                        evicts ? EventTypes.EVICTION_DECIDED : EventTypes.READMITTED,
+                        whom,
+                        -1,
+                        proposed.epoch(),
+                        world.now());
         if (!evicts) {
             world.observer().members(proposed.epoch(), -1, world.now(), world.now());
         }
@@ -331,7 +338,7 @@ final class ControlPlane extends DsqlNode {
 
     void decide(Membership decided) {
         if (decided.evicted() == region) {
-            world.observer().happened("eviction-learned", id, -1, decided.epoch(), world.now());
+            world.observer().happened(EventTypes.EVICTION_LEARNED, id, -1, decided.epoch(), world.now());
             onMembership(new Membership(decided.epoch(), decided.evicted(), true));
         } else {
             onMembership(decided);
@@ -391,7 +398,7 @@ final class ControlPlane extends DsqlNode {
         }
         if (!caughtUp && membership.evicted() == region) {
             layout.evidence.caughtUp(membership);
-            world.observer().happened("region-caught-up", id, -1, membership.epoch(), world.now());
+            world.observer().happened(EventTypes.REGION_CAUGHT_UP, id, -1, membership.epoch(), world.now());
         }
         return true;
     }

@@ -4,6 +4,7 @@ import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.CommitMessages.GoAhead;
 import dsqlsim.architecture.dsql.CommitMessages.ReleaseReservation;
 import dsqlsim.architecture.dsql.CommitMessages.Vote;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.LongObjectMap;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.World;
@@ -108,7 +109,7 @@ final class Coordination {
                 !config.bug(PlantedBug.NO_RECHECK) && !certifier.conflicts().isNewest(m);
         boolean pastLease = timestamp > leader.lease() && !config.bug(PlantedBug.VOTE_PAST_LEASE);
         if (expired) {
-            world.observer().happened("promise-expired", self.id, shard, leader.epoch(), world.now());
+            world.observer().happened(EventTypes.PROMISE_EXPIRED, self.id, shard, leader.epoch(), world.now());
         }
         if (expired || late || overtaken || pastLease || !leader.deciding()) {
             ballot.missed = expired ? timestamp : -1;

@@ -8,6 +8,7 @@ import dsqlsim.architecture.dsql.StreamMessages.Release;
 import dsqlsim.architecture.dsql.StreamMessages.Replay;
 import dsqlsim.architecture.dsql.StreamMessages.Report;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Recycler;
 import dsqlsim.ledger.PlantedBug;
@@ -100,11 +101,6 @@ final class Crossbar extends DsqlNode {
             }
         }
         progress(feed);
-    }
-
-    /** Whether it has heard all from a quorum that a report says. */
-    boolean knows(Report m) {
-        return feeds[m.journal.shard].knows(m.epoch, m.last) && membership.equals(m.membership) && up() && !paused();
     }
 
     void onPromise(PromiseReport m) {
@@ -208,7 +204,7 @@ final class Crossbar extends DsqlNode {
         released = upTo;
         world.observer().released(place, upTo, world.now());
         if (!moves()) {
-            world.observer().happened("watermark-resumed", id, -1, -1, world.now());
+            world.observer().happened(EventTypes.WATERMARK_RESUMED, id, -1, -1, world.now());
         }
         movedAt = world.now();
         merged = true;

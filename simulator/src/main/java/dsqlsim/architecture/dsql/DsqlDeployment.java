@@ -11,6 +11,7 @@ import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.SessionGateway;
 import dsqlsim.architecture.dsql.SessionMessages.Ask;
+import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Survivors;
@@ -201,7 +202,7 @@ final class DsqlDeployment implements Deployment, Survivors {
                 if (each.up() && each.leader() != null && (each.paused() || cutOff(each))) {
                     world.observer()
                             .happened(
-                                    "leader-lost",
+                                    EventTypes.LEADER_LOST,
                                     each.id,
                                     each.shard,
                                     each.leader().epoch(),

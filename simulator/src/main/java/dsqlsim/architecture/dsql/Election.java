@@ -2,6 +2,7 @@ package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.ElectionMessages.Candidacy;
 import dsqlsim.architecture.dsql.ElectionMessages.Grant;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -295,7 +296,12 @@ final class Election {
         vain++;
         self.world()
                 .observer()
-                .happened("candidacy", self.id, self.shard, epoch, self.world().now());
+                .happened(
+                        EventTypes.CANDIDACY,
+                        self.id,
+                        self.shard,
+                        epoch,
+                        self.world().now());
         if (known.learns(self)) {
             askOthers(); // It can't grant: else nobody of this region would stand until somebody leads again.
         } else {
@@ -419,7 +425,7 @@ final class Election {
                 known.won(self, grantedEpoch);
             }
             long now = self.world().now();
-            self.world().observer().happened("elected", self.id, self.shard, grantedEpoch, now);
+            self.world().observer().happened(EventTypes.ELECTED, self.id, self.shard, grantedEpoch, now);
             self.elected(grantedEpoch, bestLog, bestLogEpoch, highestLease);
         }
         won = 0;

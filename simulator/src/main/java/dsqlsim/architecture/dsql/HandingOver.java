@@ -2,6 +2,7 @@ package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.ElectionMessages.HandOver;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAlive;
+import dsqlsim.event.EventTypes;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ final class HandingOver {
         self.become("another should lead the shard");
         successor = target;
         lowersTo = promised;
-        world.observer().happened("hand-over", self.id, self.shard, leader.epoch(), world.now());
+        world.observer().happened(EventTypes.HAND_OVER, self.id, self.shard, leader.epoch(), world.now());
         Arrays.fill(followers.granted, Long.MAX_VALUE);
         for (Journal each : self.members()) {
             if (followers.reaches(each)) {

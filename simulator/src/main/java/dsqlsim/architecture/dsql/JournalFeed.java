@@ -195,11 +195,6 @@ final class JournalFeed {
         quorumThrough = heldByQuorum();
     }
 
-    /** Whether it lacks nothing, and has from a quorum all that a replica has of the newest log. */
-    boolean knows(long under, long last) {
-        return last <= Math.min(certain, quorumThrough) && under == epoch && allCurrent && !hungry();
-    }
-
     /** Keeps the body of an entry that a replica holds under an epoch. */
     void offer(Entry entry, long under) {
         if (under != epoch || certain < 0 || entry.sequence <= certain) {

@@ -6,6 +6,7 @@ import dsqlsim.architecture.dsql.ElectionMessages.Adopt;
 import dsqlsim.architecture.dsql.EntryPage.Entries;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAlive;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAliveDone;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -226,7 +227,7 @@ final class Leader {
         served = true;
         self.election.succeeded();
         world.observer().leads(self.shard, self.id, epoch, world.now());
-        world.observer().happened("leader-elected", self.id, self.shard, epoch, world.now());
+        world.observer().happened(EventTypes.LEADER_ELECTED, self.id, self.shard, epoch, world.now());
         self.become("a quorum has taken its log over");
         acknowledgements.begin();
         keepAlive();
@@ -287,7 +288,7 @@ final class Leader {
     void onSuperseded(long grantedEpoch) {
         if (grantedEpoch > fencedBy) {
             fencedBy = grantedEpoch;
-            world.observer().happened("fenced", self.id, self.shard, epoch, world.now());
+            world.observer().happened(EventTypes.FENCED, self.id, self.shard, epoch, world.now());
         }
         if (handingOver.underWay() || !served || self.layout().known.learns(self)) {
             self.stepDown("a replica has granted a higher epoch");

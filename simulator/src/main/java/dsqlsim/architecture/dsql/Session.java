@@ -14,7 +14,6 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Version;
-import dsqlsim.world.Join;
 import dsqlsim.world.World;
 
 /** One query processor, lent to one connection. */
@@ -28,8 +27,6 @@ final class Session implements ServerEnd {
 
     final Connection connection;
     final ClientSite site;
-    /** The reads of the running statement. */
-    final Join reads;
 
     private final Config config;
     private final Layout layout;
@@ -73,7 +70,6 @@ final class Session implements ServerEnd {
         this.layout = host.layout;
         this.world = host.world();
         this.commit = new Commit(this);
-        this.reads = new Join(world);
         this.closesAt = world.now() + Math.min(config.connectionMaxAge, Long.MAX_VALUE - world.now());
     }
 
@@ -259,7 +255,6 @@ final class Session implements ServerEnd {
             finishStatement();
         } else if (host.readLane != null) {
             host.readLane.start(readTimeout);
-            reads.expect(missing, config.readTimeout);
         }
     }
 

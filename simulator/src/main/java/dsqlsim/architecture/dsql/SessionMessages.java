@@ -10,7 +10,6 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Version;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
-import dsqlsim.world.World;
 
 /** Messages between a client, its query processor and storage, in the order of a transaction, and the alarms of a session. */
 final class SessionMessages {
@@ -92,15 +91,6 @@ final class SessionMessages {
         @Override
         protected void deliver() {
             session.onRead(this);
-        }
-
-        @Override
-        protected void schedule(World world, long arrival) {
-            if (serial == session.serial() && !elsewhere && !tooOld) {
-                session.reads.schedule(this, arrival);
-            } else {
-                super.schedule(world, arrival);
-            }
         }
 
         @Override

@@ -3,6 +3,7 @@ package dsqlsim.architecture.dsql;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
 import dsqlsim.architecture.dsql.SessionMessages.ReadDone;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
@@ -310,7 +311,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
         }
         serving = true;
         became("rebuilds", "serves", "caught up");
-        world.observer().happened("replica-replaced", id, partition, -1, world.now());
+        world.observer().happened(EventTypes.REPLICA_REPLACED, id, partition, -1, world.now());
         wake();
     }
 

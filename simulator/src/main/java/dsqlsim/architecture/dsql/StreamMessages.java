@@ -7,7 +7,6 @@ import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
-import dsqlsim.world.World;
 
 /**
  * Messages of the merged stream: journals report to crossbars, which release to storage and adjudicators. Each says what its sender knows of the
@@ -50,26 +49,6 @@ final class StreamMessages {
                     each.onReport(this);
                 }
             }
-        }
-
-        /** The report of a replica that comes after a quorum's changes nothing, whenever it arrives. */
-        @Override
-        protected void schedule(World world, long arrival) {
-            if (isOldNews()
-                    && arrival < world.quietUntil()
-                    && world.simulation().mayRunAhead(arrival)) {
-                world.simulation().ahead(arrival, this);
-            } else {
-                super.schedule(world, arrival);
-            }
-        }
-
-        private boolean isOldNews() {
-            boolean old = to.knows(this);
-            for (int i = 0; old && group != null && i < group.length; i++) {
-                old = group[i].knows(this);
-            }
-            return old;
         }
 
         @Override

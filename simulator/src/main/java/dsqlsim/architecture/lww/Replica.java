@@ -5,6 +5,7 @@ import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.lww.LwwMessages.LwwKinds;
 import dsqlsim.architecture.lww.OriginLog.LogEntry;
 import dsqlsim.architecture.lww.Store.DottedVersion;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.txn.Incident;
@@ -151,7 +152,7 @@ final class Replica extends Node {
         store.copy(best.store);
         replication.copy(best.replication);
         rebuilding = false;
-        world.observer().happened("replica-replaced", id, -1, -1, now());
+        world.observer().happened(EventTypes.REPLICA_REPLACED, id, -1, -1, now());
         replication.resume();
     }
 

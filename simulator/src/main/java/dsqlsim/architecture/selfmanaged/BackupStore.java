@@ -2,6 +2,7 @@ package dsqlsim.architecture.selfmanaged;
 
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.LogStored;
 import dsqlsim.engine.Redo;
+import dsqlsim.event.EventTypes;
 import dsqlsim.txn.RowVersions;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
@@ -32,7 +33,7 @@ final class BackupStore extends Node {
         if (snapshots.size() > kept) {
             snapshots.remove(0);
         }
-        world.observer().happened("backup-stored", id, -1, -1, world.now());
+        world.observer().happened(EventTypes.BACKUP_STORED, id, -1, -1, world.now());
     }
 
     void onStoreLog(Machine from, int timeline, List<Redo> log) {

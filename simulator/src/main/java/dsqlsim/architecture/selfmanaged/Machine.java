@@ -6,6 +6,7 @@ import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.engine.Instance;
 import dsqlsim.engine.Redo;
 import dsqlsim.engine.SqlSession;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.txn.RowVersions;
@@ -268,7 +269,7 @@ final class Machine extends Instance {
         super.onCrash();
         running = false;
         if (state == MachineUse.PRIMARY) {
-            world.observer().happened("leader-lost-crash", id, 0, timeline + 1L, world.now());
+            world.observer().happened(EventTypes.LEADER_LOST_CRASH, id, 0, timeline + 1L, world.now());
         }
         diskFreeAt = 0;
         logged.removeIf(each -> each.lsn > onDisk);
@@ -287,7 +288,7 @@ final class Machine extends Instance {
         running = true;
         if (state == MachineUse.PRIMARY) {
             acknowledged = false;
-            world.observer().happened("restarted", id, -1, -1, world.now());
+            world.observer().happened(EventTypes.RESTARTED, id, -1, -1, world.now());
             world.observer().leads(0, id, timeline + 1L, world.now());
             advance();
             shipping.resume();

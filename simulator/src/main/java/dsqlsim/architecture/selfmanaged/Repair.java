@@ -3,6 +3,7 @@ package dsqlsim.architecture.selfmanaged;
 import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Timer;
@@ -100,17 +101,17 @@ final class Repair {
     /** A step is over. */
     private void done() {
         if (step != RepairStep.REPOINTING && working()) {
-            tell("repair-abandoned", site.primary);
+            tell(EventTypes.REPAIR_ABANDONED, site.primary);
             step = RepairStep.NONE;
             return;
         }
         switch (step) {
             case DETECTING -> {
-                tell("failure-detected", site.primary);
+                tell(EventTypes.FAILURE_DETECTED, site.primary);
                 go(RepairStep.DECIDING, config.automatic && standbyFit() ? Distribution.ZERO : config.decide);
             }
             case DECIDING -> {
-                tell("operator-decided", site.primary);
+                tell(EventTypes.OPERATOR_DECIDED, site.primary);
                 useless = 0;
                 if (standbyFit()) {
                     go(RepairStep.PROMOTING, config.promoteTime);
@@ -121,13 +122,13 @@ final class Repair {
             case PROMOTING -> promoted();
             case PROVISIONING -> provisioned();
             case RESTORING -> {
-                tell("restored", replacement);
+                tell(EventTypes.RESTORED, replacement);
                 go(RepairStep.VALIDATING, config.validate);
             }
             case VALIDATING -> validated();
             default -> {
                 site.address.point(site.primary);
-                tell("rerouted", site.primary);
+                tell(EventTypes.REROUTED, site.primary);
                 step = RepairStep.NONE;
             }
         }
@@ -137,7 +138,7 @@ final class Repair {
         if (standbyFit()) {
             Machine standby = site.standby;
             site.standby = null;
-            tell("standby-promoted", standby);
+            tell(EventTypes.STANDBY_PROMOTED, standby);
             takeOver(standby, standby.onDisk());
         } else {
             provision();
@@ -160,7 +161,7 @@ final class Repair {
             go(RepairStep.PROVISIONING, config.checkEvery);
             return;
         }
-        tell("restore-begun", replacement);
+        tell(EventTypes.RESTORE_BEGUN, replacement);
         snapshot = all.get(all.size() - 1 - useless);
         go(RepairStep.RESTORING, config.copyNanos());
     }
@@ -169,7 +170,7 @@ final class Repair {
         if (!desk.sees(replacement)) {
             provision();
         } else if (!snapshot.usable) {
-            tell("backup-unusable", site.store);
+            tell(EventTypes.BACKUP_UNUSABLE, site.store);
             useless++;
             provisioned();
         } else {
@@ -185,7 +186,7 @@ final class Repair {
         }
         site.primary = successor;
         successor.lead(timeline);
-        tell("replica-replaced", successor);
+        tell(EventTypes.REPLICA_REPLACED, successor);
         go(RepairStep.REPOINTING, config.repoint);
     }
 
@@ -202,7 +203,7 @@ final class Repair {
                 spare.follow(site.primary);
                 site.standby = spare;
                 standbyReadyAt = -1;
-                tell("standby-ready", spare);
+                tell(EventTypes.STANDBY_READY, spare);
             }
         }
     }

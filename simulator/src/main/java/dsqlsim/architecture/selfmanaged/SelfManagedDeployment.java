@@ -6,6 +6,7 @@ import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.engine.SqlGateway;
+import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
@@ -119,7 +120,7 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     public void noteLostLeaders() {
         Machine primary = site.primary;
         if (primary.up() && primary.paused()) {
-            world.observer().happened("leader-lost", primary.id, 0, primary.timeline() + 1L, world.now());
+            world.observer().happened(EventTypes.LEADER_LOST, primary.id, 0, primary.timeline() + 1L, world.now());
         }
     }
 

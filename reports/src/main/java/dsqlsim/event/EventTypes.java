@@ -1,0 +1,201 @@
+package dsqlsim.event;
+
+/**
+ * The types of the events on a run's timeline. The simulator reports them to its observers, results store them, and metrics and
+ * reports match on them. The values are part of the result format and must not change.
+ */
+public final class EventTypes {
+    // ---- Faults
+
+    /** A fault started. */
+    public static final String FAULT_INJECTED = "fault-injected";
+
+    /** A fault ended. */
+    public static final String FAULT_HEALED = "fault-healed";
+
+    // ---- Leadership, in every architecture that has a leader or writer
+
+    /** The leader crashed, was paused or was partitioned away. A cause may follow after a hyphen. */
+    public static final String LEADER_LOST = "leader-lost";
+
+    /** The primary crashed: {@link #LEADER_LOST} with its cause. */
+    public static final String LEADER_LOST_CRASH = "leader-lost-crash";
+
+    /** A new leader started to serve. */
+    public static final String LEADER_ELECTED = "leader-elected";
+
+    /** A control plane or an operator noticed that the writer failed. */
+    public static final String FAILURE_DETECTED = "failure-detected";
+
+    /** A replacement replica finished catching up. */
+    public static final String REPLICA_REPLACED = "replica-replaced";
+
+    // ---- DSQL
+
+    /** An adjudicator started an election. */
+    public static final String CANDIDACY = "candidacy";
+
+    /** A quorum granted an epoch to a candidate, which does not serve yet. */
+    public static final String ELECTED = "elected";
+
+    /** A journal replica rejected the leader because it granted a higher epoch. */
+    public static final String FENCED = "fenced";
+
+    /** A leader stepped down. */
+    public static final String STEPPED_DOWN = "stepped-down";
+
+    /** A leader started a leadership transfer. */
+    public static final String HAND_OVER = "hand-over";
+
+    /** A multi-shard commit needed a timestamp after the end of a voter's reservation. */
+    public static final String PROMISE_EXPIRED = "promise-expired";
+
+    /** A crossbar's merged stream advanced again after a stall. */
+    public static final String WATERMARK_RESUMED = "watermark-resumed";
+
+    /** A control plane proposed to evict a region. */
+    public static final String EVICTION_PROPOSED = "eviction-proposed";
+
+    /** A majority evicted a region. */
+    public static final String EVICTION_DECIDED = "eviction-decided";
+
+    /** A control plane learned of an eviction. */
+    public static final String EVICTION_LEARNED = "eviction-learned";
+
+    /** An evicted region caught up with the journals. */
+    public static final String REGION_CAUGHT_UP = "region-caught-up";
+
+    /** An evicted region became a member again. */
+    public static final String READMITTED = "readmitted";
+
+    // ---- Aurora
+
+    /** The control plane noticed that a reader instance failed. */
+    public static final String READER_MISSED = "reader-missed";
+
+    /** The control plane started to promote an instance. */
+    public static final String FAILOVER_STARTED = "failover-started";
+
+    /** The promoted instance became the writer. */
+    public static final String WRITER_PROMOTED = "writer-promoted";
+
+    /** A writer gave up its role. */
+    public static final String WRITER_STEPPED_DOWN = "writer-stepped-down";
+
+    /** A failover requested an instance in a cluster that had none. */
+    public static final String INSTANCE_ORDERED = "instance-ordered";
+
+    /** A new instance became available. */
+    public static final String INSTANCE_CREATED = "instance-created";
+
+    /** A planned switchover of a global database started. */
+    public static final String SWITCHOVER_ORDERED = "switchover-ordered";
+
+    /** A planned switchover finished. */
+    public static final String SWITCHOVER_DONE = "switchover-done";
+
+    /** A planned switchover was abandoned. */
+    public static final String SWITCHOVER_ABANDONED = "switchover-abandoned";
+
+    /** An unplanned failover of a global database started. */
+    public static final String FAILOVER_ORDERED = "failover-ordered";
+
+    /** An unplanned failover finished. */
+    public static final String FAILOVER_DONE = "failover-done";
+
+    /** The primary stopped accepting writes for a switchover. */
+    public static final String WRITES_STOPPED = "writes-stopped";
+
+    /** The primary accepted writes again after an abandoned switchover. */
+    public static final String WRITES_RESUMED = "writes-resumed";
+
+    /** The secondary applied the last write before a switchover. */
+    public static final String MARKER_REACHED = "marker-reached";
+
+    /** The writer started to hold back commits because replication lag exceeded the RPO limit. */
+    public static final String COMMITS_BLOCKED = "commits-blocked";
+
+    /** The writer released the commits that it held back. */
+    public static final String COMMITS_UNBLOCKED = "commits-unblocked";
+
+    /** A former primary kept a snapshot of its unreplicated writes. */
+    public static final String SNAPSHOT_KEPT = "snapshot-kept";
+
+    /** A cluster started to copy its storage from the primary. */
+    public static final String REBUILD_STARTED = "rebuild-started";
+
+    /** A cluster finished copying its storage. */
+    public static final String REBUILT = "rebuilt";
+
+    // ---- Self-managed
+
+    /** The database process restarted. */
+    public static final String RESTARTED = "restarted";
+
+    /** A standby was promoted to primary. */
+    public static final String STANDBY_PROMOTED = "standby-promoted";
+
+    /** A new standby caught up. */
+    public static final String STANDBY_READY = "standby-ready";
+
+    /** A backup was stored. */
+    public static final String BACKUP_STORED = "backup-stored";
+
+    /** A restore found a backup unreadable. */
+    public static final String BACKUP_UNUSABLE = "backup-unusable";
+
+    /** A restore from backup started. */
+    public static final String RESTORE_BEGUN = "restore-begun";
+
+    /** A restore from backup finished. */
+    public static final String RESTORED = "restored";
+
+    /** A repair was abandoned because the primary recovered. */
+    public static final String REPAIR_ABANDONED = "repair-abandoned";
+
+    // ---- Clients, DNS, alarms, operators and caches
+
+    /** Clients or a DNS name moved to another endpoint. */
+    public static final String REROUTED = "rerouted";
+
+    /** Health checks marked an endpoint unhealthy. */
+    public static final String ENDPOINT_UNHEALTHY = "endpoint-unhealthy";
+
+    /** Health checks marked an endpoint healthy. */
+    public static final String ENDPOINT_HEALTHY = "endpoint-healthy";
+
+    /** An operator removed an endpoint from DNS. */
+    public static final String ENDPOINT_TAKEN_OUT = "endpoint-taken-out";
+
+    /** An operator returned an endpoint to DNS. */
+    public static final String ENDPOINT_PUT_BACK = "endpoint-put-back";
+
+    /** DNS returned all endpoints because none was healthy. */
+    public static final String FAIL_OPEN = "fail-open";
+
+    /** An alarm was raised. */
+    public static final String ALARM_RAISED = "alarm-raised";
+
+    /** An alarm was cleared. */
+    public static final String ALARM_CLEARED = "alarm-cleared";
+
+    /** An alarm had no data to evaluate. */
+    public static final String ALARM_WITHOUT_DATA = "alarm-without-data";
+
+    /** An operator decided on an action. */
+    public static final String OPERATOR_DECIDED = "operator-decided";
+
+    /** An operator's action was rejected. */
+    public static final String OPERATION_REFUSED = "operation-refused";
+
+    /** A cluster entered another lifecycle state. */
+    public static final String CLUSTER_STATE = "cluster-state";
+
+    /** A cache failed over to a replica in its region. */
+    public static final String CACHE_FAILED_OVER = "cache-failed-over";
+
+    /** A secondary cache region was promoted. */
+    public static final String CACHE_PROMOTED = "cache-promoted";
+
+    private EventTypes() {}
+}

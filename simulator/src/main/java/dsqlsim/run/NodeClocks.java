@@ -1,0 +1,67 @@
+package dsqlsim.run;
+
+import dsqlsim.fault.Target;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.Scenario.ClockSpec;
+import dsqlsim.world.Clock;
+import dsqlsim.world.Geography;
+import dsqlsim.world.Node;
+import java.util.List;
+
+/** Builds each node's clock from the model parameters and the scenario's {@code clocks}. Later entries override earlier ones. */
+final class NodeClocks {
+    private final Geography geography;
+    private final Settings settings;
+    private final List<ClockSpec> overrides;
+
+    NodeClocks(Geography geography, Settings settings, List<ClockSpec> overrides) {
+        this.geography = geography;
+        this.settings = settings;
+        this.overrides = overrides;
+    }
+
+    /** Creates a node's clock. {@code key} selects the phase of its synchronization and the direction of a disruption. */
+    Clock of(Node node, long key) {
+        long offset = settings.nanos("clock.offset");
+        long bound = settings.nanos("clock.bound");
+        double drift = settings.number("clock.drift");
+        double growth = 0;
+        long every = 0;
+        for (ClockSpec spec : overrides) {
+            if (matches(spec.nodes(), node)) {
+                offset = spec.offsetNanos() != null ? spec.offsetNanos() : offset;
+                drift = spec.driftPpm() != null ? spec.driftPpm() : drift;
+                if (spec.bound() != null) {
+                    bound = spec.bound().baseNanos();
+                    growth = spec.bound().growthPpm();
+                    every = spec.bound().everyNanos();
+                }
+            }
+        }
+        long interval = settings.nanos("clock.sync-interval");
+        long disruption = settings.nanos("clock.disruption");
+        long phase = interval == Long.MAX_VALUE ? 0 : Randomness.below(key, interval);
+        return new Clock(
+                new Clock.ClockSetting(
+                        offset,
+                        bound,
+                        drift,
+                        settings.text("faults.planted-bug").equals(PlantedBug.BOUND_IGNORES_DRIFT.label())
+                                ? 0
+                                : settings.number("clock.drift-bound"),
+                        interval,
+                        settings.nanos("clock.free-running-after"),
+                        settings.nanos("clock.void-after"),
+                        Math.round(growth * 1000),
+                        every),
+                phase,
+                Randomness.uniform(Randomness.key(key, "disruption")) < 0.5 ? disruption : -disruption);
+    }
+
+    private boolean matches(Target target, Node node) {
+        boolean role = target.role() == null || node.role.equals(target.role());
+        return target.contains(node, geography) && role && (target.shard() < 0 || target.shard() == node.shard);
+    }
+}
