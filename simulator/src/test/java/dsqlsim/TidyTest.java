@@ -46,6 +46,9 @@ class TidyTest {
     /** The words of the field that would read as vague. */
     private static final List<String> NAMES_ALLOWED = List.of("ChartData.java");
 
+    /** Released type names that were restored for compatibility, and so exist twice. */
+    private static final List<String> RESTORED = List.of("Outcome");
+
     @Test
     void everyFileIsTidy() throws IOException {
         List<String> problems = new ArrayList<>();
@@ -123,7 +126,7 @@ class TidyTest {
                             : "");
             while (type.find()) {
                 Path other = seen.put(type.group(1), file);
-                if (other != null) {
+                if (other != null && !RESTORED.contains(type.group(1))) {
                     twice.add(ROOT.relativize(file) + ": error: " + type.group(1) + " is a type of "
                             + ROOT.relativize(other) + ", too");
                 }

@@ -37,16 +37,30 @@ public record Diff(
      * One of the two.
      *
      * @param label what it is called: a file, a scenario, or that without a fault
+     * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
      */
-    @JsonPropertyOrder({"label", "scenario", "architecture", "seed", "version", "fingerprint", "replications"})
+    @JsonPropertyOrder({"label", "scenario", "architecture", "seed", "version", "model", "fingerprint", "replications"})
     public record Side(
             @JsonProperty(required = true) String label,
             @JsonProperty(required = true) String scenario,
             @JsonProperty(required = true) String architecture,
             @JsonProperty(required = true) long seed,
             @JsonProperty(required = true) String version,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String model,
             @JsonProperty(required = true) String fingerprint,
-            @JsonProperty(required = true) int replications) {}
+            @JsonProperty(required = true) int replications) {
+        /** Creates one without a model identifier. */
+        public Side(
+                String label,
+                String scenario,
+                String architecture,
+                long seed,
+                String version,
+                String fingerprint,
+                int replications) {
+            this(label, scenario, architecture, seed, version, null, fingerprint, replications);
+        }
+    }
 
     /**
      * The place where two runs part.

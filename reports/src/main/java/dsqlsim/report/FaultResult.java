@@ -86,7 +86,7 @@ public record FaultResult(
     public record ObjectiveResult(
             @JsonProperty(required = true) Double rto,
             @JsonProperty(required = true) Double rpo,
-            @JsonProperty(required = true) Double within,
+            Double within,
             @JsonProperty(required = true) Verdict verdict,
             @JsonProperty("rto-verdict") Verdict rtoVerdict,
             @JsonProperty("rpo-verdict") Verdict rpoVerdict) {
@@ -125,8 +125,7 @@ public record FaultResult(
             @JsonProperty(required = true) long unavailable,
             @JsonProperty(required = true) Double seconds,
 
-            @JsonProperty(value = "all-unavailable", required = true)
-            boolean allUnavailable,
+            @JsonProperty("all-unavailable") boolean allUnavailable,
 
             @JsonProperty(required = true) List<LostTransaction> transactions) {
 
@@ -173,10 +172,11 @@ public record FaultResult(
             @JsonProperty(required = true) Double seconds,
             @JsonProperty(required = true) boolean recovered,
             @JsonProperty(required = true) Map<String, Double> parts,
-            @JsonProperty(required = true) Slower slower,
+            Slower slower,
             @JsonInclude(JsonInclude.Include.NON_NULL) RecoveryRange range) {
 
         public RecoveryTime {
+            slower = slower == null ? new Slower(null, null) : slower; // Missing in the first release's files.
             parts = Frozen.map(parts);
         }
 

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param base each metric with every assumption as the scenario has it; null without a sample
  * @param metrics each with its entries, the widest swing first
  * @param refused entries that cannot be set to an end of their range alone
+ * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
  */
 @JsonPropertyOrder({
     "dsqlsim-impact",
@@ -21,6 +23,7 @@ import java.util.Map;
     "architecture",
     "seed",
     "version",
+    "model",
     "repeat",
     "runs",
     "base",
@@ -36,6 +39,7 @@ public record Impact(
         @JsonProperty(required = true) String architecture,
         @JsonProperty(required = true) long seed,
         @JsonProperty(required = true) String version,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String model,
         @JsonProperty(required = true) int repeat,
         @JsonProperty(required = true) int runs,
         @JsonProperty(required = true) Map<String, Double> base,
@@ -49,6 +53,22 @@ public record Impact(
         base = Frozen.map(base);
         metrics = Frozen.list(metrics);
         refused = Frozen.list(refused);
+    }
+
+    /** Creates one without a model identifier. */
+    public Impact(
+            int format,
+            ScenarioSource scenario,
+            String architecture,
+            long seed,
+            String version,
+            int repeat,
+            int runs,
+            Map<String, Double> base,
+            List<Tornado> metrics,
+            List<Refused> refused,
+            String reproduce) {
+        this(format, scenario, architecture, seed, version, null, repeat, runs, base, metrics, refused, reproduce);
     }
 
     /** The entries that move a metric. */

@@ -241,6 +241,7 @@ public record RunResult(
      * @param simulated seconds of simulated time, warm-up included
      * @param warmup seconds at the beginning that are left out of the statistics
      * @param reproduce a command line
+     * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
      */
     @JsonPropertyOrder({
         "architecture",
@@ -248,6 +249,7 @@ public record RunResult(
         "struck",
         "seed",
         "version",
+        "model",
         "fingerprint",
         "workload-fingerprint",
         "simulated",
@@ -265,6 +267,7 @@ public record RunResult(
             @JsonInclude(JsonInclude.Include.NON_NULL) String struck,
             @JsonProperty(required = true) long seed,
             @JsonProperty(required = true) String version,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String model,
             @JsonProperty(required = true) String fingerprint,
 
             @JsonProperty("workload-fingerprint") @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -275,6 +278,35 @@ public record RunResult(
             @JsonProperty(required = true) long events,
             @JsonProperty(required = true) long messages,
             @JsonProperty(required = true) String reproduce) {
+        /** Creates one without a model identifier. */
+        public RunSummary(
+                String architecture,
+                boolean selfOperated,
+                String struck,
+                long seed,
+                String version,
+                String fingerprint,
+                String workloadFingerprint,
+                double simulated,
+                double warmup,
+                long events,
+                long messages,
+                String reproduce) {
+            this(
+                    architecture,
+                    selfOperated,
+                    struck,
+                    seed,
+                    version,
+                    null,
+                    fingerprint,
+                    workloadFingerprint,
+                    simulated,
+                    warmup,
+                    events,
+                    messages,
+                    reproduce);
+        }
 
         /** The same, with another command line that reproduces it. */
         public RunSummary reproducedBy(String command) {
@@ -293,6 +325,7 @@ public record RunResult(
                     region,
                     seed,
                     version,
+                    model,
                     fingerprint,
                     workloadFingerprint,
                     simulated,

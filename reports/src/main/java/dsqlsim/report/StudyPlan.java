@@ -25,10 +25,12 @@ import java.util.Map;
  * @param least replications at each point before its precision is looked at; left out with it
  * @param checks whether the safety checks listen
  * @param batch how many runs are kept in one file; 0 with a precision, where each look at it ends a batch
+ * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
  */
 @JsonPropertyOrder({
     "dsqlsim-study",
     "version",
+    "model",
     "path",
     "scenario",
     "set",
@@ -46,6 +48,7 @@ public record StudyPlan(
         int format,
 
         @JsonProperty(required = true) String version,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String model,
         @JsonProperty(required = true) String path,
         @JsonProperty(required = true) String scenario,
         @JsonProperty(required = true) List<String> set,
@@ -67,5 +70,23 @@ public record StudyPlan(
         set = Frozen.list(set);
         vary = Frozen.map(vary);
         precision = Frozen.map(precision);
+    }
+
+    /** Creates one without a model identifier. */
+    public StudyPlan(
+            int format,
+            String version,
+            String path,
+            String scenario,
+            List<String> set,
+            long seed,
+            Map<String, List<String>> vary,
+            StudyDesign design,
+            int repeat,
+            Map<String, Double> precision,
+            int least,
+            boolean checks,
+            int batch) {
+        this(format, version, null, path, scenario, set, seed, vary, design, repeat, precision, least, checks, batch);
     }
 }

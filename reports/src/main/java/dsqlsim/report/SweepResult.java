@@ -19,6 +19,7 @@ import java.util.Map;
  * @param precision by metric, how far the interval of its mean may reach to either side, as a share of the mean; left out without such a wish
  * @param effects of a Sobol design: which path moves which metric that is shown
  * @param points every combination of values; the last path varies fastest. Empty if there are too many: then the study's folder has them
+ * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
  */
 @JsonPropertyOrder({
     "dsqlsim-sweep",
@@ -26,6 +27,7 @@ import java.util.Map;
     "architecture",
     "seed",
     "version",
+    "model",
     "vary",
     "design",
     "repeat",
@@ -43,6 +45,7 @@ public record SweepResult(
         @JsonProperty(required = true) String architecture,
         @JsonProperty(required = true) long seed,
         @JsonProperty(required = true) String version,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String model,
         @JsonProperty(required = true) Map<String, List<String>> vary,
         @JsonInclude(JsonInclude.Include.NON_NULL) StudyDesign design,
         @JsonProperty(required = true) int repeat,
@@ -60,6 +63,38 @@ public record SweepResult(
         effects = Frozen.list(effects);
         points = Frozen.list(points);
         warnings = Frozen.list(warnings);
+    }
+
+    /** Creates one without a model identifier. */
+    public SweepResult(
+            int format,
+            ScenarioSource scenario,
+            String architecture,
+            long seed,
+            String version,
+            Map<String, List<String>> vary,
+            StudyDesign design,
+            int repeat,
+            Map<String, Double> precision,
+            List<PathEffect> effects,
+            List<Point> points,
+            List<String> warnings,
+            String reproduce) {
+        this(
+                format,
+                scenario,
+                architecture,
+                seed,
+                version,
+                null,
+                vary,
+                design,
+                repeat,
+                precision,
+                effects,
+                points,
+                warnings,
+                reproduce);
     }
 
     /**

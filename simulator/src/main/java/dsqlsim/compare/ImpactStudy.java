@@ -10,6 +10,7 @@ import dsqlsim.report.Impact.End;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.ProgramVersion;
@@ -78,6 +79,7 @@ public final class ImpactStudy {
                 result.run().architecture(),
                 seed,
                 ProgramVersion.NUMBER,
+                ModelId.current(),
                 repeat,
                 (1 + settings.size()) * repeat,
                 known(standard),

@@ -11,6 +11,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Story;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.Repetition;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
@@ -39,11 +41,27 @@ public final class RunDiff {
         if (a.scalars().size() != b.scalars().size()) {
             warnings.add("the two have different numbers of replications; only as many as both have are paired");
         }
-        if (!first.run().version().equals(second.run().version())) {
-            warnings.add("the two are of different versions of dsqlsim, whose results need not agree");
-        }
+        modelWarning(a.label(), first, b.label(), second).ifPresent(warnings::add);
         List<MetricDifference> metrics = new PairedDifferences(a.scalars(), b.scalars()).differences(null, null);
         diff = new Diff(Diff.FORMAT, a.told(), b.told(), parting(difference), metrics, transactions(a, b), warnings);
+    }
+
+    /** Returns a warning unless two results are known to come from the same simulation model and version. */
+    public static Optional<String> modelWarning(String labelA, RunResult a, String labelB, RunResult b) {
+        String consequence = ". Differences may come from the simulator, not from the scenario.";
+        String modelA = a.run().model();
+        String modelB = b.run().model();
+        if (!Objects.equals(modelA, modelB)) {
+            return Optional.of("The simulation models differ: " + labelA + " comes from " + ModelId.describe(modelA)
+                    + ", and " + labelB + " from " + ModelId.describe(modelB) + consequence);
+        }
+        if (!a.run().version().equals(b.run().version())) {
+            return Optional.of("The results come from different versions of dsqlsim" + consequence);
+        }
+        if (modelA == null && !a.equals(b)) {
+            return Optional.of("Neither result has a model identifier, so their models may differ" + consequence);
+        }
+        return Optional.empty();
     }
 
     /** The differences that are told of the two. */
@@ -324,6 +342,7 @@ public final class RunDiff {
                     result.run().architecture(),
                     result.run().seed(),
                     result.run().version(),
+                    result.run().model(),
                     result.run().fingerprint(),
                     scalars.size());
         }

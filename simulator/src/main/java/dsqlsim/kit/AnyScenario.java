@@ -6,15 +6,15 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
 /**
- * Arbitraries of jqwik for topologies, loads, faults and whole scenarios, which jqwik shrinks part by part. They need jqwik on
- * the class path, which is the user's to bring.
+ * jqwik arbitraries for topologies, workloads, faults and whole scenarios. jqwik shrinks each part of a failing scenario separately. Add jqwik
+ * to your own test dependencies to use this class.
  */
 public final class AnyScenario {
     private static final int HEALED_MS = 3_000;
 
     private AnyScenario() {}
 
-    /** A {@code topology:} block of DSQL, in one region or in two with a witness. */
+    /** Generates a {@code topology:} value for DSQL in one region, or in two regions with a witness. */
     public static Arbitrary<String> topology() {
         return Combinators.combine(
                         Arbitraries.of(false, true),
@@ -25,7 +25,7 @@ public final class AnyScenario {
                         + ", shards: " + shards + ", partitions: " + partitions + "}");
     }
 
-    /** An element of {@code workload:}, of clients in us-east-1. */
+    /** Generates one {@code workload:} entry with clients in us-east-1. */
     public static Arbitrary<String> workload() {
         return Combinators.combine(
                         Arbitraries.integers().between(1, 50),
@@ -37,7 +37,7 @@ public final class AnyScenario {
                         + "}}");
     }
 
-    /** A fault in us-east-1 that has healed three seconds after the start. */
+    /** Generates one {@code faults:} entry in us-east-1. The fault ends within the first three seconds of the run. */
     public static Arbitrary<String> fault() {
         return Combinators.combine(
                         Arbitraries.integers().between(500, HEALED_MS - 100),
@@ -61,7 +61,7 @@ public final class AnyScenario {
                 "zone-outage: us-east-1a");
     }
 
-    /** Six seconds of DSQL with at most three faults in one zone. */
+    /** Generates a six-second DSQL scenario with at most three faults from {@link #fault()}. */
     public static Arbitrary<Dsqlsim> ofDsql() {
         return Combinators.combine(
                         topology(),

@@ -19,13 +19,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A scenario that is about to be run. Immutable: every step gives another one, so a common start can be shared by tests.
+ * A scenario that is ready to run. Instances are immutable: each method returns a changed copy, so tests can share a common base.
  *
  * <pre>
  * Dsqlsim.scenario("region-loss").set("membership.detect", "1s").seed(7).run().hasNoViolation();
  * </pre>
  */
-public final class Dsqlsim {
+@SuppressWarnings("deprecation") // OutcomeSource keeps callers of the first release linking.
+public final class Dsqlsim implements Outcome.OutcomeSource {
     private final Library.Text text;
     private final List<String> overrides;
 
@@ -34,7 +35,7 @@ public final class Dsqlsim {
         this.overrides = List.copyOf(overrides);
     }
 
-    /** A bundled scenario by its name, or a file by its path. */
+    /** Loads a bundled scenario by name, or a scenario file by path. */
     public static Dsqlsim scenario(String nameOrPath) {
         try {
             return new Dsqlsim(Library.open(nameOrPath), List.of());
@@ -43,17 +44,17 @@ public final class Dsqlsim {
         }
     }
 
-    /** A scenario by its text. */
+    /** Loads a scenario from YAML text. */
     public static Dsqlsim yaml(String text) {
         return new Dsqlsim(new Library.Text("scenario.yaml", text), List.of());
     }
 
-    /** The scenario that {@code dsqlsim explore} draws under a seed and a number, with one failure domain away at a time. */
+    /** Returns the scenario that {@code dsqlsim explore --budget survivable} generates for a seed and a run number. */
     public static Dsqlsim drawn(long seed, int number) {
         return yaml(Exploration.drawn(seed, number, Budget.SURVIVABLE));
     }
 
-    /** Sets any value of the scenario, or a ledger entry, as {@code --set path=value} does. */
+    /** Overrides a scenario value or a model parameter, as {@code --set path=value} does. */
     public Dsqlsim set(String path, String value) {
         List<String> more = new ArrayList<>(overrides);
         more.add(path + "=" + value);
@@ -65,12 +66,13 @@ public final class Dsqlsim {
         return new Dsqlsim(new Library.Text(text.path(), FaultText.added(text.content(), fault)), overrides);
     }
 
-    /** Governs every draw. */
+    /** Sets the seed for all randomness. */
     public Dsqlsim seed(long seed) {
         return set("seed", String.valueOf(seed));
     }
 
-    /** Runs it. A scenario that is not right is refused with every mistake in its place. */
+    /** Runs the scenario. An invalid scenario throws an {@link IllegalArgumentException} that lists every error with its location. */
+    @Override
     public RunOutcome run() {
         Scenario scenario;
         try {
@@ -97,7 +99,7 @@ public final class Dsqlsim {
         }
     }
 
-    /** The scenario's text and what was set: enough to run it by hand. */
+    /** Returns the scenario text, followed by each override as a comment. */
     @Override
     public String toString() {
         StringBuilder whole = new StringBuilder(text.content());

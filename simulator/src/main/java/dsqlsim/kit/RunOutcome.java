@@ -10,20 +10,26 @@ import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 
-/** The outcome of a run. Each assertion gives the outcome back, and a failure says how to see it again. */
-public final class RunOutcome {
+/**
+ * The outcome of a run, with assertions that can be chained. A failed assertion throws an {@link AssertionError} whose message includes the
+ * command that reproduces the run.
+ */
+@SuppressWarnings("deprecation") // Outcome is this class's earlier name.
+public final class RunOutcome extends Outcome {
     private final RunResult result;
 
     RunOutcome(RunResult result) {
         this.result = result;
     }
 
-    /** Everything that was measured. */
+    /** Returns the full result, with the same content as the JSON file. */
+    @Override
     public RunResult result() {
         return result;
     }
 
-    /** No safety check failed. */
+    /** Asserts that no safety check was violated in any replication. */
+    @Override
     public RunOutcome hasNoViolation() {
         for (SafetyResult each : result.safety()) {
             if (each.verdict() == SafetyVerdict.VIOLATED) {
@@ -36,7 +42,8 @@ public final class RunOutcome {
         return this;
     }
 
-    /** A safety check failed, as it should when something is wrong on purpose. */
+    /** Asserts that the named safety check was violated, for example by a planted bug. */
+    @Override
     public RunOutcome violates(String check) {
         boolean violated = result.safety().stream()
                 .anyMatch(each -> each.check().equals(check) && each.verdict() == SafetyVerdict.VIOLATED);
@@ -46,7 +53,8 @@ public final class RunOutcome {
         return this;
     }
 
-    /** Everything that the scenario itself expects holds, and its objectives are met: what the command line calls met. */
+    /** Asserts that the scenario meets all of its expectations and objectives. */
+    @Override
     public RunOutcome meetsExpectations() {
         for (ExpectationResult each : result.expectations()) {
             if (each.verdict() != Verdict.MET) {
@@ -56,7 +64,7 @@ public final class RunOutcome {
         return meetsObjectives();
     }
 
-    /** After every fault service was back, and no more was lost, as the scenario's objectives want it. */
+    /** Asserts that the scenario meets its RTO and RPO objectives. */
     public RunOutcome meetsObjectives() {
         for (FaultResult each : result.faults()) {
             if (each.objective() != null && each.objective().verdict() != Verdict.MET) {
@@ -69,7 +77,8 @@ public final class RunOutcome {
         return this;
     }
 
-    /** A workload committed at least so many attempts. */
+    /** Asserts that the named workload committed at least {@code least} transactions. */
+    @Override
     public RunOutcome hasCommitted(String workload, long least) {
         long committed = result.workloads().stream()
                 .filter(each -> each.name().equals(workload))

@@ -1,2 +1,2 @@
-/** For tests of one's own: run a scenario from Java, change it, and ask what came of it. */
+/** The supported Java API. Start with {@link dsqlsim.kit.Dsqlsim} to load, change and run a scenario from a test. */
 package dsqlsim.kit;

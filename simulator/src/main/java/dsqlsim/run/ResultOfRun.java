@@ -148,6 +148,7 @@ final class ResultOfRun {
                 null,
                 of.simulation.seed(),
                 ProgramVersion.NUMBER,
+                ModelId.current(),
                 Experiment.hex(of.listeners.fingerprint.value()),
                 Experiment.hex(of.clients.fingerprint()),
                 of.simulation.now() / 1e9,

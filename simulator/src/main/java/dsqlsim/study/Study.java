@@ -3,6 +3,7 @@ package dsqlsim.study;
 import dsqlsim.report.StudyPlan;
 import dsqlsim.report.SweepResult.StudyDesign;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.ProgramVersion;
@@ -49,10 +50,19 @@ public final class Study {
 
     private final Map<Integer, Scenario> scenarios = new LinkedHashMap<>();
 
+    /** Creates a study that this build can run. A plan from another version or simulation model is refused. */
     public Study(StudyPlan plan) {
-        if (!plan.version().equals(ProgramVersion.NUMBER)) {
-            throw new IllegalArgumentException(
-                    "a study of dsqlsim " + plan.version() + ", and this is " + ProgramVersion.NUMBER);
+        this(plan, true);
+    }
+
+    /** Opens a plan from any model, to read its stored runs. */
+    static Study stored(StudyPlan plan) {
+        return new Study(plan, false);
+    }
+
+    private Study(StudyPlan plan, boolean runnable) {
+        if (runnable) {
+            requireCurrent(plan);
         }
         this.plan = plan;
         vary = List.copyOf(plan.vary().entrySet());
@@ -63,6 +73,19 @@ public final class Study {
                 looks.add(look);
             }
             looks.add(plan.repeat());
+        }
+    }
+
+    /** Returns true if this build has the version and the simulation model of a plan. */
+    static boolean isCurrent(StudyPlan plan) {
+        return plan.version().equals(ProgramVersion.NUMBER) && ModelId.current().equals(plan.model());
+    }
+
+    private static void requireCurrent(StudyPlan plan) {
+        if (!isCurrent(plan)) {
+            throw new IllegalArgumentException("the study comes from dsqlsim " + plan.version() + " with "
+                    + ModelId.describe(plan.model()) + ", but this is " + ProgramVersion.NUMBER + " with "
+                    + ModelId.describe(ModelId.current()));
         }
     }
 
@@ -106,6 +129,7 @@ public final class Study {
         return new StudyPlan(
                 StudyPlan.FORMAT,
                 ProgramVersion.NUMBER,
+                ModelId.current(),
                 Reproduction.path(scenario),
                 source.text(),
                 source.overrides(),
@@ -265,6 +289,7 @@ public final class Study {
 
     /** One run. A mistake of the program in it is its finding, and ends no study. */
     public StudyRun run(int point, int replication) {
+        requireCurrent(plan);
         long seed = Experiment.seedOf(plan.seed(), replication);
         try {
             return StudyRun.of(point, replication, trial(point, replication, options()));

@@ -12,6 +12,7 @@ import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.StudyDesign;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.study.StudyRuns.VerdictColumn;
@@ -83,6 +84,11 @@ public final class StudyAnswer {
 
     private SweepResult read() throws IOException {
         StudyPlan plan = study.plan();
+        if (!Study.isCurrent(plan)) {
+            warnings.add("These stored figures come from " + ModelId.describe(plan.model())
+                    + ". This build has a different model (" + ModelId.current()
+                    + "). Use a new folder to get current figures.");
+        }
         boolean all = (long) study.points() * runs.metrics(0).size() <= DISTRIBUTIONS_MAX;
         boolean any = (long) study.points() * shown.size() <= DISTRIBUTIONS_MAX;
         List<SweepResult.Point> points = new ArrayList<>();
@@ -110,6 +116,7 @@ public final class StudyAnswer {
                 base.topology().design().name(),
                 plan.seed(),
                 plan.version(),
+                plan.model(),
                 plan.vary(),
                 plan.design(),
                 plan.repeat(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.StudyPlan;
+import dsqlsim.run.ModelId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -47,20 +49,43 @@ public final class StudyFolder implements StudyStore {
     public static Optional<String> refusal(Path folder, StudyPlan plan) {
         if (!isBegun(folder)) {
             return Files.exists(folder.resolve(RUNS))
-                    ? Optional.of("has '" + RUNS + "' and no " + PLAN + ", so nobody knows which study that is")
+                    ? Optional.of("has a '" + RUNS + "' folder but no " + PLAN + ", so its study is unknown")
                     : Optional.empty();
         }
         try {
             return refusal(read(folder), plan);
         } catch (IOException e) {
-            return Optional.of(PLAN + " can't be read: " + e.getMessage());
+            return Optional.of(PLAN + " cannot be read: " + e.getMessage());
         }
     }
 
     /** The reason why a folder that keeps one study can't keep another; nothing if it is the same. */
     public static Optional<String> refusal(StudyPlan kept, StudyPlan plan) {
         List<String> others = differences(kept, plan);
-        return others.isEmpty() ? Optional.empty() : Optional.of("keeps another study: " + String.join("; ", others));
+        if (!others.isEmpty()) {
+            return Optional.of("holds a different study: " + String.join("; ", others));
+        }
+        if (!Objects.equals(kept.model(), plan.model()) || !kept.version().equals(plan.version())) {
+            return Optional.of(
+                    "holds a study from dsqlsim " + kept.version() + " with " + ModelId.describe(kept.model())
+                            + ", but this is " + plan.version() + " with a different model (" + plan.model()
+                            + "). A study cannot mix two models. The stored runs are unchanged; use a new folder.");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the folder's study if another model has finished the same plan there. Its runs can be read, and none can be added. */
+    public static Optional<Study> finishedByAnotherModel(Path folder, StudyPlan plan) {
+        try {
+            StudyPlan kept = read(folder);
+            if (Study.isCurrent(kept) || !differences(kept, plan).isEmpty()) {
+                return Optional.empty();
+            }
+            Study study = Study.stored(kept);
+            return study.due(new StudyFolder(folder, kept)).isEmpty() ? Optional.of(study) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty(); // A missing plan is a new study, and refusal() reports an unreadable one.
+        }
     }
 
     /** Goes on with a folder, or begins it; throws if it keeps another study. */
@@ -92,7 +117,7 @@ public final class StudyFolder implements StudyStore {
         try {
             return JsonMapper.builder().build().readValue(text, StudyPlan.class);
         } catch (JsonProcessingException e) {
-            throw new IOException("it is no plan of a study", e);
+            throw new IOException("it is not a study plan", e);
         }
     }
 
@@ -100,9 +125,8 @@ public final class StudyFolder implements StudyStore {
     private static List<String> differences(StudyPlan kept, StudyPlan plan) {
         List<String> all = new ArrayList<>();
         if (!kept.scenario().equals(plan.scenario())) {
-            all.add("its scenario is another, or has changed since");
+            all.add("its scenario text differs");
         }
-        differ(all, "version", kept.version(), plan.version());
         differ(all, "seed", kept.seed(), plan.seed());
         differ(all, "--set", kept.set(), plan.set());
         differ(

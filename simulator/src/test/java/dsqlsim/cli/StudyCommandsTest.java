@@ -121,7 +121,7 @@ class StudyCommandsTest {
         assertThat(files(Path.of(kept))).isEqualTo(before);
         assertThat(run("run", tiny, "--set", "repeat=12", "--seed", "2", "--out", kept))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("--out " + kept + ": keeps another study: its seed is 1, not 2");
+        assertThat(err.toString()).contains("--out " + kept + ": holds a different study: its seed is 1, not 2");
         assertThat(run("run", tiny, "--out", kept)).isEqualTo(2);
         assertThat(err.toString()).contains("keeps a study, whose answer this would replace");
         assertThat(files(Path.of(kept))).isEqualTo(before);

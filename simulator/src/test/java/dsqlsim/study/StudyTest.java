@@ -152,12 +152,12 @@ class StudyTest {
         StudyFolder.open(folder, plan(2, 1));
         assertThat(StudyFolder.refusal(folder, plan(2, 1))).isEmpty();
         assertThat(StudyFolder.refusal(folder, plan(3, 4)).orElseThrow())
-                .isEqualTo("keeps another study: its seed is 1, not 4; its number of replications is 2, not 3");
+                .isEqualTo("holds a different study: its seed is 1, not 4; its number of replications is 2, not 3");
         assertThatThrownBy(() -> StudyFolder.open(folder, plan(2, 9)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("another study");
         Files.writeString(folder.resolve("study.json"), "{}");
-        assertThat(StudyFolder.refusal(folder, plan(2, 1)).orElseThrow()).contains("no plan of a study");
+        assertThat(StudyFolder.refusal(folder, plan(2, 1)).orElseThrow()).contains("not a study plan");
     }
 
     @Test

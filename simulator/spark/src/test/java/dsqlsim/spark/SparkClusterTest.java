@@ -56,7 +56,7 @@ class SparkClusterTest {
         assertThat(files(there)).isEqualTo(files(here));
 
         assertStatus(1, "other", cluster.submit("other", with(study, there, "--seed", "2")));
-        assertThat(cluster.log("other")).contains("keeps another study: its seed is 1, not 2");
+        assertThat(cluster.log("other")).contains("holds a different study: its seed is 1, not 2");
     }
 
     @Test
