@@ -123,7 +123,7 @@ public record RunResult(
     /** The metrics of each replication whose values are listed. */
     public List<Map<String, Double>> metricsByReplication() {
         if (replications.scalars().isEmpty()) {
-            return List.of(metrics);
+            return List.of(metrics.isEmpty() ? DerivedMetrics.of(this) : metrics);
         }
         List<Map<String, Double>> all = new ArrayList<>();
         for (int r = 0; r < Math.min(replications.count(), Replications.SAMPLES_MAX); r++) {

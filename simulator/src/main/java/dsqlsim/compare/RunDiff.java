@@ -48,7 +48,7 @@ public final class RunDiff {
 
     /** Returns a warning unless two results are known to come from the same simulation model and version. */
     public static Optional<String> modelWarning(String labelA, RunResult a, String labelB, RunResult b) {
-        String consequence = ". Differences may come from the simulator, not from the scenario.";
+        String consequence = ". Differences may come from the simulator, not from the scenario";
         String modelA = a.run().model();
         String modelB = b.run().model();
         if (!Objects.equals(modelA, modelB)) {
