@@ -5,19 +5,22 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * One scenario against several designs: the content of the file that {@code compare} writes, format 1.
+ * One scenario run against several architectures: the file that {@code compare} and {@code decide} write, format 1.
  *
- * @param workloadFingerprint of what all designs were asked; null when they were not asked the same, which {@code warnings} explain
- * @param repeat replications of each design, paired by their seeds
- * @param worst a row for each design, also for one that failed
- * @param designs those that ran, in the order of the cells of every row
- * @param table what a reader looks at first
- * @param results replication 0 of each design, with all its replications' scalars
- * @param differences of every design to the first, metric by metric
+ * @param workloadFingerprint a hash of the offered load; null if it differed between architectures, which {@code warnings} explain
+ * @param repeat replications of each architecture, paired by seed
+ * @param worst the headline figures of each architecture, including those whose simulation failed
+ * @param designs the architectures that ran, in the order of the cells of every row
+ * @param table one row per metric
+ * @param results replication 0 of each architecture and failed region, with the scalars of all replications
+ * @param differences the mean difference of each architecture from the first, per metric
+ * @param objectives the objectives of the scenario; empty if it states none, and in older files
+ * @param load offered transactions per second over all workloads; omitted unless all workloads are open loops
  */
 @JsonPropertyOrder({
     "dsqlsim-comparison",
@@ -26,6 +29,8 @@ import java.util.Objects;
     "repeat",
     "version",
     "workload-fingerprint",
+    "objectives",
+    "load",
     "worst",
     "designs",
     "left-out",
@@ -58,7 +63,9 @@ public record Comparison(
         @JsonProperty(required = true) List<MetricDifference> differences,
         @JsonProperty(required = true) List<String> warnings,
         @JsonProperty(required = true) String reproduce,
-        @JsonProperty(required = true) List<RunResult> results) {
+        @JsonProperty(required = true) List<RunResult> results,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StatedObjective> objectives,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double load) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -71,6 +78,67 @@ public record Comparison(
         differences = Frozen.list(differences);
         warnings = Frozen.list(warnings);
         results = Frozen.list(results);
+        objectives = Frozen.list(objectives);
+    }
+
+    /** Creates a comparison without objectives and load. */
+    public Comparison(
+            int format,
+            ScenarioSource scenario,
+            long seed,
+            int repeat,
+            String version,
+            String workloadFingerprint,
+            List<WorstCase> worst,
+            List<ComparedDesign> designs,
+            List<LeftOut> leftOut,
+            List<ComparisonRow> table,
+            List<PromiseResult> promises,
+            List<MetricDifference> differences,
+            List<String> warnings,
+            String reproduce,
+            List<RunResult> results) {
+        this(
+                format,
+                scenario,
+                seed,
+                repeat,
+                version,
+                workloadFingerprint,
+                worst,
+                designs,
+                leftOut,
+                table,
+                promises,
+                differences,
+                warnings,
+                reproduce,
+                results,
+                List.of(),
+                null);
+    }
+
+    /** Returns the label of the statistic that {@link #worst} and {@link #table} use, such as {@code worst of 3 runs}. */
+    public String statistic() {
+        return repeat == 1 ? "1 run" : "worst of " + Figures.count(repeat) + " runs";
+    }
+
+    /** Returns the regions that failed in turn, in the order of the runs. */
+    public List<String> failedRegions() {
+        return results.stream()
+                .map(each -> each.run().struck())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the architectures that meet all objectives, the cheapest first. */
+    public List<WorstCase> passing() {
+        return worst.stream()
+                .filter(each -> each.verdict() == Verdict.MET)
+                .sorted(Comparator.comparingDouble(
+                        each -> each.costMonth() == null ? Double.MAX_VALUE : each.costMonth()))
+                .toList();
     }
 
     /** The same with other rows of the headline. */
@@ -103,7 +171,9 @@ public record Comparison(
                 differences,
                 warnings,
                 command,
-                runs);
+                runs,
+                objectives,
+                load);
     }
 
     /** The result of a design with the region struck whose loss hurts it most; it must have run. */
@@ -141,12 +211,11 @@ public record Comparison(
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (worst.stream().anyMatch(each -> each.ran() && each.recovered() && each.rto() == null)) {
-            notes.add(
-                    "Too little was asked before the faults to tell for how long users were away; inject them later.");
+            notes.add("An RTO is unknown because the run had too few requests or ended too early.");
         }
         if (worst.stream().anyMatch(each -> each.minutesAway() != null)) {
-            notes.add("A year has as many lost regions as the scenario's 'risk' says, else the ledger"
-                    + " (risk.region-outages); zones, links and bounds: dsqlsim risk.");
+            notes.add("Expected annual downtime counts region outages only, at the rate in the scenario's 'risk' or in"
+                    + " risk.region-outages. Run dsqlsim risk to include zones, links and confidence bounds.");
         }
         for (ComparedDesign design : designs) {
             design.adaptations().forEach(each -> notes.add(design.architecture() + " " + each + "."));
@@ -154,9 +223,9 @@ public record Comparison(
         }
         worst.stream()
                 .filter(each -> !each.ran())
-                .forEach(each ->
-                        notes.add(each.architecture() + " failed, a mistake of dsqlsim: " + each.error() + "."));
-        leftOut.forEach(each -> notes.add("Left out: " + each.architecture() + ", as " + each.reason() + "."));
+                .forEach(each -> notes.add(each.architecture()
+                        + " could not be simulated because of an internal error: " + each.error() + "."));
+        leftOut.forEach(each -> notes.add("Not compared: " + each.architecture() + ", because " + each.reason() + "."));
         warnings.forEach(each -> notes.add("Warning: " + each + "."));
         return notes;
     }
@@ -171,11 +240,19 @@ public record Comparison(
      *
      * @param adaptations what of the scenario had to change for it, a sentence each
      * @param meaningless faults that mean nothing for it, or hit nothing of it
+     * @param description the architecture in one line; null in older files
      */
     public record ComparedDesign(
             @JsonProperty(required = true) String architecture,
             @JsonProperty(required = true) List<String> adaptations,
-            @JsonProperty(required = true) List<Meaningless> meaningless) {
+            @JsonProperty(required = true) List<Meaningless> meaningless,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String description) {
+
+        /** Creates an entry without a description. */
+        public ComparedDesign(String architecture, List<String> adaptations, List<Meaningless> meaningless) {
+            this(architecture, adaptations, meaningless, null);
+        }
+
         /** A fault and why it does nothing to a design. */
         public record Meaningless(
                 @JsonProperty(required = true) String fault,

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Comparison.LeftOut;
 import dsqlsim.report.RunResult.ScenarioSource;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The risk of several designs: the content of the file that {@code risk} writes, format 1. All figures are of a year.
@@ -40,6 +42,8 @@ public record RiskResult(
         @JsonProperty(required = true) String reproduce) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
+
+    private static final double YEAR_MINUTES = 365 * 24 * 60;
 
     public RiskResult {
         failures = Frozen.list(failures);
@@ -122,6 +126,50 @@ public record RiskResult(
             @JsonProperty(value = "p-lost", required = true) BoundedFigure anyLost) {}
 
     /**
+     * A failure, or a combination of two overlapping failures, that no run covered. Its effect is estimated from similar runs.
+     *
+     * @param what the one or two failures
+     * @param perYear expected occurrences per year
+     */
+    @JsonPropertyOrder({"what", "per-year"})
+    public record NotRun(
+            @JsonProperty(required = true) List<String> what,
+
+            @JsonProperty(value = "per-year", required = true)
+            double perYear) {
+
+        public NotRun {
+            what = Frozen.list(what);
+        }
+    }
+
+    /**
+     * An objective against the worst simulated single failure of its type.
+     *
+     * @param rto the longest outage in seconds; null if no such failure occurs
+     * @param rpo the longest span of lost commits in seconds; null if no such failure occurs
+     * @param rtoVerdict omitted if the objective states no RTO
+     * @param rpoVerdict omitted if the objective states no RPO
+     */
+    @JsonPropertyOrder({"objective", "rto", "rpo", "rto-verdict", "rpo-verdict"})
+    public record JudgedObjective(
+            @JsonProperty(required = true) StatedObjective objective,
+            @JsonProperty(required = true) Double rto,
+            @JsonProperty(required = true) Double rpo,
+
+            @JsonProperty("rto-verdict") @JsonInclude(JsonInclude.Include.NON_NULL)
+            Verdict rtoVerdict,
+
+            @JsonProperty("rpo-verdict") @JsonInclude(JsonInclude.Include.NON_NULL)
+            Verdict rpoVerdict) {
+
+        /** Returns the verdict on RTO and RPO together. */
+        public Verdict verdict() {
+            return Verdict.worst(Stream.of(rtoVerdict, rpoVerdict).filter(Objects::nonNull));
+        }
+    }
+
+    /**
      * The risk of one design.
      *
      * @param minutesAway for which users of any region were away
@@ -133,6 +181,10 @@ public record RiskResult(
      * @param rates the same for other rates
      * @param runs how many it rests on
      * @param error why there are no figures; left out if there are
+     * @param availability annual availability by time, 0 to 1; derived from {@code minutesAway}
+     * @param objectives the scenario's objectives, each against the worst single failure of its type
+     * @param notRun failures and combinations of two failures that no run covered, the most frequent first
+     * @param overwrites true if the architecture silently overwrote updates in the runs; these do not count as lost commits
      */
     @JsonPropertyOrder({
         "architecture",
@@ -145,7 +197,11 @@ public record RiskResult(
         "changes",
         "rates",
         "runs",
-        "error"
+        "error",
+        "availability",
+        "objectives",
+        "not-run",
+        "overwrites"
     })
     public record RiskOfDesign(
             @JsonProperty(required = true) String architecture,
@@ -166,13 +222,65 @@ public record RiskResult(
             @JsonProperty(required = true) List<SavingChange> changes,
             @JsonProperty(required = true) List<OtherRate> rates,
             @JsonProperty(required = true) int runs,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String error) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String error,
+            @JsonInclude(JsonInclude.Include.NON_NULL) BoundedFigure availability,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JudgedObjective> objectives,
+            @JsonProperty("not-run") List<NotRun> notRun,
+            boolean overwrites) {
         public RiskOfDesign {
             longer = Frozen.list(longer);
             causes = Frozen.list(causes);
             parts = Frozen.list(parts);
             changes = Frozen.list(changes);
             rates = Frozen.list(rates);
+            objectives = Frozen.list(objectives);
+            notRun = Frozen.list(notRun);
+            if (availability == null && minutesAway != null) {
+                availability = new BoundedFigure(
+                        uptime(minutesAway.mean()), uptime(minutesAway.high()), uptime(minutesAway.low()));
+            }
+        }
+
+        /** Creates the figures without objectives and coverage. */
+        public RiskOfDesign(
+                String architecture,
+                BoundedFigure minutesAway,
+                BoundedFigure commitsLost,
+                BoundedFigure anyLost,
+                List<LongerAway> longer,
+                List<ShareOfMinutes> causes,
+                List<ShareOfMinutes> parts,
+                List<SavingChange> changes,
+                List<OtherRate> rates,
+                int runs,
+                String error) {
+            this(
+                    architecture,
+                    minutesAway,
+                    commitsLost,
+                    anyLost,
+                    longer,
+                    causes,
+                    parts,
+                    changes,
+                    rates,
+                    runs,
+                    error,
+                    null,
+                    List.of(),
+                    List.of(),
+                    false);
+        }
+
+        private static double uptime(double minutesDown) {
+            return Math.max(0, 1 - minutesDown / YEAR_MINUTES);
+        }
+
+        /** Returns the verdict on all objectives; null if the scenario states none. */
+        public Verdict verdict() {
+            return objectives.isEmpty()
+                    ? null
+                    : Verdict.worst(objectives.stream().map(JudgedObjective::verdict));
         }
 
         /** A design that failed. */

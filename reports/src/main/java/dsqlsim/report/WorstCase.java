@@ -5,29 +5,32 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
 
 /**
- * The headline of a design in a comparison: each figure is the worst of its own over struck regions, regions of origin, operations and
- * draws. All are null of a design that failed.
+ * The headline figures of one architecture in a comparison. Each figure is the worst value over failed regions, client regions,
+ * operations and replications. All figures are null if the simulation of the architecture failed.
  *
- * @param struck the region whose loss makes the RTO, else what is lost; null if no region was struck, or nothing of the design
- * @param verdict on the objectives; null when the scenario states none for its faults
- * @param lost acknowledged commits that no surviving part has
- * @param unavailable acknowledged commits that come back only with a part that had not come back when the run ended
- * @param allUnavailable whether nothing that was acknowledged could be read anywhere when the run ended
- * @param rpo seconds back to the first commit lost
- * @param rto seconds; null if not recovered, or if too little was asked before the faults to tell
- * @param parts what the RTO was spent on, in order
- * @param overwritten acknowledged writes that others replaced unseen
- * @param commitP50 seconds before anything went wrong, by region of origin
- * @param commitP50Struck the same while a region was missing
- * @param costMonth in USD, at the load of the run
- * @param minutesAway a year, if whole regions fail as often as the scenario or the ledger says; left out if that was not asked for
- * @param range of the RTO, where it rests on constants that nobody has published; left out if that was not asked for
- * @param error why the design has no figures; left out if it has
+ * @param struck the failed region that gives the longest RTO, or else the largest loss; null if no region fault affected the architecture
+ * @param verdict the verdict on all objectives; null if the scenario states none for its faults
+ * @param lost acknowledged commits that no surviving component holds
+ * @param unavailable acknowledged commits that exist only on components that were still down when the run ended
+ * @param allUnavailable true if no acknowledged commit was readable when the run ended
+ * @param rpo seconds back to the first lost commit
+ * @param rto seconds; null if service did not recover or the RTO is unknown
+ * @param parts the phases of the RTO, in order
+ * @param overwritten acknowledged updates that were silently overwritten
+ * @param commitP50 seconds before the first fault, by client region
+ * @param commitP50Struck seconds while a region was down, by client region
+ * @param costMonth USD at the load of the run
+ * @param minutesAway expected annual downtime from region outages; omitted unless requested
+ * @param range the RTO over the plausible range of unpublished parameters; omitted unless requested
+ * @param error the reason why the architecture has no figures; omitted if it has
+ * @param detail further figures; null if the simulation failed, and in older files
  */
 @JsonPropertyOrder({
     "architecture",
@@ -46,7 +49,8 @@ import java.util.Map;
     "cost-month",
     "minutes-away",
     "range",
-    "error"
+    "error",
+    "detail"
 })
 public record WorstCase(
         @JsonProperty(required = true) String architecture,
@@ -63,7 +67,6 @@ public record WorstCase(
         @JsonProperty(required = true) Boolean recovered,
         @JsonProperty(required = true) Map<String, Double> parts,
         @JsonProperty(required = true) Long overwritten,
-
         @JsonProperty(value = "commit-p50", required = true) Map<String, Double> commitP50,
 
         @JsonProperty(value = "commit-p50-struck", required = true)
@@ -75,7 +78,8 @@ public record WorstCase(
         Double minutesAway,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) RecoveryRange range,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String error) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String error,
+        @JsonInclude(JsonInclude.Include.NON_NULL) CaseDetail detail) {
 
     public WorstCase {
         parts = Frozen.map(parts);
@@ -83,7 +87,98 @@ public record WorstCase(
         commitP50Struck = Frozen.map(commitP50Struck);
     }
 
-    /** A design that failed. */
+    /** Creates the figures without details. */
+    public WorstCase(
+            String architecture,
+            String struck,
+            Verdict verdict,
+            Long lost,
+            Long unavailable,
+            Boolean allUnavailable,
+            Double rpo,
+            Double rto,
+            Boolean recovered,
+            Map<String, Double> parts,
+            Long overwritten,
+            Map<String, Double> commitP50,
+            Map<String, Double> commitP50Struck,
+            Double costMonth,
+            Double minutesAway,
+            RecoveryRange range,
+            String error) {
+        this(
+                architecture,
+                struck,
+                verdict,
+                lost,
+                unavailable,
+                allUnavailable,
+                rpo,
+                rto,
+                recovered,
+                parts,
+                overwritten,
+                commitP50,
+                commitP50Struck,
+                costMonth,
+                minutesAway,
+                range,
+                error,
+                null);
+    }
+
+    /**
+     * Figures that explain the headline of an architecture.
+     *
+     * @param rtoVerdict the verdict on the RTO objective; omitted if none is stated
+     * @param rpoVerdict the verdict on the RPO objective; omitted if none is stated
+     * @param availabilityTime availability by time over the planned run, 0 to 1; null without samples
+     * @param rtoByRegion the worst RTO in seconds for each failed region, null where service did not recover. Regions with an unknown RTO
+     *     are absent.
+     * @param extended true if recovery takes longer than the scenario, so that RTO and data loss come from a longer run
+     * @param restoredFromBackup true if the architecture recovers from a backup, so that the loss includes commits made before the run
+     */
+    @JsonPropertyOrder({
+        "rto-verdict",
+        "rpo-verdict",
+        "availability-time",
+        "rto-by-region",
+        "extended",
+        "restored-from-backup"
+    })
+    public record CaseDetail(
+            @JsonProperty("rto-verdict") @JsonInclude(JsonInclude.Include.NON_NULL)
+            Verdict rtoVerdict,
+
+            @JsonProperty("rpo-verdict") @JsonInclude(JsonInclude.Include.NON_NULL)
+            Verdict rpoVerdict,
+
+            @JsonProperty("availability-time") Double availabilityTime,
+            @JsonProperty("rto-by-region") Map<String, Double> rtoByRegion,
+            boolean extended,
+            @JsonProperty("restored-from-backup") boolean restoredFromBackup) {
+
+        public CaseDetail {
+            rtoByRegion = Frozen.map(rtoByRegion);
+        }
+
+        private CaseDetail orWorse(CaseDetail other) {
+            Map<String, Double> longest = new LinkedHashMap<>(rtoByRegion);
+            other.rtoByRegion.forEach((region, seconds) -> {
+                Double known = longest.getOrDefault(region, seconds);
+                longest.put(region, known == null || seconds == null ? null : Double.valueOf(Math.max(known, seconds)));
+            });
+            return new CaseDetail(
+                    worst(rtoVerdict, other.rtoVerdict),
+                    worst(rpoVerdict, other.rpoVerdict),
+                    either(availabilityTime, other.availabilityTime, Math::min),
+                    longest,
+                    extended || other.extended,
+                    restoredFromBackup || other.restoredFromBackup);
+        }
+    }
+
+    /** Returns the entry of an architecture whose simulation failed. */
     public static WorstCase failed(String architecture, String error) {
         return new WorstCase(
                 architecture,
@@ -110,17 +205,29 @@ public record WorstCase(
         return error == null;
     }
 
-    /** How long users were away: endless if service did not come back. */
+    /** Returns the objectives that the architecture misses: {@code RTO}, {@code RPO}, both or neither. */
+    public List<String> failedObjectives() {
+        List<String> failed = new ArrayList<>();
+        if (detail != null && detail.rtoVerdict == Verdict.MISSED) {
+            failed.add("RTO");
+        }
+        if (detail != null && detail.rpoVerdict == Verdict.MISSED) {
+            failed.add("RPO");
+        }
+        return failed;
+    }
+
+    /** Returns the downtime in seconds; infinite if service did not recover. */
     static double outage(RecoveryTime time) {
         return time.seconds() == null ? Double.POSITIVE_INFINITY : time.seconds();
     }
 
-    /** True if it came back, with all that it had acknowledged. */
+    /** True if service recovered with every acknowledged commit. */
     boolean isWhole() {
         return recovered && rto != null && lost + unavailable + overwritten == 0;
     }
 
-    /** The worse of each figure. Both must have run. */
+    /** Returns the worse value of each figure. Both must have figures. */
     public WorstCase orWorse(WorstCase other) {
         WorstCase longer = outage() >= other.outage() ? this : other;
         return new WorstCase(
@@ -137,20 +244,19 @@ public record WorstCase(
                 Math.max(overwritten, other.overwritten),
                 slower(commitP50, other.commitP50),
                 slower(commitP50Struck, other.commitP50Struck),
-                costMonth == null || other.costMonth == null
-                        ? (costMonth == null ? other.costMonth : costMonth)
-                        : Double.valueOf(Math.max(costMonth, other.costMonth)),
+                either(costMonth, other.costMonth, Math::max),
                 null,
                 null,
-                null);
+                null,
+                detail == null || other.detail == null ? null : detail.orWorse(other.detail));
     }
 
-    /** The same with a range of its RTO. */
+    /** Returns a copy with the range of the RTO. */
     public WorstCase ranging(RecoveryRange other) {
         return with(minutesAway, other);
     }
 
-    /** The same with the minutes of a year. */
+    /** Returns a copy with the expected annual downtime. */
     public WorstCase costing(Double minutes) {
         return with(minutes, range);
     }
@@ -173,14 +279,15 @@ public record WorstCase(
                 costMonth,
                 minutes,
                 its,
-                error);
+                error,
+                detail);
     }
 
     private double outage() {
         return !recovered ? Double.POSITIVE_INFINITY : rto == null ? -1 : rto;
     }
 
-    /** By RTO, then by what is lost; the first if they are equal, unless nothing of the design was struck in it. */
+    /** Compares by RTO, then by loss. A tie goes to this case, unless no fault affected it. */
     private WorstCase worse(WorstCase other) {
         if (struck == null || other.struck == null) {
             return other.struck == null ? this : other;
@@ -198,6 +305,13 @@ public record WorstCase(
             }
         }
         return null;
+    }
+
+    private static Double either(Double one, Double other, DoubleBinaryOperator worse) {
+        if (one == null || other == null) {
+            return one == null ? other : one;
+        }
+        return worse.applyAsDouble(one, other);
     }
 
     private static Map<String, Double> slower(Map<String, Double> one, Map<String, Double> other) {

@@ -129,7 +129,7 @@ class ComparisonReportTest {
                         "3 lost",
                         "its guide")
                 .contains("All of &lt;b>two&lt;/b>", "300 ms .. 500 ms", "&lt;b>two&lt;/b>")
-                .contains("Left out: three, as it needs 3 regions.", "class=\"multiples\"")
+                .contains("Not compared: three, because it needs 3 regions.", "class=\"multiples\"")
                 .doesNotContain("<b>two</b>", "<script", "-1 .. 7");
     }
 

@@ -11,15 +11,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The scenario behind {@code decide}, as a text to be kept and changed: a region of a system goes dark for good.
+ * The scenario that {@code decide} runs, as editable text: one region fails permanently.
  *
- * @param perSecond transactions of all regions together, an equal share from each
- * @param rto what is allowed, in the scenario language; null for no objective
+ * @param perSecond transactions of all regions together, split equally
+ * @param rto the objective, in the scenario language; null for no objective
  * @param rpo likewise
  */
 public record DecisionFile(List<String> regions, double perSecond, String rto, String rpo) {
     /** The name by which results and problems call it. */
     public static final String PATH = "decision.yaml";
+
+    /** Connections of all pools together: 80 % of the default {@code engine.max-connections}. */
+    private static final double ALL_POOLS = 4_000;
+
+    /** A generous transaction time for sizing the pools. */
+    private static final double TRANSACTION_SECONDS = 0.25;
 
     public DecisionFile {
         regions = List.copyOf(regions);
@@ -28,13 +34,13 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
     /** The text of the file. */
     public String text() {
         return """
-                # `dsqlsim compare` runs this against every design, and strikes each region in turn.
+                # `dsqlsim compare` runs this against every architecture and fails each region in turn.
                 dsqlsim: 1
                 name: decision
-                question: Which design loses what, and for how long are users away, when %s is lost?
-                duration: 5m            # nobody is rescued by the end of the fault, and there is time to decide and to fail over
+                question: What are the downtime and data loss of each architecture when %s is lost?
+                duration: 5m            # long enough for an operator to decide and fail over
                 warmup: 10s
-                repeat: 3               # one client's timeout more or less moves an RTO by seconds
+                repeat: 3               # client timeouts vary the RTO by seconds between runs
 
                 topology:
                 %s
@@ -47,7 +53,7 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
                 %s""".formatted(String.join(" or ", regions), topology(), workloads(), regions.get(0), objectives());
     }
 
-    /** The topology; regions that DSQL can't be made of are asked of the others. */
+    /** Uses Aurora as the base architecture if the regions cannot form a DSQL cluster. */
     private String topology() {
         Optional<String> witness = regions.size() == 2 ? RegionSet.witnessOf(regions) : Optional.empty();
         Architecture design = Architectures.of(witness.isPresent() ? Family.DSQL : Family.AURORA, true);
@@ -81,9 +87,13 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
                 """.formatted(region, region, rate, pool(), region, String.join(", ", others));
     }
 
-    /** Room for a second's arrivals of all regions. */
+    /**
+     * Returns the pool size of one region: room for one second of all arrivals. The pools together stay below the connection limit of a
+     * single instance, unless the load needs more connections in normal operation.
+     */
     private int pool() {
-        return (int) Math.min(10_000, Math.max(20, Math.ceil(perSecond)));
+        double limit = Math.max(ALL_POOLS, perSecond * TRANSACTION_SECONDS) / regions.size();
+        return (int) Math.min(10_000, Math.max(20, Math.ceil(Math.min(perSecond, limit))));
     }
 
     private String objectives() {

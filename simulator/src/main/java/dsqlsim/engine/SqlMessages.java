@@ -60,7 +60,8 @@ public final class SqlMessages {
         protected void deliver() {
             SqlSession session = to.accept(connection, site, null);
             long work = session == null ? 0 : to.config.connectTime.sample(to.draw(7, connection.id));
-            to.answer(site, new SqlConnected(connection, session, reading), work);
+            boolean full = session == null && to.accepts();
+            to.answer(site, new SqlConnected(connection, session, reading, full), work);
         }
     }
 
@@ -69,8 +70,12 @@ public final class SqlMessages {
         private final SqlSession session;
         private final boolean reading;
 
-        SqlConnected(Connection connection, SqlSession session, boolean reading) {
+        /** True if the instance serves but is at its connection limit. That is no reason to try another endpoint. */
+        private final boolean full;
+
+        SqlConnected(Connection connection, SqlSession session, boolean reading, boolean full) {
             super(connection, SqlKinds.CONNECTED);
+            this.full = full;
             this.session = session;
             this.reading = reading;
         }
@@ -89,6 +94,8 @@ public final class SqlMessages {
                     session.instance.forget(session);
                     session.close();
                 }
+            } else if (full) {
+                connection.client.turnedAway(connection);
             } else if (session == null || session.over()) {
                 connection.client.refused(connection);
             } else {

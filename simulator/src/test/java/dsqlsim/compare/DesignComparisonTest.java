@@ -193,7 +193,7 @@ class DesignComparisonTest {
         assertThat(comparison.worst().get(1).error()).isNull();
         assertThat(comparison.designs()).hasSize(1);
         assertThat(TerminalReport.render(ComparisonReport.of(comparison), false, 80))
-                .contains("dsql-multi-region failed, a mistake");
+                .contains("dsql-multi-region could not be simulated");
         DesignComparison all = new DesignComparison(scenario, fits.subList(0, 1), 1, 1, false, broken);
         assertThatThrownBy(() -> all.run(2, null)).hasMessageContaining("broken for a test");
     }
