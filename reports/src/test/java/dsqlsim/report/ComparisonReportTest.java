@@ -91,7 +91,7 @@ class ComparisonReportTest {
         WorstCase unknown = worst(result, null, true, 0);
         ComparisonSummary summary = new ComparisonSummary(known.with(List.of(unknown, unknown)), false);
         assertThat(summary.rows().get(1).cells()).containsOnly("not known");
-        assertThat(known.with(List.of(unknown)).notes()).anyMatch(note -> note.endsWith("inject them later."));
+        assertThat(known.with(List.of(unknown)).notes()).anyMatch(note -> note.startsWith("An RTO is unknown"));
         assertThat(summary.guesses()).isEmpty();
         assertThat(summary.sentence()).isEmpty();
         assertThat(ComparisonSummary.knowsOutages(result)).isTrue();
