@@ -8,16 +8,22 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The effects of one fault, as users saw them.
+ * The effects of one fault, as clients saw them. An operation such as a failover that responds to no fault is listed as a fault.
  *
  * @param description what it was in a few words, such as {@code us-east-2 isolated}
  * @param disruption {@code application}, {@code infrastructure}, {@code zone} or {@code region}
  * @param at seconds of the (first) injection
  * @param healed seconds of the (last) healing, null when it lasts
  * @param windows every injection of a fault that repeats; empty when there is just the one
- * @param rto per region of origin and operation
+ * @param rto per client region and operation, for the workload that was hit worst; unknown recovery times are left out
  * @param endpointRto per regional endpoint and operation
  * @param objective null when the scenario states none for this disruption
+ * @param workloadRto per workload and operation
+ * @param degraded partial failures that are no outage because the required share of requests was still served
+ * @param rtoUnknown the reason why the run cannot determine the RTO, as a lower-case clause; null if it can
+ * @param failingBefore the share of requests that were unserved before the first fault; null unless most of them were
+ * @param unjudged a sentence that explains why no objective covers this fault's outage or data loss; null if the run does not fail
+ *     for that reason
  */
 @JsonPropertyOrder({
     "id",
@@ -30,7 +36,12 @@ import java.util.function.Function;
     "rto",
     "endpoint-rto",
     "rpo",
-    "objective"
+    "objective",
+    "workload-rto",
+    "degraded",
+    "rto-unknown",
+    "failing-before",
+    "unjudged"
 })
 public record FaultResult(
         @JsonProperty(required = true) String id,
@@ -43,23 +54,101 @@ public record FaultResult(
         @JsonProperty(required = true) List<RecoveryTime> rto,
         @JsonProperty("endpoint-rto") List<RecoveryTime> endpointRto,
         @JsonProperty(required = true) RecoveryPoint rpo,
-        @JsonProperty(required = true) ObjectiveResult objective) {
+        @JsonProperty(required = true) ObjectiveResult objective,
+
+        @JsonProperty("workload-rto") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<RecoveryTime> workloadRto,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RecoveryTime> degraded,
+
+        @JsonProperty("rto-unknown") @JsonInclude(JsonInclude.Include.NON_NULL)
+        String rtoUnknown,
+
+        @JsonProperty("failing-before") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Double failingBefore,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) String unjudged) {
 
     public FaultResult {
         windows = Frozen.list(windows);
         rto = Frozen.list(rto);
         endpointRto = Frozen.list(endpointRto);
+        workloadRto = Frozen.list(workloadRto);
+        degraded = Frozen.list(degraded);
+    }
+
+    /** A result without figures per workload and without caveats. */
+    public FaultResult(
+            String id,
+            String kind,
+            String description,
+            String disruption,
+            double at,
+            Double healed,
+            List<FaultWindow> windows,
+            List<RecoveryTime> rto,
+            List<RecoveryTime> endpointRto,
+            RecoveryPoint rpo,
+            ObjectiveResult objective) {
+        this(
+                id,
+                kind,
+                description,
+                disruption,
+                at,
+                healed,
+                windows,
+                rto,
+                endpointRto,
+                rpo,
+                objective,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** The same with other recovery times for users. */
     public FaultResult with(List<RecoveryTime> times) {
         return new FaultResult(
-                id, kind, description, disruption, at, healed, windows, times, endpointRto, rpo, objective);
+                id,
+                kind,
+                description,
+                disruption,
+                at,
+                healed,
+                windows,
+                times,
+                endpointRto,
+                rpo,
+                objective,
+                workloadRto,
+                degraded,
+                rtoUnknown,
+                failingBefore,
+                unjudged);
     }
 
     /** The same, judged otherwise. */
     public FaultResult judged(ObjectiveResult other) {
-        return new FaultResult(id, kind, description, disruption, at, healed, windows, rto, endpointRto, rpo, other);
+        return new FaultResult(
+                id,
+                kind,
+                description,
+                disruption,
+                at,
+                healed,
+                windows,
+                rto,
+                endpointRto,
+                rpo,
+                other,
+                workloadRto,
+                degraded,
+                rtoUnknown,
+                failingBefore,
+                unjudged);
     }
 
     /**
@@ -81,15 +170,23 @@ public record FaultResult(
      * @param verdict on both
      * @param rtoVerdict on the RTO alone, null when not stated
      * @param rpoVerdict on the RPO alone, null when not stated
+     * @param served the share of requests that must be served; null in older files
      */
-    @JsonPropertyOrder({"rto", "rpo", "within", "verdict", "rto-verdict", "rpo-verdict"})
+    @JsonPropertyOrder({"rto", "rpo", "within", "served", "verdict", "rto-verdict", "rpo-verdict"})
     public record ObjectiveResult(
             @JsonProperty(required = true) Double rto,
             @JsonProperty(required = true) Double rpo,
             Double within,
             @JsonProperty(required = true) Verdict verdict,
             @JsonProperty("rto-verdict") Verdict rtoVerdict,
-            @JsonProperty("rpo-verdict") Verdict rpoVerdict) {
+            @JsonProperty("rpo-verdict") Verdict rpoVerdict,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Double served) {
+
+        /** A result that does not state the required share. */
+        public ObjectiveResult(
+                Double rto, Double rpo, Double within, Verdict verdict, Verdict rtoVerdict, Verdict rpoVerdict) {
+            this(rto, rpo, within, verdict, rtoVerdict, rpoVerdict, null);
+        }
 
         /** One objective over all replications, which breach it if any does. */
         public static ObjectiveResult over(List<ObjectiveResult> runs) {
@@ -100,7 +197,8 @@ public record FaultResult(
                     first.within,
                     worst(runs, ObjectiveResult::verdict),
                     worst(runs, ObjectiveResult::rtoVerdict),
-                    worst(runs, ObjectiveResult::rpoVerdict));
+                    worst(runs, ObjectiveResult::rpoVerdict),
+                    first.served);
         }
 
         private static Verdict worst(List<ObjectiveResult> runs, Function<ObjectiveResult, Verdict> part) {
@@ -115,11 +213,24 @@ public record FaultResult(
      *
      * @param lost how many are missing
      * @param unavailable how many come back only with the part that failed
-     * @param seconds how far back the losses reach; 0 when nothing is lost
+     * @param seconds the RPO: the time span of the commits that are lost, overwritten or still unavailable; 0 without any. It is a lower
+     *     bound if {@code allUnavailable}.
      * @param allUnavailable whether nothing that was acknowledged could be read anywhere when the run ended
      * @param transactions the first 100 that are lost
+     * @param stillUnavailable how many were unavailable when the run ended
+     * @param overwritten how many acknowledged writes were silently overwritten because the fault delayed replication
+     * @param lostSeconds the time span of the lost commits alone
      */
-    @JsonPropertyOrder({"lost", "unavailable", "seconds", "all-unavailable", "transactions"})
+    @JsonPropertyOrder({
+        "lost",
+        "unavailable",
+        "seconds",
+        "all-unavailable",
+        "still-unavailable",
+        "overwritten",
+        "lost-seconds",
+        "transactions"
+    })
     public record RecoveryPoint(
             @JsonProperty(required = true) long lost,
             @JsonProperty(required = true) long unavailable,
@@ -127,10 +238,25 @@ public record FaultResult(
 
             @JsonProperty("all-unavailable") boolean allUnavailable,
 
-            @JsonProperty(required = true) List<LostTransaction> transactions) {
+            @JsonProperty(required = true) List<LostTransaction> transactions,
+            @JsonProperty("still-unavailable") long stillUnavailable,
+            long overwritten,
+            @JsonProperty("lost-seconds") Double lostSeconds) {
 
         public RecoveryPoint {
             transactions = Frozen.list(transactions);
+            lostSeconds =
+                    lostSeconds == null ? seconds : lostSeconds; // In older files, seconds covers lost commits only.
+        }
+
+        /** A recovery point that is determined by lost commits alone. */
+        public RecoveryPoint(
+                long lost,
+                long unavailable,
+                Double seconds,
+                boolean allUnavailable,
+                List<LostTransaction> transactions) {
+            this(lost, unavailable, seconds, allUnavailable, transactions, 0, 0, seconds);
         }
     }
 
@@ -163,8 +289,23 @@ public record FaultResult(
      * @param parts what the time was spent on, in order: {@code detect}, {@code evict}, {@code elect}...; they sum to it
      * @param slower how long operations took that were served
      * @param range of the seconds, where they rest on constants that nobody has published; left out if that was not asked for
+     * @param goodWithin a typical operation counts as served if it succeeds within this many seconds; null in some older files
+     * @param workload the workload that was hit worst; null for endpoints, and for regions without an outage
+     * @param downtime the details of the outage; null without one, and in older files
      */
-    @JsonPropertyOrder({"region", "operation", "from", "seconds", "recovered", "parts", "slower", "range"})
+    @JsonPropertyOrder({
+        "region",
+        "operation",
+        "workload",
+        "from",
+        "seconds",
+        "recovered",
+        "parts",
+        "good-within",
+        "slower",
+        "downtime",
+        "range"
+    })
     public record RecoveryTime(
             @JsonProperty(required = true) String region,
             @JsonProperty(required = true) String operation,
@@ -173,11 +314,27 @@ public record FaultResult(
             @JsonProperty(required = true) boolean recovered,
             @JsonProperty(required = true) Map<String, Double> parts,
             Slower slower,
-            @JsonInclude(JsonInclude.Include.NON_NULL) RecoveryRange range) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) RecoveryRange range,
+            @JsonProperty("good-within") Double goodWithin,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String workload,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Downtime downtime) {
 
         public RecoveryTime {
             slower = slower == null ? new Slower(null, null) : slower; // Missing in the first release's files.
             parts = Frozen.map(parts);
+        }
+
+        /** One without details of the outage. */
+        public RecoveryTime(
+                String region,
+                String operation,
+                Double from,
+                Double seconds,
+                boolean recovered,
+                Map<String, Double> parts,
+                Slower slower,
+                RecoveryRange range) {
+            this(region, operation, from, seconds, recovered, parts, slower, range, null, null, null);
         }
 
         /** One whose range was not asked for. */
@@ -194,7 +351,8 @@ public record FaultResult(
 
         /** The same with its range. */
         public RecoveryTime ranging(RecoveryRange other) {
-            return new RecoveryTime(region, operation, from, seconds, recovered, parts, slower, other);
+            return new RecoveryTime(
+                    region, operation, from, seconds, recovered, parts, slower, other, goodWithin, workload, downtime);
         }
     }
 

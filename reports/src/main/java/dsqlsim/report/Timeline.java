@@ -59,6 +59,8 @@ public record Timeline(
         public static final String FAILED = "failed";
         /** Share of the transactions begun in the bucket that succeeded. */
         public static final String AVAILABILITY = "availability";
+        /** Share of the bucket's time for which requests were served; late successes do not count. */
+        public static final String AVAILABILITY_TIME = "availability-time";
         /** Median latency in seconds of the transactions that ended in the bucket. */
         public static final String LATENCY_P50 = "latency-p50";
         /** 90th percentile of the same. */

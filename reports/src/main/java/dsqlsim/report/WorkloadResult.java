@@ -1,7 +1,9 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,7 +13,10 @@ import java.util.Map;
  * @param abortRate aborted / (committed + aborted) attempts
  * @param retryAmplification attempts / transactions
  * @param throughput succeeded transactions per second
+ * @param availability success after retries: the share of transactions that succeeded within their deadline
+ * @param availabilityTime the share of time for which requests were served
  * @param latency by operation, see {@link LatencyStats}
+ * @param errors unsuccessful attempts and transactions by cause; only causes that occurred
  */
 @JsonPropertyOrder({
     "name",
@@ -23,7 +28,8 @@ import java.util.Map;
     "availability",
     "availability-time",
     "throughput",
-    "latency"
+    "latency",
+    "errors"
 })
 public record WorkloadResult(
         @JsonProperty(required = true) String name,
@@ -41,11 +47,56 @@ public record WorkloadResult(
         Double availabilityTime,
 
         @JsonProperty(required = true) Double throughput,
-        @JsonProperty(required = true) Map<String, LatencyStats> latency) {
+        @JsonProperty(required = true) Map<String, LatencyStats> latency,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ErrorCount> errors) {
 
     public WorkloadResult {
         latency = Frozen.map(latency);
+        errors = Frozen.list(errors);
     }
+
+    /** A result without error counts. */
+    public WorkloadResult(
+            String name,
+            String region,
+            Transactions transactions,
+            Attempts attempts,
+            Double abortRate,
+            Double retryAmplification,
+            Double availability,
+            Double availabilityTime,
+            Double throughput,
+            Map<String, LatencyStats> latency) {
+        this(
+                name,
+                region,
+                transactions,
+                attempts,
+                abortRate,
+                retryAmplification,
+                availability,
+                availabilityTime,
+                throughput,
+                latency,
+                null);
+    }
+
+    /**
+     * The attempts and transactions that ended with one error.
+     *
+     * @param cause such as {@code occ-data}, {@code timeout} or {@code unknown}; {@code no-attempt} if no attempt could begin
+     * @param sqlstate the SQLSTATE that the client receives; null if the database sends no error, as with a client timeout
+     * @param code Aurora DSQL's own error code, such as {@code OC000}; null if there is none
+     * @param attempts the number of attempts that ended with this error
+     * @param transactions the number of transactions that the client gave up after this error
+     */
+    @JsonPropertyOrder({"cause", "sqlstate", "code", "attempts", "transactions"})
+    public record ErrorCount(
+            @JsonProperty(required = true) String cause,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String sqlstate,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String code,
+            @JsonProperty(required = true) long attempts,
+            @JsonProperty(required = true) long transactions) {}
 
     /**
      * The transactions that clients wanted.
