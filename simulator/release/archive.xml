@@ -4,6 +4,7 @@
   <formats><format>tar.gz</format><format>zip</format></formats>
   <files>
     <file><source>../../dsqlsim</source><fileMode>0755</fileMode></file>
+    <file><source>../../dsqlsim.cmd</source><fileMode>0644</fileMode><lineEnding>crlf</lineEnding></file>
     <file><source>../target/dsqlsim.jar</source><fileMode>0644</fileMode></file>
     <file><source>target/completion.sh</source><fileMode>0644</fileMode></file>
     <file><source>target/THIRD-PARTY.txt</source><fileMode>0644</fileMode></file>

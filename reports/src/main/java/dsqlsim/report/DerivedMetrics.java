@@ -74,14 +74,18 @@ final class DerivedMetrics {
         }
     }
 
-    /** Percentiles cannot be merged, so latencies of the whole run exist only if all clients are in one region. */
+    /** Percentiles cannot be merged, so latencies of the whole run exist only if it has one workload. */
     private void addBreakdowns() {
         for (RegionResult region : result.regions()) {
             metrics.put("availability(" + region.name() + ")", region.availability());
-            boolean only = result.regions().size() == 1;
-            String suffix = only ? "" : "(" + region.name() + ")";
-            metrics.put("availability-time" + suffix, region.availabilityTime());
-            region.latency().forEach((operation, stats) -> addLatency("latency." + operation, suffix, stats));
+        }
+        for (WorkloadResult workload : result.workloads()) {
+            String suffix = result.workloads().size() == 1 ? "" : "(" + workload.name() + ")";
+            metrics.put("availability" + suffix, workload.availability());
+            metrics.put("availability-time" + suffix, workload.availabilityTime());
+            metrics.put("abort-rate" + suffix, workload.abortRate());
+            metrics.put("throughput" + suffix, workload.throughput());
+            workload.latency().forEach((operation, stats) -> addLatency("latency." + operation, suffix, stats));
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "0000000000000000";
+    static final String REFERENCE_RUNS = "e29db32f22f5d87c";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 

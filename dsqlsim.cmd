@@ -1,0 +1,26 @@
+@echo off
+rem Runs dsqlsim on Windows with Java 17 or newer. In a source checkout it builds the jar first if the jar is missing.
+rem After changing the sources, rebuild with: mvn -Dquick -DskipTests -pl simulator -am package
+setlocal
+set "ROOT=%~dp0"
+set "JAVA=java"
+if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java.exe"
+
+set "JAR=%ROOT%dsqlsim.jar"
+if exist "%JAR%" goto run
+set "JAR=%ROOT%simulator\target\dsqlsim.jar"
+if exist "%JAR%" goto run
+
+echo dsqlsim: building. The first build takes a few minutes. 1>&2
+pushd "%ROOT%"
+call mvn -q -B -ntp -Dquick -DskipTests -pl simulator -am package 1>&2
+popd
+if exist "%JAR%" goto run
+echo dsqlsim: the build failed. It needs JDK 17 or newer and Maven on the PATH. 1>&2
+exit /b 70
+
+:run
+"%JAVA%" -XX:+UseSerialGC -XX:-UsePerfData -Ddsqlsim.command=dsqlsim -jar "%JAR%" %*
+if %ERRORLEVEL% neq 9009 exit /b %ERRORLEVEL%
+echo dsqlsim: Java was not found. Install Java 17 or newer, or set JAVA_HOME. 1>&2
+exit /b 70

@@ -1,0 +1,2414 @@
+#Signature file v4.1
+#Version 1.0
+
+CLSS public abstract interface !annotation com.fasterxml.jackson.annotation.JacksonAnnotation
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+
+CLSS public abstract interface !annotation com.fasterxml.jackson.annotation.JsonInclude
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE, METHOD, FIELD, TYPE, PARAMETER])
+innr public final static !enum Include
+innr public static Value
+intf java.lang.annotation.Annotation
+meth public abstract !hasdefault com.fasterxml.jackson.annotation.JsonInclude$Include content()
+meth public abstract !hasdefault com.fasterxml.jackson.annotation.JsonInclude$Include value()
+meth public abstract !hasdefault java.lang.Class<?> contentFilter()
+meth public abstract !hasdefault java.lang.Class<?> valueFilter()
+
+CLSS public abstract interface !annotation com.fasterxml.jackson.annotation.JsonPropertyOrder
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE, TYPE, METHOD, CONSTRUCTOR, FIELD])
+intf java.lang.annotation.Annotation
+meth public abstract !hasdefault boolean alphabetic()
+meth public abstract !hasdefault java.lang.String[] value()
+
+CLSS public final dsqlsim.json.JsonArray
+cons public init()
+cons public init(java.util.Collection<?>)
+meth public !varargs static dsqlsim.json.JsonArray of(java.lang.Object[])
+meth public dsqlsim.json.JsonObject addObject()
+meth public java.lang.String toString()
+supr java.util.ArrayList<java.lang.Object>
+hfds serialVersionUID
+
+CLSS public final dsqlsim.json.JsonObject
+cons public init()
+meth public dsqlsim.json.JsonArray array(java.lang.String)
+meth public dsqlsim.json.JsonObject object(java.lang.String)
+meth public dsqlsim.json.JsonObject with(java.lang.String,java.lang.Object)
+meth public java.lang.String toString()
+supr java.util.LinkedHashMap<java.lang.String,java.lang.Object>
+hfds serialVersionUID
+
+CLSS abstract interface dsqlsim.json.package-info
+
+CLSS public final dsqlsim.report.Comparison
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>)
+fld public final static int FORMAT = 1
+innr public final static !enum PromiseVerdict
+innr public final static ComparedDesign
+innr public final static ComparisonRow
+innr public final static LeftOut
+innr public final static PromiseResult
+meth public boolean isOutOfReach()
+meth public dsqlsim.report.Comparison reproducedBy(java.lang.String)
+meth public dsqlsim.report.Comparison with(java.util.List<dsqlsim.report.WorstCase>)
+meth public dsqlsim.report.RunResult hardest(dsqlsim.report.WorstCase)
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.lang.String workloadFingerprint()
+meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign> designs()
+meth public java.util.List<dsqlsim.report.Comparison$ComparisonRow> table()
+meth public java.util.List<dsqlsim.report.Comparison$LeftOut> leftOut()
+meth public java.util.List<dsqlsim.report.Comparison$PromiseResult> promises()
+meth public java.util.List<dsqlsim.report.MetricDifference> differences()
+meth public java.util.List<dsqlsim.report.RunResult> hardest()
+meth public java.util.List<dsqlsim.report.RunResult> results()
+meth public java.util.List<dsqlsim.report.WorstCase> worst()
+meth public java.util.List<java.lang.String> notes()
+meth public java.util.List<java.lang.String> warnings()
+meth public long seed()
+supr java.lang.Record
+hfds designs,differences,format,leftOut,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
+
+CLSS public final static dsqlsim.report.Comparison$ComparedDesign
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless>)
+innr public final static Meaningless
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String architecture()
+meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless> meaningless()
+meth public java.util.List<java.lang.String> adaptations()
+supr java.lang.Record
+hfds adaptations,architecture,meaningless
+
+CLSS public final static dsqlsim.report.Comparison$ComparedDesign$Meaningless
+ outer dsqlsim.report.Comparison$ComparedDesign
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fault()
+meth public java.lang.String reason()
+supr java.lang.Record
+hfds fault,reason
+
+CLSS public final static dsqlsim.report.Comparison$ComparisonRow
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell>,java.lang.String)
+innr public final static Cell
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String better()
+meth public java.lang.String name()
+meth public java.lang.String title()
+meth public java.lang.String unit()
+meth public java.lang.String why()
+meth public java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell> cells()
+supr java.lang.Record
+hfds better,cells,name,title,unit,why
+
+CLSS public final static dsqlsim.report.Comparison$ComparisonRow$Cell
+ outer dsqlsim.report.Comparison$ComparisonRow
+cons public init(java.lang.Double,java.lang.String,boolean)
+meth public boolean best()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double value()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds best,text,value
+
+CLSS public final static dsqlsim.report.Comparison$LeftOut
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String architecture()
+meth public java.lang.String reason()
+supr java.lang.Record
+hfds architecture,reason
+
+CLSS public final static dsqlsim.report.Comparison$PromiseResult
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.lang.String,java.lang.Double,dsqlsim.report.Comparison$PromiseVerdict,java.lang.String,java.lang.String)
+meth public dsqlsim.report.Comparison$PromiseVerdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double bound()
+meth public java.lang.String architecture()
+meth public java.lang.String found()
+meth public java.lang.String promise()
+meth public java.lang.String source()
+supr java.lang.Record
+hfds architecture,bound,found,promise,source,verdict
+
+CLSS public final static !enum dsqlsim.report.Comparison$PromiseVerdict
+ outer dsqlsim.report.Comparison
+fld public final static dsqlsim.report.Comparison$PromiseVerdict HOLDS
+fld public final static dsqlsim.report.Comparison$PromiseVerdict NOT_PROMISED
+fld public final static dsqlsim.report.Comparison$PromiseVerdict UNKNOWN
+fld public final static dsqlsim.report.Comparison$PromiseVerdict VIOLATED
+meth public java.lang.String label()
+meth public static dsqlsim.report.Comparison$PromiseVerdict valueOf(java.lang.String)
+meth public static dsqlsim.report.Comparison$PromiseVerdict[] values()
+supr java.lang.Enum<dsqlsim.report.Comparison$PromiseVerdict>
+
+CLSS public final dsqlsim.report.ComparisonReport
+meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Comparison)
+meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
+supr java.lang.Object
+hfds DIFFERENCES_SHOWN,comparison,designs,repeated
+
+CLSS public final dsqlsim.report.ComparisonSummary
+cons public init(dsqlsim.report.Comparison,boolean)
+innr public final static Row
+meth public java.lang.String headline()
+meth public java.lang.String sentence()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ComparisonSummary$Row> rows()
+meth public java.util.List<java.lang.String> guesses()
+meth public static boolean knowsOutages(dsqlsim.report.RunResult)
+meth public static double longestOutage(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult)
+supr java.lang.Object
+hfds AWAY,COST,LOST,NOT_KNOWN,WORTH_MENTIONING,YEARLY,comparison,whole,worst
+
+CLSS public final static dsqlsim.report.ComparisonSummary$Row
+ outer dsqlsim.report.ComparisonSummary
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String title()
+meth public java.util.List<java.lang.String> cells()
+supr java.lang.Record
+hfds cells,title
+
+CLSS public final dsqlsim.report.ComposedReport
+cons public init(dsqlsim.report.ComposedReport$ReportHead,java.util.List<dsqlsim.report.ComposedReport$Section>)
+innr public abstract interface static ReportBlock
+innr public final static !enum Importance
+innr public final static !enum Tone
+innr public final static CommandToRepeat
+innr public final static KeyFigures
+innr public final static Phrase
+innr public final static Picture
+innr public final static Points
+innr public final static ReportHead
+innr public final static ReportText
+innr public final static Section
+innr public final static ShareLine
+innr public final static SharesOverTime
+innr public final static Stretches
+meth public dsqlsim.report.ComposedReport$ReportHead head()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+supr java.lang.Record
+hfds head,sections
+
+CLSS public final static dsqlsim.report.ComposedReport$CommandToRepeat
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds text
+
+CLSS public final static !enum dsqlsim.report.ComposedReport$Importance
+ outer dsqlsim.report.ComposedReport
+fld public final static dsqlsim.report.ComposedReport$Importance BRIEF
+fld public final static dsqlsim.report.ComposedReport$Importance DETAIL
+fld public final static dsqlsim.report.ComposedReport$Importance FIRST
+fld public final static dsqlsim.report.ComposedReport$Importance FULL
+meth public static dsqlsim.report.ComposedReport$Importance valueOf(java.lang.String)
+meth public static dsqlsim.report.ComposedReport$Importance[] values()
+supr java.lang.Enum<dsqlsim.report.ComposedReport$Importance>
+
+CLSS public final static dsqlsim.report.ComposedReport$KeyFigures
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<dsqlsim.report.Headline>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Headline> figures()
+supr java.lang.Record
+hfds figures
+
+CLSS public final static dsqlsim.report.ComposedReport$Phrase
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String)
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String drawing()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds drawing,text,tone
+
+CLSS public final static dsqlsim.report.ComposedReport$Picture
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.util.List<dsqlsim.report.Plot$LegendEntry>,java.util.function.Supplier<java.lang.String>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String caption()
+meth public java.util.List<dsqlsim.report.Plot$LegendEntry> legend()
+meth public java.util.function.Supplier<java.lang.String> drawing()
+supr java.lang.Record
+hfds caption,drawing,legend
+
+CLSS public final static dsqlsim.report.ComposedReport$Points
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<dsqlsim.report.ComposedReport$ReportText>,int)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int most()
+meth public java.util.List<dsqlsim.report.ComposedReport$ReportText> sentences()
+supr java.lang.Record
+hfds most,sentences
+
+CLSS public abstract interface static dsqlsim.report.ComposedReport$ReportBlock
+ outer dsqlsim.report.ComposedReport
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public dsqlsim.report.ComposedReport$ReportBlock showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
+
+CLSS public final static dsqlsim.report.ComposedReport$ReportHead
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String answer()
+meth public java.lang.String question()
+meth public java.lang.String subject()
+meth public java.lang.String summary()
+meth public java.lang.String verdict()
+supr java.lang.Record
+hfds answer,question,subject,summary,tone,verdict
+
+CLSS public final static dsqlsim.report.ComposedReport$ReportText
+ outer dsqlsim.report.ComposedReport
+cons public init(dsqlsim.report.ComposedReport$Importance,java.util.List<dsqlsim.report.ComposedReport$Phrase>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ComposedReport$Phrase> phrases()
+supr java.lang.Record
+hfds importance,phrases
+
+CLSS public final static dsqlsim.report.ComposedReport$Section
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ComposedReport$ReportBlock>,int)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance titled()
+meth public dsqlsim.report.ComposedReport$Section showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int most()
+meth public java.lang.String id()
+meth public java.lang.String label()
+meth public java.lang.String lead()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ComposedReport$ReportBlock> blocks()
+supr java.lang.Record
+hfds blocks,id,lead,most,title,titled
+
+CLSS public final static dsqlsim.report.ComposedReport$ShareLine
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.util.List<java.lang.Double>,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String note()
+meth public java.util.List<java.lang.Double> shares()
+supr java.lang.Record
+hfds name,note,shares
+
+CLSS public final static dsqlsim.report.ComposedReport$SharesOverTime
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<dsqlsim.report.ComposedReport$ShareLine>,java.util.List<dsqlsim.report.ComposedReport$Stretches>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ComposedReport$ShareLine> curves()
+meth public java.util.List<dsqlsim.report.ComposedReport$Stretches> marks()
+supr java.lang.Record
+hfds curves,marks
+
+CLSS public final static dsqlsim.report.ComposedReport$Stretches
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.util.List<double[]>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<double[]> ends()
+supr java.lang.Record
+hfds ends,name
+
+CLSS public final static !enum dsqlsim.report.ComposedReport$Tone
+ outer dsqlsim.report.ComposedReport
+fld public final static dsqlsim.report.ComposedReport$Tone BAD
+fld public final static dsqlsim.report.ComposedReport$Tone GOOD
+fld public final static dsqlsim.report.ComposedReport$Tone PLAIN
+fld public final static dsqlsim.report.ComposedReport$Tone SOFT
+fld public final static dsqlsim.report.ComposedReport$Tone STRONG
+fld public final static dsqlsim.report.ComposedReport$Tone UNSURE
+meth public boolean isVerdict()
+meth public java.lang.String style()
+meth public static dsqlsim.report.ComposedReport$Tone valueOf(java.lang.String)
+meth public static dsqlsim.report.ComposedReport$Tone[] values()
+supr java.lang.Enum<dsqlsim.report.ComposedReport$Tone>
+
+CLSS public final dsqlsim.report.CostEstimate
+cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>)
+innr public final static Item
+meth public double month()
+meth public double total()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String basis()
+meth public java.lang.String currency()
+meth public java.util.List<dsqlsim.report.CostEstimate$Item> items()
+supr java.lang.Record
+hfds basis,currency,items,month,total
+
+CLSS public final static dsqlsim.report.CostEstimate$Item
+ outer dsqlsim.report.CostEstimate
+cons public init(java.lang.String,double,java.lang.String,double,java.lang.String,double,java.lang.String)
+meth public double amount()
+meth public double price()
+meth public double quantity()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String from()
+meth public java.lang.String name()
+meth public java.lang.String setting()
+meth public java.lang.String unit()
+supr java.lang.Record
+hfds amount,from,name,price,quantity,setting,unit
+
+CLSS public final dsqlsim.report.Diff
+cons public init(int,dsqlsim.report.Diff$Side,dsqlsim.report.Diff$Side,dsqlsim.report.Diff$FirstEvent,java.util.List<dsqlsim.report.MetricDifference>,dsqlsim.report.Diff$TransactionChanges,java.util.List<java.lang.String>)
+fld public final static int FORMAT = 1
+innr public final static FirstEvent
+innr public final static Side
+innr public final static TransactionChanges
+meth public dsqlsim.report.Diff$FirstEvent firstEvent()
+meth public dsqlsim.report.Diff$Side a()
+meth public dsqlsim.report.Diff$Side b()
+meth public dsqlsim.report.Diff$TransactionChanges transactions()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public java.util.List<dsqlsim.report.MetricDifference> metrics()
+meth public java.util.List<java.lang.String> warnings()
+supr java.lang.Record
+hfds a,b,firstEvent,format,metrics,transactions,warnings
+
+CLSS public final static dsqlsim.report.Diff$FirstEvent
+ outer dsqlsim.report.Diff
+cons public init(java.lang.Long,double,java.lang.String,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Long number()
+meth public java.lang.String a()
+meth public java.lang.String b()
+supr java.lang.Record
+hfds a,at,b,number
+
+CLSS public final static dsqlsim.report.Diff$Side
+ outer dsqlsim.report.Diff
+cons public init(java.lang.String,java.lang.String,java.lang.String,long,java.lang.String,java.lang.String,int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int replications()
+meth public java.lang.String architecture()
+meth public java.lang.String fingerprint()
+meth public java.lang.String label()
+meth public java.lang.String scenario()
+meth public java.lang.String version()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,fingerprint,label,replications,scenario,seed,version
+
+CLSS public final static dsqlsim.report.Diff$TransactionChanges
+ outer dsqlsim.report.Diff
+cons public init(long,long,long,long,long,long,long,long,long,long,double,java.util.List<dsqlsim.report.Diff$TransactionChanges$Changed>)
+innr public final static Changed
+innr public final static Fate
+meth public double delaySeconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Diff$TransactionChanges$Changed> worst()
+meth public long aborted()
+meth public long delayed()
+meth public long failed()
+meth public long gaveUp()
+meth public long hastened()
+meth public long matched()
+meth public long onlyA()
+meth public long onlyB()
+meth public long rescued()
+meth public long same()
+supr java.lang.Record
+hfds aborted,delaySeconds,delayed,failed,gaveUp,hastened,matched,onlyA,onlyB,rescued,same,worst
+
+CLSS public final static dsqlsim.report.Diff$TransactionChanges$Changed
+ outer dsqlsim.report.Diff$TransactionChanges
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,dsqlsim.report.Diff$TransactionChanges$Fate,dsqlsim.report.Diff$TransactionChanges$Fate)
+meth public double offered()
+meth public dsqlsim.report.Diff$TransactionChanges$Fate a()
+meth public dsqlsim.report.Diff$TransactionChanges$Fate b()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String change()
+meth public java.lang.String id()
+meth public java.lang.String workload()
+supr java.lang.Record
+hfds a,b,change,id,offered,workload
+
+CLSS public final static dsqlsim.report.Diff$TransactionChanges$Fate
+ outer dsqlsim.report.Diff$TransactionChanges
+cons public init(java.lang.String,java.lang.Double,int,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int attempts()
+meth public java.lang.Double seconds()
+meth public java.lang.String outcome()
+meth public java.util.List<java.lang.String> causes()
+supr java.lang.Record
+hfds attempts,causes,outcome,seconds
+
+CLSS public final dsqlsim.report.DiffReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
+supr java.lang.Object
+hfds METRICS_SHOWN,TRANSACTIONS_SHOWN,diff
+
+CLSS public final dsqlsim.report.Exemplar
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,java.util.List<dsqlsim.report.Exemplar$NodeLane>,java.util.List<dsqlsim.report.Exemplar$Arrow>,java.util.List<dsqlsim.report.Exemplar$Span>,java.util.List<dsqlsim.report.Exemplar$ClockReading>,java.util.List<dsqlsim.report.Exemplar$NodeMark>,dsqlsim.report.Exemplar$Span,java.util.List<dsqlsim.report.Exemplar$Step>)
+innr public final static Arrow
+innr public final static ClockReading
+innr public final static NodeLane
+innr public final static NodeMark
+innr public final static Span
+innr public final static Step
+meth public double at()
+meth public dsqlsim.report.Exemplar$Span conflict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String kind()
+meth public java.lang.String summary()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.Exemplar$Arrow> arrows()
+meth public java.util.List<dsqlsim.report.Exemplar$ClockReading> clocks()
+meth public java.util.List<dsqlsim.report.Exemplar$NodeLane> lanes()
+meth public java.util.List<dsqlsim.report.Exemplar$NodeMark> marks()
+meth public java.util.List<dsqlsim.report.Exemplar$Span> spans()
+meth public java.util.List<dsqlsim.report.Exemplar$Step> steps()
+supr java.lang.Record
+hfds arrows,at,clocks,conflict,kind,lanes,marks,spans,steps,summary,title
+
+CLSS public final static dsqlsim.report.Exemplar$Arrow
+ outer dsqlsim.report.Exemplar
+cons public init(int,int,double,java.lang.Double,java.lang.Double,boolean,boolean,java.lang.String,int)
+meth public boolean held()
+meth public boolean other()
+meth public double leaves()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int from()
+meth public int step()
+meth public int to()
+meth public java.lang.Double arrives()
+meth public java.lang.Double lost()
+meth public java.lang.String name()
+supr java.lang.Record
+hfds arrives,from,held,leaves,lost,name,other,step,to
+
+CLSS public final static dsqlsim.report.Exemplar$ClockReading
+ outer dsqlsim.report.Exemplar
+cons public init(int,double,double,double,double,java.lang.String,int)
+meth public double at()
+meth public double earliest()
+meth public double latest()
+meth public double timestamp()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int lane()
+meth public int step()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds at,earliest,lane,latest,step,timestamp,what
+
+CLSS public final static dsqlsim.report.Exemplar$NodeLane
+ outer dsqlsim.report.Exemplar
+cons public init(java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String node()
+meth public java.lang.String place()
+meth public java.lang.String role()
+supr java.lang.Record
+hfds node,place,role
+
+CLSS public final static dsqlsim.report.Exemplar$NodeMark
+ outer dsqlsim.report.Exemplar
+cons public init(int,double,java.lang.String,int)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int lane()
+meth public int step()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds at,lane,step,what
+
+CLSS public final static dsqlsim.report.Exemplar$Span
+ outer dsqlsim.report.Exemplar
+cons public init(int,double,double,boolean,java.lang.String,int)
+meth public boolean waits()
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int lane()
+meth public int step()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds from,lane,step,to,waits,what
+
+CLSS public final static dsqlsim.report.Exemplar$Step
+ outer dsqlsim.report.Exemplar
+cons public init(double,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds at,text
+
+CLSS public final dsqlsim.report.ExpectationResult
+cons public init(java.lang.String,java.lang.Double,dsqlsim.report.Verdict,int,java.lang.String,java.lang.String)
+cons public init(java.lang.String,java.lang.Double,dsqlsim.report.Verdict,int,java.lang.String,java.lang.String,java.lang.Double)
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.Double value()
+meth public java.lang.Double worst()
+meth public java.lang.String found()
+meth public java.lang.String text()
+meth public java.lang.String unit()
+meth public static dsqlsim.report.ExpectationResult over(java.util.List<dsqlsim.report.ExpectationResult>)
+supr java.lang.Record
+hfds found,line,text,unit,value,verdict,worst
+
+CLSS public final dsqlsim.report.FaultResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult)
+innr public final static FaultWindow
+innr public final static LostTransaction
+innr public final static ObjectiveResult
+innr public final static RecoveryPoint
+innr public final static RecoveryRange
+innr public final static RecoveryTime
+innr public final static Slower
+meth public double at()
+meth public dsqlsim.report.FaultResult judged(dsqlsim.report.FaultResult$ObjectiveResult)
+meth public dsqlsim.report.FaultResult with(java.util.List<dsqlsim.report.FaultResult$RecoveryTime>)
+meth public dsqlsim.report.FaultResult$ObjectiveResult objective()
+meth public dsqlsim.report.FaultResult$RecoveryPoint rpo()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double healed()
+meth public java.lang.String description()
+meth public java.lang.String disruption()
+meth public java.lang.String id()
+meth public java.lang.String kind()
+meth public java.util.List<dsqlsim.report.FaultResult$FaultWindow> windows()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> endpointRto()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> rto()
+supr java.lang.Record
+hfds at,description,disruption,endpointRto,healed,id,kind,objective,rpo,rto,windows
+
+CLSS public final static dsqlsim.report.FaultResult$FaultWindow
+ outer dsqlsim.report.FaultResult
+cons public init(double,java.lang.Double)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double healed()
+supr java.lang.Record
+hfds at,healed
+
+CLSS public final static dsqlsim.report.FaultResult$LostTransaction
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.String,java.lang.String,double,java.util.List<java.lang.String>)
+meth public double acknowledged()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String id()
+meth public java.lang.String workload()
+meth public java.util.List<java.lang.String> keys()
+supr java.lang.Record
+hfds acknowledged,id,keys,workload
+
+CLSS public final static dsqlsim.report.FaultResult$ObjectiveResult
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+meth public dsqlsim.report.Verdict rpoVerdict()
+meth public dsqlsim.report.Verdict rtoVerdict()
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.Double within()
+meth public static dsqlsim.report.FaultResult$ObjectiveResult over(java.util.List<dsqlsim.report.FaultResult$ObjectiveResult>)
+supr java.lang.Record
+hfds rpo,rpoVerdict,rto,rtoVerdict,verdict,within
+
+CLSS public final static dsqlsim.report.FaultResult$RecoveryPoint
+ outer dsqlsim.report.FaultResult
+cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>)
+meth public boolean allUnavailable()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double seconds()
+meth public java.util.List<dsqlsim.report.FaultResult$LostTransaction> transactions()
+meth public long lost()
+meth public long unavailable()
+supr java.lang.Record
+hfds allUnavailable,lost,seconds,transactions,unavailable
+
+CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double high()
+meth public java.lang.Double low()
+meth public java.lang.String text()
+meth public java.util.List<java.lang.String> restsOn()
+supr java.lang.Record
+hfds high,low,restsOn
+
+CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower)
+cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower,dsqlsim.report.FaultResult$RecoveryRange)
+meth public boolean recovered()
+meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.FaultResult$RecoveryTime ranging(dsqlsim.report.FaultResult$RecoveryRange)
+meth public dsqlsim.report.FaultResult$Slower slower()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double from()
+meth public java.lang.Double seconds()
+meth public java.lang.String operation()
+meth public java.lang.String region()
+meth public java.util.Map<java.lang.String,java.lang.Double> parts()
+supr java.lang.Record
+hfds from,operation,parts,range,recovered,region,seconds,slower
+
+CLSS public final static dsqlsim.report.FaultResult$Slower
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double before()
+meth public java.lang.Double since()
+supr java.lang.Record
+hfds before,since
+
+CLSS public final dsqlsim.report.Figures
+fld public final static java.lang.String NONE = "-"
+meth public static java.lang.String count(long)
+meth public static java.lang.String digits(double)
+meth public static java.lang.String duration(java.lang.Double)
+meth public static java.lang.String moment(double)
+meth public static java.lang.String rate(java.lang.Double)
+meth public static java.lang.String ratio(java.lang.Double)
+meth public static java.lang.String share(java.lang.Double)
+meth public static java.lang.String value(java.lang.Double,java.lang.String)
+supr java.lang.Object
+
+CLSS public final dsqlsim.report.FileOutput
+innr public abstract interface static Content
+innr public final static UnwritableOutputException
+meth public static void makeFolder(java.nio.file.Path) throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public static void requireWritable(java.nio.file.Path) throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public static void write(java.nio.file.Path,byte[]) throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public static void write(java.nio.file.Path,dsqlsim.report.FileOutput$Content) throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds PART
+
+CLSS public abstract interface static dsqlsim.report.FileOutput$Content
+ outer dsqlsim.report.FileOutput
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract void writeTo(java.io.OutputStream) throws java.io.IOException
+
+CLSS public final static dsqlsim.report.FileOutput$UnwritableOutputException
+ outer dsqlsim.report.FileOutput
+meth public static dsqlsim.report.FileOutput$UnwritableOutputException of(java.nio.file.Path,java.io.IOException)
+supr java.io.IOException
+hfds serialVersionUID
+
+CLSS public final dsqlsim.report.Gist
+meth public static java.lang.String of(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
+supr java.lang.Object
+hfds SLOWER
+hcls Away
+
+CLSS public final dsqlsim.report.Headline
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String definition()
+meth public java.lang.String label()
+meth public java.lang.String note()
+meth public java.lang.String value()
+meth public static dsqlsim.report.ComposedReport$Tone tone(dsqlsim.report.RunResult)
+meth public static java.util.List<dsqlsim.report.Headline> of(dsqlsim.report.RunResult)
+supr java.lang.Record
+hfds SERVED,TONES,definition,label,note,tone,value
+hcls Candidate
+
+CLSS public final dsqlsim.report.HtmlReport
+meth public boolean hasPlaces()
+meth public boolean hasTimeline()
+meth public dsqlsim.report.ReportTable timeTable()
+meth public dsqlsim.report.RunResult result()
+meth public java.lang.String bucket()
+meth public java.lang.String contentPolicy()
+meth public java.lang.String data()
+meth public java.lang.String link()
+meth public java.lang.String picture()
+meth public java.lang.String places()
+meth public java.lang.String placesCaption()
+meth public java.lang.String placesData()
+meth public java.lang.String spaceTime(dsqlsim.report.Exemplar)
+meth public java.lang.String style()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+meth public java.util.List<dsqlsim.report.Exemplar> exemplars()
+meth public java.util.List<java.lang.String> scripts()
+meth public static java.lang.String render(dsqlsim.report.RunResult)
+meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>)
+meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>,java.lang.String)
+supr java.lang.Object
+hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,exemplars,library,link,moments,report,result
+
+CLSS public final dsqlsim.report.Impact
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
+fld public final static int FORMAT = 1
+innr public final static Bar
+innr public final static End
+innr public final static Refused
+innr public final static Tornado
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public int runs()
+meth public java.lang.String architecture()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.Impact$Refused> refused()
+meth public java.util.List<dsqlsim.report.Impact$Tornado> metrics()
+meth public java.util.Map<java.lang.String,java.lang.Double> base()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,base,format,metrics,refused,repeat,reproduce,runs,scenario,seed,version
+
+CLSS public final static dsqlsim.report.Impact$Bar
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.Impact$End,dsqlsim.report.Impact$End,java.lang.Double)
+meth public dsqlsim.report.Impact$End high()
+meth public dsqlsim.report.Impact$End low()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double swing()
+meth public java.lang.String confidence()
+meth public java.lang.String id()
+meth public java.lang.String value()
+supr java.lang.Record
+hfds confidence,high,id,low,swing,value
+
+CLSS public final static dsqlsim.report.Impact$End
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double value()
+meth public java.lang.String setting()
+supr java.lang.Record
+hfds setting,value
+
+CLSS public final static dsqlsim.report.Impact$Refused
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String id()
+meth public java.lang.String reason()
+meth public java.lang.String setting()
+supr java.lang.Record
+hfds id,reason,setting
+
+CLSS public final static dsqlsim.report.Impact$Tornado
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Impact$Bar>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String metric()
+meth public java.lang.String unit()
+meth public java.util.List<dsqlsim.report.Impact$Bar> entries()
+supr java.lang.Record
+hfds entries,metric,unit
+
+CLSS public final dsqlsim.report.ImpactReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Impact)
+supr java.lang.Object
+hfds SHOWN,impact
+hcls BarScale
+
+CLSS public final dsqlsim.report.JUnitReport
+meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
+supr java.lang.Object
+hcls Ending,JUnitCase
+
+CLSS public final dsqlsim.report.MarkdownReport
+meth public static java.lang.String render(dsqlsim.report.ComposedReport)
+supr java.lang.Object
+hfds text
+
+CLSS public final dsqlsim.report.MermaidSequence
+meth public static java.lang.String render(dsqlsim.report.Exemplar)
+supr java.lang.Object
+hcls Line
+
+CLSS public final dsqlsim.report.MetricDifference
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval)
+meth public boolean real()
+meth public dsqlsim.report.Replications$Interval interval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double a()
+meth public java.lang.Double b()
+meth public java.lang.Double difference()
+meth public java.lang.String against()
+meth public java.lang.String architecture()
+meth public java.lang.String name()
+meth public java.lang.String unit()
+supr java.lang.Record
+hfds a,against,architecture,b,difference,interval,name,unit
+
+CLSS public final dsqlsim.report.OutageParts
+meth public static java.lang.String sum(dsqlsim.report.FaultResult$RecoveryTime)
+supr java.lang.Object
+
+CLSS public final dsqlsim.report.Plot
+innr public final static LegendEntry
+meth public dsqlsim.report.Plot curve(java.lang.String,java.lang.String,java.util.List<double[]>)
+meth public dsqlsim.report.Plot dot(int,java.lang.String,double,java.lang.String)
+meth public dsqlsim.report.Plot named(java.lang.String,java.lang.String)
+meth public dsqlsim.report.Plot points(java.lang.String,java.lang.String,java.util.List<double[]>)
+meth public dsqlsim.report.Plot range(int,java.lang.String,double,double)
+meth public java.lang.String svg(java.lang.String)
+meth public java.util.List<dsqlsim.report.Plot$LegendEntry> legend()
+meth public static dsqlsim.report.Plot axes(java.lang.String,double,java.lang.String,double)
+meth public static dsqlsim.report.Plot rows(java.util.List<java.lang.String>,java.lang.String,double)
+supr java.lang.Object
+hfds HEIGHT,LEFT,NAMES,RIGHT,ROW,TOP,WIDTH,across,bottom,left,legend,svg,up
+
+CLSS public final static dsqlsim.report.Plot$LegendEntry
+ outer dsqlsim.report.Plot
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String style()
+supr java.lang.Record
+hfds name,style
+
+CLSS public final dsqlsim.report.Replications
+cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
+fld public final static dsqlsim.report.Replications ONE
+fld public final static int SAMPLES_MAX = 10000
+innr public final static Interval
+innr public final static Samples
+innr public final static Scalar
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int count()
+meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
+meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
+supr java.lang.Record
+hfds count,scalars
+
+CLSS public final static dsqlsim.report.Replications$Interval
+ outer dsqlsim.report.Replications
+cons public init(java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double high()
+meth public java.lang.Double low()
+supr java.lang.Record
+hfds high,low
+
+CLSS public final static dsqlsim.report.Replications$Samples
+ outer dsqlsim.report.Replications
+intf java.util.RandomAccess
+meth public double[] sorted()
+meth public int size()
+meth public java.lang.Double get(int)
+meth public static dsqlsim.report.Replications$Samples of(double[],int)
+supr java.util.AbstractList<java.lang.Double>
+hfds values
+
+CLSS public final static dsqlsim.report.Replications$Scalar
+ outer dsqlsim.report.Replications
+cons public init(java.lang.String,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
+cons public init(java.lang.String,java.lang.String,int,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
+meth public dsqlsim.report.Replications$Interval interval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int count()
+meth public int never()
+meth public java.lang.Double max()
+meth public java.lang.Double mean()
+meth public java.lang.Double min()
+meth public java.lang.Double p50()
+meth public java.lang.Double p90()
+meth public java.lang.Double p95()
+meth public java.lang.Double p99()
+meth public java.lang.Double sd()
+meth public java.lang.String name()
+meth public java.lang.String unit()
+meth public java.util.List<java.lang.Double> values()
+supr java.lang.Record
+hfds count,interval,max,mean,min,name,never,p50,p90,p95,p99,sd,unit,values
+
+CLSS public final !enum dsqlsim.report.ReportFormat
+fld public final static dsqlsim.report.ReportFormat CSV
+fld public final static dsqlsim.report.ReportFormat HTML
+fld public final static dsqlsim.report.ReportFormat JSON
+fld public final static dsqlsim.report.ReportFormat JUNIT
+fld public final static dsqlsim.report.ReportFormat MARKDOWN
+fld public final static dsqlsim.report.ReportFormat NOTE
+fld public final static dsqlsim.report.ReportFormat PICTURE
+fld public final static java.util.List<dsqlsim.report.ReportFormat> SHARED
+innr public final static CsvReport
+meth public byte[] bytes(dsqlsim.report.Comparison)
+meth public byte[] bytes(dsqlsim.report.RunResult)
+meth public byte[] bytes(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>)
+meth public java.lang.String fileName()
+meth public static dsqlsim.report.ReportFormat valueOf(java.lang.String)
+meth public static dsqlsim.report.ReportFormat[] values()
+supr java.lang.Enum<dsqlsim.report.ReportFormat>
+hfds fileName
+hcls AnswerNote
+
+CLSS public final static dsqlsim.report.ReportFormat$CsvReport
+ outer dsqlsim.report.ReportFormat
+meth public static java.lang.String render(dsqlsim.report.RunResult)
+supr java.lang.Object
+
+CLSS public final dsqlsim.report.ReportPage
+meth public dsqlsim.report.ComposedReport$ReportHead head()
+meth public java.lang.String contentPolicy()
+meth public java.lang.String link()
+meth public java.lang.String style()
+meth public java.lang.String title()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+meth public static java.lang.String render(dsqlsim.report.ComposedReport,java.lang.String)
+meth public static java.lang.String render(dsqlsim.report.ComposedReport,java.lang.String,java.lang.String)
+supr java.lang.Object
+hfds link,report,version
+hcls Template
+
+CLSS public final dsqlsim.report.ReportTable
+cons public init(dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ReportTable$TableColumn>,java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>>,int,boolean)
+innr public final static !enum CellKind
+innr public final static TableColumn
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean alike()
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public dsqlsim.report.ReportTable showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int most()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ReportTable$TableColumn> columns()
+meth public java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>> rows()
+supr java.lang.Record
+hfds alike,columns,importance,most,rows,title
+hcls TableOf
+
+CLSS public final static !enum dsqlsim.report.ReportTable$CellKind
+ outer dsqlsim.report.ReportTable
+fld public final static dsqlsim.report.ReportTable$CellKind CODE
+fld public final static dsqlsim.report.ReportTable$CellKind FIGURE
+fld public final static dsqlsim.report.ReportTable$CellKind NAME
+fld public final static dsqlsim.report.ReportTable$CellKind PROSE
+meth public java.lang.String style()
+meth public static dsqlsim.report.ReportTable$CellKind valueOf(java.lang.String)
+meth public static dsqlsim.report.ReportTable$CellKind[] values()
+supr java.lang.Enum<dsqlsim.report.ReportTable$CellKind>
+
+CLSS public final static dsqlsim.report.ReportTable$TableColumn
+ outer dsqlsim.report.ReportTable
+cons public init(java.lang.String,dsqlsim.report.ReportTable$CellKind,dsqlsim.report.ComposedReport$Importance)
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public dsqlsim.report.ReportTable$CellKind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String title()
+supr java.lang.Record
+hfds importance,kind,title
+
+CLSS public final dsqlsim.report.Requirement
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+meth public boolean isMet()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> unmet()
+supr java.lang.Record
+hfds name,unmet
+
+CLSS public final dsqlsim.report.ResultJson
+fld public final static java.util.List<java.lang.String> FORMATS
+innr public final static UnreadableResultException
+meth public static byte[] bytes(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.RunResult read(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
+meth public static java.lang.String schema()
+meth public static java.lang.String schema(java.lang.String)
+meth public static java.lang.String text(java.lang.Object)
+meth public static java.lang.String write(dsqlsim.report.RunResult)
+supr java.lang.Object
+hfds MAPPER,WRITER
+hcls Finite
+
+CLSS public final static dsqlsim.report.ResultJson$UnreadableResultException
+ outer dsqlsim.report.ResultJson
+supr java.lang.Exception
+hfds serialVersionUID
+
+CLSS public final dsqlsim.report.RiskPage
+meth public dsqlsim.report.RiskResult result()
+meth public java.lang.String causes()
+meth public java.lang.String colour(int)
+meth public java.lang.String contentPolicy()
+meth public java.lang.String curves()
+meth public java.lang.String minutes()
+meth public java.lang.String style()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
+meth public java.util.List<java.lang.String> kinds()
+meth public static java.lang.String render(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
+supr java.lang.Object
+hfds report,result
+
+CLSS public final dsqlsim.report.RiskReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
+supr java.lang.Object
+hfds CAUSES_SHOWN,NOT_SEEN,SECONDS,longerThan,ran,result
+hcls CauseOfDesign,ChangeOfDesign
+
+CLSS public final dsqlsim.report.RiskResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.util.List<dsqlsim.report.RiskResult$FailureSource>,java.util.List<dsqlsim.report.RiskResult$RiskOfDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<java.lang.String>,java.lang.String)
+fld public final static int FORMAT = 1
+innr public final static BoundedFigure
+innr public final static FailureSource
+innr public final static LongerAway
+innr public final static OtherRate
+innr public final static RiskOfDesign
+innr public final static SavingChange
+innr public final static ShareOfMinutes
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.Comparison$LeftOut> leftOut()
+meth public java.util.List<dsqlsim.report.RiskResult$FailureSource> failures()
+meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
+meth public java.util.List<java.lang.String> warnings()
+meth public long seed()
+supr java.lang.Record
+hfds designs,failures,format,leftOut,reproduce,scenario,seed,version,warnings
+
+CLSS public final static dsqlsim.report.RiskResult$BoundedFigure
+ outer dsqlsim.report.RiskResult
+cons public init(double,double,double)
+meth public double high()
+meth public double low()
+meth public double mean()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds high,low,mean
+
+CLSS public final static dsqlsim.report.RiskResult$FailureSource
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,double,java.lang.String,double,boolean)
+meth public boolean assumed()
+meth public double mean()
+meth public double perYear()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String lasts()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds assumed,lasts,mean,perYear,what
+
+CLSS public final static dsqlsim.report.RiskResult$LongerAway
+ outer dsqlsim.report.RiskResult
+cons public init(double,double,double,double)
+meth public double high()
+meth public double low()
+meth public double mean()
+meth public double than()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds high,low,mean,than
+
+CLSS public final static dsqlsim.report.RiskResult$OtherRate
+ outer dsqlsim.report.RiskResult
+cons public init(double,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure)
+meth public double factor()
+meth public dsqlsim.report.RiskResult$BoundedFigure anyLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure commitsLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure minutesAway()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds anyLost,commitsLost,factor,minutesAway
+
+CLSS public final static dsqlsim.report.RiskResult$RiskOfDesign
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$LongerAway>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$SavingChange>,java.util.List<dsqlsim.report.RiskResult$OtherRate>,int,java.lang.String)
+meth public dsqlsim.report.RiskResult$BoundedFigure anyLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure commitsLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure minutesAway()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int runs()
+meth public java.lang.String architecture()
+meth public java.lang.String error()
+meth public java.util.List<dsqlsim.report.RiskResult$LongerAway> longer()
+meth public java.util.List<dsqlsim.report.RiskResult$OtherRate> rates()
+meth public java.util.List<dsqlsim.report.RiskResult$SavingChange> changes()
+meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> causes()
+meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> parts()
+meth public static dsqlsim.report.RiskResult$RiskOfDesign failed(java.lang.String,java.lang.String)
+supr java.lang.Record
+hfds anyLost,architecture,causes,changes,commitsLost,error,longer,minutesAway,parts,rates,runs
+
+CLSS public final static dsqlsim.report.RiskResult$SavingChange
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,double)
+meth public double saved()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String from()
+meth public java.lang.String setting()
+meth public java.lang.String to()
+supr java.lang.Record
+hfds from,saved,setting,to
+
+CLSS public final static dsqlsim.report.RiskResult$ShareOfMinutes
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,double)
+meth public double minutes()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds minutes,what
+
+CLSS public final dsqlsim.report.RunReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
+supr java.lang.Object
+hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
+
+CLSS public final dsqlsim.report.RunResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
+fld public final static int FORMAT = 1
+innr public final static !enum RunVerdict
+innr public final static AssumptionUse
+innr public final static FailoverGap
+innr public final static HotKey
+innr public final static PhaseResult
+innr public final static RegionResult
+innr public final static RunSummary
+innr public final static ScenarioSource
+innr public final static SystemEvent
+meth public dsqlsim.report.CostEstimate cost()
+meth public dsqlsim.report.Diff twin()
+meth public dsqlsim.report.Replications replications()
+meth public dsqlsim.report.RunResult besideTwin(dsqlsim.report.Diff)
+meth public dsqlsim.report.RunResult judged(java.util.List<dsqlsim.report.ExpectationResult>,java.util.List<dsqlsim.report.FaultResult>)
+meth public dsqlsim.report.RunResult judged(java.util.List<dsqlsim.report.ExpectationResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.SafetyResult>)
+meth public dsqlsim.report.RunResult with(dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,dsqlsim.report.Replications,java.util.List<java.lang.String>)
+meth public dsqlsim.report.RunResult with(java.util.List<dsqlsim.report.FaultResult>)
+meth public dsqlsim.report.RunResult$RunSummary run()
+meth public dsqlsim.report.RunResult$RunVerdict verdict()
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public dsqlsim.report.Timeline timeline()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public java.util.List<dsqlsim.report.ExpectationResult> expectations()
+meth public java.util.List<dsqlsim.report.FaultResult> faults()
+meth public java.util.List<dsqlsim.report.RunResult$AssumptionUse> assumptions()
+meth public java.util.List<dsqlsim.report.RunResult$FailoverGap> failoverGaps()
+meth public java.util.List<dsqlsim.report.RunResult$HotKey> hotKeys()
+meth public java.util.List<dsqlsim.report.RunResult$PhaseResult> phases()
+meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
+meth public java.util.List<dsqlsim.report.RunResult$SystemEvent> events()
+meth public java.util.List<dsqlsim.report.SafetyResult> safety()
+meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
+meth public java.util.List<java.lang.String> warnings()
+meth public java.util.List<java.util.Map<java.lang.String,java.lang.Double>> metricsByReplication()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
+meth public java.util.Map<java.lang.String,java.lang.Double> metrics()
+meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
+meth public long overwritten()
+supr java.lang.Record
+hfds assumptions,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scenario,timeline,twin,verdict,waits,warnings,workloads
+
+CLSS public final static dsqlsim.report.RunResult$AssumptionUse
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,boolean,java.lang.String)
+meth public boolean overridden()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String confidence()
+meth public java.lang.String id()
+meth public java.lang.String source()
+meth public java.lang.String standard()
+meth public java.lang.String value()
+supr java.lang.Record
+hfds confidence,id,overridden,source,standard,value
+
+CLSS public final static dsqlsim.report.RunResult$FailoverGap
+ outer dsqlsim.report.RunResult
+cons public init(int,double,java.lang.Double,java.lang.Double,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int shard()
+meth public java.lang.Double gap()
+meth public java.lang.Double leaderGap()
+meth public java.lang.String cause()
+supr java.lang.Record
+hfds at,cause,gap,leaderGap,shard
+
+CLSS public final static dsqlsim.report.RunResult$HotKey
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String key()
+meth public long aborts()
+meth public long commits()
+supr java.lang.Record
+hfds aborts,commits,key
+
+CLSS public final static dsqlsim.report.RunResult$PhaseResult
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,double,double,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>)
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
+meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
+supr java.lang.Record
+hfds from,name,regions,to,workloads
+
+CLSS public final static dsqlsim.report.RunResult$RegionResult
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double abortRate()
+meth public java.lang.Double availability()
+meth public java.lang.Double availabilityTime()
+meth public java.lang.Double throughput()
+meth public java.lang.String name()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
+supr java.lang.Record
+hfds abortRate,availability,availabilityTime,latency,name,throughput,waits
+
+CLSS public final static dsqlsim.report.RunResult$RunSummary
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
+meth public boolean selfOperated()
+meth public double simulated()
+meth public double warmup()
+meth public dsqlsim.report.RunResult$RunSummary reproducedBy(java.lang.String)
+meth public dsqlsim.report.RunResult$RunSummary striking(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String architecture()
+meth public java.lang.String fingerprint()
+meth public java.lang.String reproduce()
+meth public java.lang.String struck()
+meth public java.lang.String version()
+meth public java.lang.String workloadFingerprint()
+meth public long events()
+meth public long messages()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,events,fingerprint,messages,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+
+CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
+ outer dsqlsim.report.RunResult
+fld public final static dsqlsim.report.RunResult$RunVerdict MET
+fld public final static dsqlsim.report.RunResult$RunVerdict MISSED
+fld public final static dsqlsim.report.RunResult$RunVerdict VIOLATED
+meth public static dsqlsim.report.RunResult$RunVerdict valueOf(java.lang.String)
+meth public static dsqlsim.report.RunResult$RunVerdict[] values()
+supr java.lang.Enum<dsqlsim.report.RunResult$RunVerdict>
+
+CLSS public final static dsqlsim.report.RunResult$ScenarioSource
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String path()
+meth public java.lang.String question()
+meth public java.lang.String sha256()
+supr java.lang.Record
+hfds name,path,question,sha256
+
+CLSS public final static dsqlsim.report.RunResult$SystemEvent
+ outer dsqlsim.report.RunResult
+cons public init(double,java.lang.String,java.lang.Integer,java.lang.String,java.lang.Long,java.lang.String)
+cons public init(double,java.lang.String,java.lang.Integer,java.lang.String,java.lang.Long,java.lang.String,java.lang.String,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Integer shard()
+meth public java.lang.Long epoch()
+meth public java.lang.String detail()
+meth public java.lang.String fault()
+meth public java.lang.String node()
+meth public java.lang.String subject()
+meth public java.lang.String type()
+supr java.lang.Record
+hfds at,detail,epoch,fault,node,shard,subject,type
+
+CLSS public final dsqlsim.report.SafetyResult
+cons public init(java.lang.String,dsqlsim.report.SafetyResult$SafetyVerdict,java.lang.String,java.lang.String,long,boolean,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<java.lang.String>)
+innr public final static !enum SafetyVerdict
+meth public boolean expected()
+meth public boolean idle()
+meth public dsqlsim.report.SafetyResult asExpected()
+meth public dsqlsim.report.SafetyResult found(java.lang.String)
+meth public dsqlsim.report.SafetyResult$SafetyVerdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String check()
+meth public java.lang.String effect()
+meth public java.lang.String meaning()
+meth public java.util.List<java.lang.String> evidence()
+meth public java.util.Map<java.lang.String,java.lang.Long> anomalies()
+meth public long examined()
+supr java.lang.Record
+hfds anomalies,check,effect,evidence,examined,expected,meaning,verdict
+
+CLSS public final static !enum dsqlsim.report.SafetyResult$SafetyVerdict
+ outer dsqlsim.report.SafetyResult
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict NOT_PROMISED
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict OK
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict UNKNOWN
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict VIOLATED
+meth public static dsqlsim.report.SafetyResult$SafetyVerdict valueOf(java.lang.String)
+meth public static dsqlsim.report.SafetyResult$SafetyVerdict[] values()
+supr java.lang.Enum<dsqlsim.report.SafetyResult$SafetyVerdict>
+
+CLSS public final dsqlsim.report.Story
+meth public static boolean isFailure(dsqlsim.report.SafetyResult)
+meth public static java.lang.String found(dsqlsim.report.RunResult,dsqlsim.report.ExpectationResult)
+meth public static java.lang.String happened(dsqlsim.report.RunResult$SystemEvent)
+meth public static java.lang.String loss(dsqlsim.report.FaultResult)
+meth public static java.lang.String rpo(dsqlsim.report.FaultResult$RecoveryPoint)
+meth public static java.lang.String rto(dsqlsim.report.FaultResult$RecoveryTime)
+meth public static java.lang.String slower(dsqlsim.report.FaultResult$RecoveryTime)
+meth public static java.lang.String verdict(dsqlsim.report.RunResult)
+meth public static java.lang.String what(dsqlsim.report.FaultResult)
+meth public static java.util.List<dsqlsim.report.SafetyResult> violations(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.String> recovery(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
+meth public static java.util.Optional<java.lang.String> certainty(dsqlsim.report.RunResult)
+meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.RunResult)
+meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
+meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
+supr java.lang.Object
+hfds LATER_SECONDS
+
+CLSS public final dsqlsim.report.StudyPlan
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
+fld public final static int FORMAT = 1
+intf java.io.Serializable
+meth public boolean checks()
+meth public dsqlsim.report.SweepResult$StudyDesign design()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int batch()
+meth public int format()
+meth public int least()
+meth public int repeat()
+meth public java.lang.String path()
+meth public java.lang.String scenario()
+meth public java.lang.String version()
+meth public java.util.List<java.lang.String> set()
+meth public java.util.Map<java.lang.String,java.lang.Double> precision()
+meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
+meth public long seed()
+supr java.lang.Record
+hfds batch,checks,design,format,least,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
+
+CLSS public final dsqlsim.report.SweepReport
+fld public final static java.util.List<java.lang.String> USUAL
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.SweepResult,java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>)
+meth public static java.lang.String csv(dsqlsim.report.SweepResult)
+supr java.lang.Object
+hfds DRAWN_SHOWN,FLAT,POINTS_SHOWN,metrics,pictures,sweep,units
+
+CLSS public final dsqlsim.report.SweepResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
+fld public final static int FORMAT = 1
+innr public final static PairedDifference
+innr public final static PathEffect
+innr public final static Point
+innr public final static StudyDesign
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public dsqlsim.report.SweepResult$StudyDesign design()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public java.lang.String architecture()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.SweepResult$PathEffect> effects()
+meth public java.util.List<dsqlsim.report.SweepResult$Point> points()
+meth public java.util.List<java.lang.String> warnings()
+meth public java.util.Map<java.lang.String,java.lang.Double> precision()
+meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,design,effects,format,points,precision,repeat,reproduce,scenario,seed,vary,version,warnings
+
+CLSS public final static dsqlsim.report.SweepResult$PairedDifference
+ outer dsqlsim.report.SweepResult
+cons public init(java.lang.String,java.lang.String,double,dsqlsim.report.Replications$Interval)
+meth public double mean()
+meth public dsqlsim.report.Replications$Interval interval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String unit()
+supr java.lang.Record
+hfds interval,mean,name,unit
+
+CLSS public final static dsqlsim.report.SweepResult$PathEffect
+ outer dsqlsim.report.SweepResult
+cons public init(java.lang.String,java.lang.String,double,dsqlsim.report.Replications$Interval,double,dsqlsim.report.Replications$Interval)
+meth public double alone()
+meth public double total()
+meth public dsqlsim.report.Replications$Interval aloneInterval()
+meth public dsqlsim.report.Replications$Interval totalInterval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String metric()
+meth public java.lang.String path()
+supr java.lang.Record
+hfds alone,aloneInterval,metric,path,total,totalInterval
+
+CLSS public final static dsqlsim.report.SweepResult$Point
+ outer dsqlsim.report.SweepResult
+cons public init(java.util.Map<java.lang.String,java.lang.String>,int,int,int,int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.SweepResult$PairedDifference>)
+meth public dsqlsim.report.Replications$Scalar scalar(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int failed()
+meth public int met()
+meth public int missed()
+meth public int violated()
+meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
+meth public java.util.List<dsqlsim.report.SweepResult$PairedDifference> differences()
+meth public java.util.Map<java.lang.String,java.lang.String> values()
+supr java.lang.Record
+hfds differences,failed,met,missed,scalars,values,violated
+
+CLSS public final static dsqlsim.report.SweepResult$StudyDesign
+ outer dsqlsim.report.SweepResult
+cons public init(java.lang.String,int)
+fld public final static java.lang.String LATIN_HYPERCUBE = "latin-hypercube"
+fld public final static java.lang.String SOBOL = "sobol"
+intf java.io.Serializable
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int samples()
+meth public java.lang.String kind()
+supr java.lang.Record
+hfds kind,samples,serialVersionUID
+
+CLSS public final dsqlsim.report.TerminalReport
+meth public static java.lang.String render(dsqlsim.report.ComposedReport,boolean,int)
+supr java.lang.Object
+hfds BESIDE,CURVE,MORE,ink,screen,sparkline
+hcls Sparkline
+
+CLSS public final dsqlsim.report.Timeline
+cons public init(double,double,java.util.List<dsqlsim.report.Timeline$Series>)
+cons public init(double,double,java.util.List<dsqlsim.report.Timeline$Series>,java.util.List<dsqlsim.report.Timeline$Heatmap>,dsqlsim.report.Timeline$SystemMap)
+innr public final static Heatmap
+innr public final static Series
+innr public final static SystemMap
+meth public double bucket()
+meth public double from()
+meth public dsqlsim.report.Timeline with(dsqlsim.report.Timeline$SystemMap)
+meth public dsqlsim.report.Timeline$SystemMap topology()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Timeline$Heatmap> heatmaps()
+meth public java.util.List<dsqlsim.report.Timeline$Series> series()
+supr java.lang.Record
+hfds bucket,from,heatmaps,series,topology
+
+CLSS public final static dsqlsim.report.Timeline$Heatmap
+ outer dsqlsim.report.Timeline
+cons public init(java.lang.String,java.lang.String,double,java.util.List<java.lang.Double>,java.util.List<java.util.List<java.lang.Integer>>)
+meth public double bucket()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String workload()
+meth public java.util.List<java.lang.Double> bounds()
+meth public java.util.List<java.util.List<java.lang.Integer>> counts()
+supr java.lang.Record
+hfds bounds,bucket,counts,name,workload
+
+CLSS public final static dsqlsim.report.Timeline$Series
+ outer dsqlsim.report.Timeline
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.Double>)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.Double>)
+fld public final static java.lang.String ABORTED = "aborted"
+fld public final static java.lang.String AVAILABILITY = "availability"
+fld public final static java.lang.String CLOCK_BOUND = "clock-bound"
+fld public final static java.lang.String COMMITTED = "committed"
+fld public final static java.lang.String FAILED = "failed"
+fld public final static java.lang.String LATENCY_P50 = "latency-p50"
+fld public final static java.lang.String LATENCY_P90 = "latency-p90"
+fld public final static java.lang.String LATENCY_P99 = "latency-p99"
+fld public final static java.lang.String OFFERED = "offered"
+fld public final static java.lang.String WATERMARK_LAG = "watermark-lag"
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.lang.String unit()
+meth public java.lang.String workload()
+meth public java.util.List<java.lang.Double> values()
+supr java.lang.Record
+hfds name,region,unit,values,workload
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap
+ outer dsqlsim.report.Timeline
+cons public init(java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion>,java.util.List<dsqlsim.report.Timeline$SystemMap$Part>,java.util.List<dsqlsim.report.Timeline$SystemMap$State>)
+innr public final static Part
+innr public final static PlacedRegion
+innr public final static State
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Timeline$SystemMap$Part> parts()
+meth public java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion> regions()
+meth public java.util.List<dsqlsim.report.Timeline$SystemMap$State> states()
+supr java.lang.Record
+hfds parts,regions,states
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap$Part
+ outer dsqlsim.report.Timeline$SystemMap
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Integer)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Integer shard()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.lang.String role()
+meth public java.lang.String zone()
+supr java.lang.Record
+hfds name,region,role,shard,zone
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap$PlacedRegion
+ outer dsqlsim.report.Timeline$SystemMap
+cons public init(java.lang.String,boolean,java.util.List<java.lang.String>)
+meth public boolean witness()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> zones()
+supr java.lang.Record
+hfds name,witness,zones
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap$State
+ outer dsqlsim.report.Timeline$SystemMap
+cons public init(double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.util.List<java.lang.String>>)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> down()
+meth public java.util.List<java.lang.String> still()
+meth public java.util.List<java.util.List<java.lang.String>> cuts()
+supr java.lang.Record
+hfds at,cuts,down,still
+
+CLSS public final dsqlsim.report.ValidationReport
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.ValidationReport$Curve>,java.util.List<dsqlsim.report.ValidationReport$ValidationRow>,java.util.List<java.lang.String>)
+innr public final static Curve
+innr public final static ValidationRow
+meth public boolean missed(java.util.List<dsqlsim.report.ValidationReport$ValidationRow>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String anchor(dsqlsim.report.ValidationReport$Curve)
+meth public java.lang.String contentPolicy()
+meth public java.lang.String plain(java.lang.String)
+meth public java.lang.String render()
+meth public java.lang.String seeds()
+meth public java.lang.String size()
+meth public java.lang.String style()
+meth public java.lang.String verdict()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.ValidationReport$Curve> curves()
+meth public java.util.List<dsqlsim.report.ValidationReport$ValidationRow> rows()
+meth public java.util.List<java.lang.String> remains()
+meth public java.util.Map<java.lang.String,java.util.List<dsqlsim.report.ValidationReport$ValidationRow>> cases()
+meth public long missed()
+supr java.lang.Record
+hfds curves,remains,rows,seeds,size,version
+
+CLSS public final static dsqlsim.report.ValidationReport$Curve
+ outer dsqlsim.report.ValidationReport
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.Plot)
+meth public dsqlsim.report.Plot plot()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+meth public java.lang.String title()
+supr java.lang.Record
+hfds plot,text,title
+
+CLSS public final static dsqlsim.report.ValidationReport$ValidationRow
+ outer dsqlsim.report.ValidationReport
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.String,java.lang.String,long,java.lang.String,java.lang.Double)
+fld public final static java.lang.String FULL = "full"
+fld public final static java.lang.String SMALL = "small"
+meth public boolean holds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double cpu()
+meth public java.lang.Double value()
+meth public java.lang.String expected()
+meth public java.lang.String id()
+meth public java.lang.String kind()
+meth public java.lang.String measured()
+meth public java.lang.String size()
+meth public java.lang.String source()
+meth public java.lang.String title()
+meth public java.lang.String tolerance()
+meth public java.lang.String verdict()
+meth public java.lang.String what()
+meth public long seed()
+supr java.lang.Record
+hfds cpu,expected,id,kind,measured,seed,size,source,title,tolerance,value,verdict,what
+
+CLSS public final !enum dsqlsim.report.Verdict
+fld public final static dsqlsim.report.Verdict MET
+fld public final static dsqlsim.report.Verdict MISSED
+fld public final static dsqlsim.report.Verdict UNKNOWN
+meth public static dsqlsim.report.Verdict valueOf(java.lang.String)
+meth public static dsqlsim.report.Verdict[] values()
+supr java.lang.Enum<dsqlsim.report.Verdict>
+
+CLSS public final dsqlsim.report.VerdictWords
+meth public static dsqlsim.report.ComposedReport$Tone tone(dsqlsim.report.RunResult$RunVerdict)
+meth public static java.lang.String definition(java.lang.String)
+meth public static java.lang.String expected(dsqlsim.report.RunResult)
+meth public static java.lang.String of(dsqlsim.report.SafetyResult)
+meth public static java.lang.String of(dsqlsim.report.Verdict)
+meth public static java.lang.String phase(java.lang.String)
+supr java.lang.Object
+hfds DEFINITIONS
+
+CLSS public final dsqlsim.report.WorkloadResult
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+innr public final static Aborts
+innr public final static Attempts
+innr public final static Failures
+innr public final static LatencyStats
+innr public final static Transactions
+meth public dsqlsim.report.WorkloadResult$Attempts attempts()
+meth public dsqlsim.report.WorkloadResult$Transactions transactions()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double abortRate()
+meth public java.lang.Double availability()
+meth public java.lang.Double availabilityTime()
+meth public java.lang.Double retryAmplification()
+meth public java.lang.Double throughput()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
+supr java.lang.Record
+hfds abortRate,attempts,availability,availabilityTime,latency,name,region,retryAmplification,throughput,transactions
+
+CLSS public final static dsqlsim.report.WorkloadResult$Aborts
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long deadlock()
+meth public long limit()
+meth public long occCatalog()
+meth public long occData()
+meth public long snapshotTooOld()
+meth public long total()
+supr java.lang.Record
+hfds deadlock,limit,occCatalog,occData,snapshotTooOld
+
+CLSS public final static dsqlsim.report.WorkloadResult$Attempts
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long,dsqlsim.report.WorkloadResult$Aborts,dsqlsim.report.WorkloadResult$Failures,long)
+meth public dsqlsim.report.WorkloadResult$Aborts aborted()
+meth public dsqlsim.report.WorkloadResult$Failures failed()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long abandoned()
+meth public long committed()
+meth public long total()
+meth public long unknown()
+supr java.lang.Record
+hfds abandoned,aborted,committed,failed,total,unknown
+
+CLSS public final static dsqlsim.report.WorkloadResult$Failures
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long connection()
+meth public long timeout()
+meth public long total()
+meth public long unavailable()
+supr java.lang.Record
+hfds connection,timeout,unavailable
+
+CLSS public final static dsqlsim.report.WorkloadResult$LatencyStats
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double)
+fld public final static dsqlsim.report.WorkloadResult$LatencyStats NONE
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double max()
+meth public java.lang.Double mean()
+meth public java.lang.Double min()
+meth public java.lang.Double p50()
+meth public java.lang.Double p90()
+meth public java.lang.Double p99()
+meth public java.lang.Double p999()
+meth public java.lang.Double sd()
+meth public long count()
+supr java.lang.Record
+hfds count,max,mean,min,p50,p90,p99,p999,sd
+
+CLSS public final static dsqlsim.report.WorkloadResult$Transactions
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long duplicates()
+meth public long gaveUp()
+meth public long offered()
+meth public long open()
+meth public long succeeded()
+supr java.lang.Record
+hfds duplicates,gaveUp,offered,open,succeeded
+
+CLSS public final dsqlsim.report.WorstCase
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)
+meth public boolean ran()
+meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.Verdict verdict()
+meth public dsqlsim.report.WorstCase costing(java.lang.Double)
+meth public dsqlsim.report.WorstCase orWorse(dsqlsim.report.WorstCase)
+meth public dsqlsim.report.WorstCase ranging(dsqlsim.report.FaultResult$RecoveryRange)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Boolean allUnavailable()
+meth public java.lang.Boolean recovered()
+meth public java.lang.Double costMonth()
+meth public java.lang.Double minutesAway()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.Long lost()
+meth public java.lang.Long overwritten()
+meth public java.lang.Long unavailable()
+meth public java.lang.String architecture()
+meth public java.lang.String error()
+meth public java.lang.String struck()
+meth public java.util.Map<java.lang.String,java.lang.Double> commitP50()
+meth public java.util.Map<java.lang.String,java.lang.Double> commitP50Struck()
+meth public java.util.Map<java.lang.String,java.lang.Double> parts()
+meth public static dsqlsim.report.WorstCase failed(java.lang.String,java.lang.String)
+supr java.lang.Record
+hfds allUnavailable,architecture,commitP50,commitP50Struck,costMonth,error,lost,minutesAway,overwritten,parts,range,recovered,rpo,rto,struck,unavailable,verdict
+
+CLSS abstract interface dsqlsim.report.package-info
+
+CLSS public java.io.IOException
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+supr java.lang.Exception
+hfds serialVersionUID
+
+CLSS public abstract interface java.io.Serializable
+
+CLSS public abstract interface java.lang.Cloneable
+
+CLSS public abstract interface java.lang.Comparable<%0 extends java.lang.Object>
+meth public abstract int compareTo({java.lang.Comparable%0})
+
+CLSS public abstract java.lang.Enum<%0 extends java.lang.Enum<{java.lang.Enum%0}>>
+cons protected init(java.lang.String,int)
+innr public final static EnumDesc
+intf java.io.Serializable
+intf java.lang.Comparable<{java.lang.Enum%0}>
+intf java.lang.constant.Constable
+meth protected final java.lang.Object clone() throws java.lang.CloneNotSupportedException
+meth protected final void finalize()
+meth public final boolean equals(java.lang.Object)
+meth public final int compareTo({java.lang.Enum%0})
+meth public final int hashCode()
+meth public final int ordinal()
+meth public final java.lang.Class<{java.lang.Enum%0}> getDeclaringClass()
+meth public final java.lang.String name()
+meth public final java.util.Optional<java.lang.Enum$EnumDesc<{java.lang.Enum%0}>> describeConstable()
+meth public java.lang.String toString()
+meth public static <%0 extends java.lang.Enum<{%%0}>> {%%0} valueOf(java.lang.Class<{%%0}>,java.lang.String)
+supr java.lang.Object
+hfds name,ordinal
+
+CLSS public java.lang.Exception
+cons protected init(java.lang.String,java.lang.Throwable,boolean,boolean)
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+supr java.lang.Throwable
+hfds serialVersionUID
+
+CLSS public abstract interface !annotation java.lang.FunctionalInterface
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[TYPE])
+intf java.lang.annotation.Annotation
+
+CLSS public abstract interface java.lang.Iterable<%0 extends java.lang.Object>
+meth public abstract java.util.Iterator<{java.lang.Iterable%0}> iterator()
+meth public java.util.Spliterator<{java.lang.Iterable%0}> spliterator()
+meth public void forEach(java.util.function.Consumer<? super {java.lang.Iterable%0}>)
+
+CLSS public java.lang.Object
+cons public init()
+meth protected java.lang.Object clone() throws java.lang.CloneNotSupportedException
+meth protected void finalize() throws java.lang.Throwable
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="9")
+meth public boolean equals(java.lang.Object)
+meth public final java.lang.Class<?> getClass()
+meth public final void notify()
+meth public final void notifyAll()
+meth public final void wait() throws java.lang.InterruptedException
+meth public final void wait(long) throws java.lang.InterruptedException
+meth public final void wait(long,int) throws java.lang.InterruptedException
+meth public int hashCode()
+meth public java.lang.String toString()
+
+CLSS public abstract java.lang.Record
+cons protected init()
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract int hashCode()
+meth public abstract java.lang.String toString()
+supr java.lang.Object
+
+CLSS public java.lang.Throwable
+cons protected init(java.lang.String,java.lang.Throwable,boolean,boolean)
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+intf java.io.Serializable
+meth public final java.lang.Throwable[] getSuppressed()
+meth public final void addSuppressed(java.lang.Throwable)
+meth public java.lang.StackTraceElement[] getStackTrace()
+meth public java.lang.String getLocalizedMessage()
+meth public java.lang.String getMessage()
+meth public java.lang.String toString()
+meth public java.lang.Throwable fillInStackTrace()
+meth public java.lang.Throwable getCause()
+meth public java.lang.Throwable initCause(java.lang.Throwable)
+meth public void printStackTrace()
+meth public void printStackTrace(java.io.PrintStream)
+meth public void printStackTrace(java.io.PrintWriter)
+meth public void setStackTrace(java.lang.StackTraceElement[])
+supr java.lang.Object
+hfds CAUSE_CAPTION,EMPTY_THROWABLE_ARRAY,NULL_CAUSE_MESSAGE,SELF_SUPPRESSION_MESSAGE,SUPPRESSED_CAPTION,SUPPRESSED_SENTINEL,UNASSIGNED_STACK,backtrace,cause,depth,detailMessage,serialVersionUID,stackTrace,suppressedExceptions
+hcls PrintStreamOrWriter,SentinelHolder,WrappedPrintStream,WrappedPrintWriter
+
+CLSS public abstract interface java.lang.annotation.Annotation
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract int hashCode()
+meth public abstract java.lang.Class<? extends java.lang.annotation.Annotation> annotationType()
+meth public abstract java.lang.String toString()
+
+CLSS public abstract interface !annotation java.lang.annotation.Documented
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+
+CLSS public abstract interface !annotation java.lang.annotation.Retention
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+meth public abstract java.lang.annotation.RetentionPolicy value()
+
+CLSS public abstract interface !annotation java.lang.annotation.Target
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+meth public abstract java.lang.annotation.ElementType[] value()
+
+CLSS public abstract interface java.lang.constant.Constable
+meth public abstract java.util.Optional<? extends java.lang.constant.ConstantDesc> describeConstable()
+
+CLSS public abstract java.util.AbstractCollection<%0 extends java.lang.Object>
+cons protected init()
+intf java.util.Collection<{java.util.AbstractCollection%0}>
+meth public <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public abstract int size()
+meth public abstract java.util.Iterator<{java.util.AbstractCollection%0}> iterator()
+meth public boolean add({java.util.AbstractCollection%0})
+meth public boolean addAll(java.util.Collection<? extends {java.util.AbstractCollection%0}>)
+meth public boolean contains(java.lang.Object)
+meth public boolean containsAll(java.util.Collection<?>)
+meth public boolean isEmpty()
+meth public boolean remove(java.lang.Object)
+meth public boolean removeAll(java.util.Collection<?>)
+meth public boolean retainAll(java.util.Collection<?>)
+meth public java.lang.Object[] toArray()
+meth public java.lang.String toString()
+meth public void clear()
+supr java.lang.Object
+
+CLSS public abstract java.util.AbstractList<%0 extends java.lang.Object>
+cons protected init()
+fld protected int modCount
+intf java.util.List<{java.util.AbstractList%0}>
+meth protected void removeRange(int,int)
+meth public abstract {java.util.AbstractList%0} get(int)
+meth public boolean add({java.util.AbstractList%0})
+meth public boolean addAll(int,java.util.Collection<? extends {java.util.AbstractList%0}>)
+meth public boolean equals(java.lang.Object)
+meth public int hashCode()
+meth public int indexOf(java.lang.Object)
+meth public int lastIndexOf(java.lang.Object)
+meth public java.util.Iterator<{java.util.AbstractList%0}> iterator()
+meth public java.util.List<{java.util.AbstractList%0}> subList(int,int)
+meth public java.util.ListIterator<{java.util.AbstractList%0}> listIterator()
+meth public java.util.ListIterator<{java.util.AbstractList%0}> listIterator(int)
+meth public void add(int,{java.util.AbstractList%0})
+meth public void clear()
+meth public {java.util.AbstractList%0} remove(int)
+meth public {java.util.AbstractList%0} set(int,{java.util.AbstractList%0})
+supr java.util.AbstractCollection<{java.util.AbstractList%0}>
+hcls Itr,ListItr,RandomAccessSpliterator,RandomAccessSubList,SubList
+
+CLSS public abstract java.util.AbstractMap<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons protected init()
+innr public static SimpleEntry
+innr public static SimpleImmutableEntry
+intf java.util.Map<{java.util.AbstractMap%0},{java.util.AbstractMap%1}>
+meth protected java.lang.Object clone() throws java.lang.CloneNotSupportedException
+meth public abstract java.util.Set<java.util.Map$Entry<{java.util.AbstractMap%0},{java.util.AbstractMap%1}>> entrySet()
+meth public boolean containsKey(java.lang.Object)
+meth public boolean containsValue(java.lang.Object)
+meth public boolean equals(java.lang.Object)
+meth public boolean isEmpty()
+meth public int hashCode()
+meth public int size()
+meth public java.lang.String toString()
+meth public java.util.Collection<{java.util.AbstractMap%1}> values()
+meth public java.util.Set<{java.util.AbstractMap%0}> keySet()
+meth public void clear()
+meth public void putAll(java.util.Map<? extends {java.util.AbstractMap%0},? extends {java.util.AbstractMap%1}>)
+meth public {java.util.AbstractMap%1} get(java.lang.Object)
+meth public {java.util.AbstractMap%1} put({java.util.AbstractMap%0},{java.util.AbstractMap%1})
+meth public {java.util.AbstractMap%1} remove(java.lang.Object)
+supr java.lang.Object
+hfds keySet,values
+
+CLSS public java.util.ArrayList<%0 extends java.lang.Object>
+cons public init()
+cons public init(int)
+cons public init(java.util.Collection<? extends {java.util.ArrayList%0}>)
+intf java.io.Serializable
+intf java.lang.Cloneable
+intf java.util.List<{java.util.ArrayList%0}>
+intf java.util.RandomAccess
+meth protected void removeRange(int,int)
+meth public <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public boolean add({java.util.ArrayList%0})
+meth public boolean addAll(int,java.util.Collection<? extends {java.util.ArrayList%0}>)
+meth public boolean addAll(java.util.Collection<? extends {java.util.ArrayList%0}>)
+meth public boolean contains(java.lang.Object)
+meth public boolean equals(java.lang.Object)
+meth public boolean isEmpty()
+meth public boolean remove(java.lang.Object)
+meth public boolean removeAll(java.util.Collection<?>)
+meth public boolean removeIf(java.util.function.Predicate<? super {java.util.ArrayList%0}>)
+meth public boolean retainAll(java.util.Collection<?>)
+meth public int hashCode()
+meth public int indexOf(java.lang.Object)
+meth public int lastIndexOf(java.lang.Object)
+meth public int size()
+meth public java.lang.Object clone()
+meth public java.lang.Object[] toArray()
+meth public java.util.Iterator<{java.util.ArrayList%0}> iterator()
+meth public java.util.List<{java.util.ArrayList%0}> subList(int,int)
+meth public java.util.ListIterator<{java.util.ArrayList%0}> listIterator()
+meth public java.util.ListIterator<{java.util.ArrayList%0}> listIterator(int)
+meth public java.util.Spliterator<{java.util.ArrayList%0}> spliterator()
+meth public void add(int,{java.util.ArrayList%0})
+meth public void clear()
+meth public void ensureCapacity(int)
+meth public void forEach(java.util.function.Consumer<? super {java.util.ArrayList%0}>)
+meth public void replaceAll(java.util.function.UnaryOperator<{java.util.ArrayList%0}>)
+meth public void sort(java.util.Comparator<? super {java.util.ArrayList%0}>)
+meth public void trimToSize()
+meth public {java.util.ArrayList%0} get(int)
+meth public {java.util.ArrayList%0} remove(int)
+meth public {java.util.ArrayList%0} set(int,{java.util.ArrayList%0})
+supr java.util.AbstractList<{java.util.ArrayList%0}>
+hfds DEFAULTCAPACITY_EMPTY_ELEMENTDATA,DEFAULT_CAPACITY,EMPTY_ELEMENTDATA,elementData,serialVersionUID,size
+hcls ArrayListSpliterator,Itr,ListItr,SubList
+
+CLSS public abstract interface java.util.Collection<%0 extends java.lang.Object>
+intf java.lang.Iterable<{java.util.Collection%0}>
+meth public <%0 extends java.lang.Object> {%%0}[] toArray(java.util.function.IntFunction<{%%0}[]>)
+meth public abstract <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public abstract boolean add({java.util.Collection%0})
+meth public abstract boolean addAll(java.util.Collection<? extends {java.util.Collection%0}>)
+meth public abstract boolean contains(java.lang.Object)
+meth public abstract boolean containsAll(java.util.Collection<?>)
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract boolean isEmpty()
+meth public abstract boolean remove(java.lang.Object)
+meth public abstract boolean removeAll(java.util.Collection<?>)
+meth public abstract boolean retainAll(java.util.Collection<?>)
+meth public abstract int hashCode()
+meth public abstract int size()
+meth public abstract java.lang.Object[] toArray()
+meth public abstract java.util.Iterator<{java.util.Collection%0}> iterator()
+meth public abstract void clear()
+meth public boolean removeIf(java.util.function.Predicate<? super {java.util.Collection%0}>)
+meth public java.util.Spliterator<{java.util.Collection%0}> spliterator()
+meth public java.util.stream.Stream<{java.util.Collection%0}> parallelStream()
+meth public java.util.stream.Stream<{java.util.Collection%0}> stream()
+
+CLSS public java.util.HashMap<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons public init()
+cons public init(int)
+cons public init(int,float)
+cons public init(java.util.Map<? extends {java.util.HashMap%0},? extends {java.util.HashMap%1}>)
+intf java.io.Serializable
+intf java.lang.Cloneable
+intf java.util.Map<{java.util.HashMap%0},{java.util.HashMap%1}>
+meth public boolean containsKey(java.lang.Object)
+meth public boolean containsValue(java.lang.Object)
+meth public boolean isEmpty()
+meth public boolean remove(java.lang.Object,java.lang.Object)
+meth public boolean replace({java.util.HashMap%0},{java.util.HashMap%1},{java.util.HashMap%1})
+meth public int size()
+meth public java.lang.Object clone()
+meth public java.util.Collection<{java.util.HashMap%1}> values()
+meth public java.util.Set<java.util.Map$Entry<{java.util.HashMap%0},{java.util.HashMap%1}>> entrySet()
+meth public java.util.Set<{java.util.HashMap%0}> keySet()
+meth public void clear()
+meth public void forEach(java.util.function.BiConsumer<? super {java.util.HashMap%0},? super {java.util.HashMap%1}>)
+meth public void putAll(java.util.Map<? extends {java.util.HashMap%0},? extends {java.util.HashMap%1}>)
+meth public void replaceAll(java.util.function.BiFunction<? super {java.util.HashMap%0},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} compute({java.util.HashMap%0},java.util.function.BiFunction<? super {java.util.HashMap%0},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} computeIfAbsent({java.util.HashMap%0},java.util.function.Function<? super {java.util.HashMap%0},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} computeIfPresent({java.util.HashMap%0},java.util.function.BiFunction<? super {java.util.HashMap%0},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} get(java.lang.Object)
+meth public {java.util.HashMap%1} getOrDefault(java.lang.Object,{java.util.HashMap%1})
+meth public {java.util.HashMap%1} merge({java.util.HashMap%0},{java.util.HashMap%1},java.util.function.BiFunction<? super {java.util.HashMap%1},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} put({java.util.HashMap%0},{java.util.HashMap%1})
+meth public {java.util.HashMap%1} putIfAbsent({java.util.HashMap%0},{java.util.HashMap%1})
+meth public {java.util.HashMap%1} remove(java.lang.Object)
+meth public {java.util.HashMap%1} replace({java.util.HashMap%0},{java.util.HashMap%1})
+supr java.util.AbstractMap<{java.util.HashMap%0},{java.util.HashMap%1}>
+hfds DEFAULT_INITIAL_CAPACITY,DEFAULT_LOAD_FACTOR,MAXIMUM_CAPACITY,MIN_TREEIFY_CAPACITY,TREEIFY_THRESHOLD,UNTREEIFY_THRESHOLD,entrySet,loadFactor,modCount,serialVersionUID,size,table,threshold
+hcls EntryIterator,EntrySet,EntrySpliterator,HashIterator,HashMapSpliterator,KeyIterator,KeySet,KeySpliterator,Node,TreeNode,UnsafeHolder,ValueIterator,ValueSpliterator,Values
+
+CLSS public java.util.LinkedHashMap<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons public init()
+cons public init(int)
+cons public init(int,float)
+cons public init(int,float,boolean)
+cons public init(java.util.Map<? extends {java.util.LinkedHashMap%0},? extends {java.util.LinkedHashMap%1}>)
+intf java.util.Map<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>
+meth protected boolean removeEldestEntry(java.util.Map$Entry<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>)
+meth public boolean containsValue(java.lang.Object)
+meth public java.util.Collection<{java.util.LinkedHashMap%1}> values()
+meth public java.util.Set<java.util.Map$Entry<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>> entrySet()
+meth public java.util.Set<{java.util.LinkedHashMap%0}> keySet()
+meth public void clear()
+meth public void forEach(java.util.function.BiConsumer<? super {java.util.LinkedHashMap%0},? super {java.util.LinkedHashMap%1}>)
+meth public void replaceAll(java.util.function.BiFunction<? super {java.util.LinkedHashMap%0},? super {java.util.LinkedHashMap%1},? extends {java.util.LinkedHashMap%1}>)
+meth public {java.util.LinkedHashMap%1} get(java.lang.Object)
+meth public {java.util.LinkedHashMap%1} getOrDefault(java.lang.Object,{java.util.LinkedHashMap%1})
+supr java.util.HashMap<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>
+hfds accessOrder,head,serialVersionUID,tail
+hcls Entry,LinkedEntryIterator,LinkedEntrySet,LinkedHashIterator,LinkedKeyIterator,LinkedKeySet,LinkedValueIterator,LinkedValues
+
+CLSS public abstract interface java.util.List<%0 extends java.lang.Object>
+intf java.util.Collection<{java.util.List%0}>
+meth public !varargs static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0}[])
+ anno 0 java.lang.SafeVarargs()
+meth public abstract <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public abstract boolean add({java.util.List%0})
+meth public abstract boolean addAll(int,java.util.Collection<? extends {java.util.List%0}>)
+meth public abstract boolean addAll(java.util.Collection<? extends {java.util.List%0}>)
+meth public abstract boolean contains(java.lang.Object)
+meth public abstract boolean containsAll(java.util.Collection<?>)
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract boolean isEmpty()
+meth public abstract boolean remove(java.lang.Object)
+meth public abstract boolean removeAll(java.util.Collection<?>)
+meth public abstract boolean retainAll(java.util.Collection<?>)
+meth public abstract int hashCode()
+meth public abstract int indexOf(java.lang.Object)
+meth public abstract int lastIndexOf(java.lang.Object)
+meth public abstract int size()
+meth public abstract java.lang.Object[] toArray()
+meth public abstract java.util.Iterator<{java.util.List%0}> iterator()
+meth public abstract java.util.List<{java.util.List%0}> subList(int,int)
+meth public abstract java.util.ListIterator<{java.util.List%0}> listIterator()
+meth public abstract java.util.ListIterator<{java.util.List%0}> listIterator(int)
+meth public abstract void add(int,{java.util.List%0})
+meth public abstract void clear()
+meth public abstract {java.util.List%0} get(int)
+meth public abstract {java.util.List%0} remove(int)
+meth public abstract {java.util.List%0} set(int,{java.util.List%0})
+meth public java.util.Spliterator<{java.util.List%0}> spliterator()
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> copyOf(java.util.Collection<? extends {%%0}>)
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of()
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public void replaceAll(java.util.function.UnaryOperator<{java.util.List%0}>)
+meth public void sort(java.util.Comparator<? super {java.util.List%0}>)
+
+CLSS public abstract interface java.util.Map<%0 extends java.lang.Object, %1 extends java.lang.Object>
+innr public abstract interface static Entry
+meth public !varargs static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> ofEntries(java.util.Map$Entry<? extends {%%0},? extends {%%1}>[])
+ anno 0 java.lang.SafeVarargs()
+meth public abstract boolean containsKey(java.lang.Object)
+meth public abstract boolean containsValue(java.lang.Object)
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract boolean isEmpty()
+meth public abstract int hashCode()
+meth public abstract int size()
+meth public abstract java.util.Collection<{java.util.Map%1}> values()
+meth public abstract java.util.Set<java.util.Map$Entry<{java.util.Map%0},{java.util.Map%1}>> entrySet()
+meth public abstract java.util.Set<{java.util.Map%0}> keySet()
+meth public abstract void clear()
+meth public abstract void putAll(java.util.Map<? extends {java.util.Map%0},? extends {java.util.Map%1}>)
+meth public abstract {java.util.Map%1} get(java.lang.Object)
+meth public abstract {java.util.Map%1} put({java.util.Map%0},{java.util.Map%1})
+meth public abstract {java.util.Map%1} remove(java.lang.Object)
+meth public boolean remove(java.lang.Object,java.lang.Object)
+meth public boolean replace({java.util.Map%0},{java.util.Map%1},{java.util.Map%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map$Entry<{%%0},{%%1}> entry({%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> copyOf(java.util.Map<? extends {%%0},? extends {%%1}>)
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of()
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public void forEach(java.util.function.BiConsumer<? super {java.util.Map%0},? super {java.util.Map%1}>)
+meth public void replaceAll(java.util.function.BiFunction<? super {java.util.Map%0},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} compute({java.util.Map%0},java.util.function.BiFunction<? super {java.util.Map%0},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} computeIfAbsent({java.util.Map%0},java.util.function.Function<? super {java.util.Map%0},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} computeIfPresent({java.util.Map%0},java.util.function.BiFunction<? super {java.util.Map%0},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} getOrDefault(java.lang.Object,{java.util.Map%1})
+meth public {java.util.Map%1} merge({java.util.Map%0},{java.util.Map%1},java.util.function.BiFunction<? super {java.util.Map%1},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} putIfAbsent({java.util.Map%0},{java.util.Map%1})
+meth public {java.util.Map%1} replace({java.util.Map%0},{java.util.Map%1})
+
+CLSS public abstract interface java.util.RandomAccess
+

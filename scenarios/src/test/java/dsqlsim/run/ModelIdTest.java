@@ -1,0 +1,81 @@
+package dsqlsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architectures;
+import dsqlsim.explore.Budget;
+import dsqlsim.explore.Exploration;
+import dsqlsim.report.RunResult;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The model identifier changes whenever simulated behaviour or a measured figure changes. */
+class ModelIdTest {
+    private static final Path SOURCE = Path.of("../simulator/src/main/java/dsqlsim/run/ModelId.java");
+    private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");
+    private static final int GENERATED = 40;
+
+    /** Scenarios whose figures are part of the digest. Together they cover every architecture. */
+    private static final List<String> MEASURED = List.of(
+            "region-loss",
+            "adjudicator-leader-crash",
+            "aurora-zone-outage",
+            "global-database-failover",
+            "lww-lost-updates",
+            "nightly-backup-loss");
+
+    /**
+     * The digest covers the fingerprints of all bundled scenarios, which {@code ScenarioSuiteTest} keeps current, and the figures of some
+     * bundled and generated scenarios.
+     */
+    @Test
+    void theDigestMatchesTheReferenceRuns() throws IOException, InvalidScenario {
+        StringBuilder evidence = new StringBuilder(String.join("\n", Files.readAllLines(FINGERPRINTS)));
+        List<Scenario> scenarios = new ArrayList<>();
+        for (String name : MEASURED) {
+            scenarios.add(Library.load(name, List.of()));
+        }
+        assertThat(scenarios.stream().map(each -> each.topology().design().name()))
+                .containsAll(Architectures.names());
+        for (int number = 0; number < GENERATED; number++) {
+            scenarios.add(ScenarioReader.read("generated.yaml", Exploration.drawn(1, number, Budget.ANY), List.of()));
+        }
+        for (Scenario scenario : scenarios) {
+            RunResult result =
+                    Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD);
+            assertThat(result.run().model()).isEqualTo(ModelId.current());
+            evidence.append(result.run().fingerprint()).append(result.verdict());
+            result.metrics()
+                    .forEach((name, value) ->
+                            evidence.append(name).append(value == null ? 0 : Double.doubleToLongBits(value)));
+        }
+        String digest = ModelId.digest(evidence.toString());
+        if (Boolean.getBoolean("dsqlsim.update")) {
+            Files.writeString(SOURCE, Files.readString(SOURCE).replaceFirst("(?<=REFERENCE_RUNS = \")\\w+", digest));
+        } else {
+            assertThat(digest)
+                    .as("The model has changed. If that is intended, run this test with -Ddsqlsim.update=true.")
+                    .isEqualTo(ModelId.REFERENCE_RUNS);
+        }
+    }
+
+    @Test
+    void aChangedParameterOrDigestChangesTheIdentifier() {
+        List<String> parameters = ModelId.parameters();
+        assertThat(ModelId.of(ModelId.REFERENCE_RUNS, parameters)).isEqualTo(ModelId.current());
+        assertThat(ModelId.of("another digest", parameters)).isNotEqualTo(ModelId.current());
+        for (int i = 0; i < parameters.size(); i++) {
+            List<String> changed = new ArrayList<>(parameters);
+            changed.set(i, parameters.get(i) + "0");
+            assertThat(ModelId.of(ModelId.REFERENCE_RUNS, changed)).isNotEqualTo(ModelId.current());
+        }
+    }
+}

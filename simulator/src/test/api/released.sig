@@ -1,0 +1,7678 @@
+#Signature file v4.1
+#Version 1.0
+
+CLSS public abstract interface !annotation com.fasterxml.jackson.annotation.JacksonAnnotation
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+
+CLSS public abstract interface !annotation com.fasterxml.jackson.annotation.JsonInclude
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE, METHOD, FIELD, TYPE, PARAMETER])
+innr public final static !enum Include
+innr public static Value
+intf java.lang.annotation.Annotation
+meth public abstract !hasdefault com.fasterxml.jackson.annotation.JsonInclude$Include content()
+meth public abstract !hasdefault com.fasterxml.jackson.annotation.JsonInclude$Include value()
+meth public abstract !hasdefault java.lang.Class<?> contentFilter()
+meth public abstract !hasdefault java.lang.Class<?> valueFilter()
+
+CLSS public abstract interface !annotation com.fasterxml.jackson.annotation.JsonPropertyOrder
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE, TYPE, METHOD, CONSTRUCTOR, FIELD])
+intf java.lang.annotation.Annotation
+meth public abstract !hasdefault boolean alphabetic()
+meth public abstract !hasdefault java.lang.String[] value()
+
+CLSS public abstract interface dsqlsim.architecture.Architecture
+innr public final static !enum Family
+innr public final static RegionSpan
+innr public final static Setup
+meth public abstract dsqlsim.architecture.Architecture$Family family()
+meth public abstract dsqlsim.architecture.Architecture$RegionSpan span()
+meth public abstract dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
+meth public abstract dsqlsim.architecture.Guarantees guarantees(dsqlsim.architecture.Architecture$Setup)
+meth public abstract java.lang.String name()
+meth public abstract java.lang.String roleWithDisk()
+meth public abstract java.util.List<java.lang.String> roles()
+meth public abstract java.util.Set<java.lang.String> settings()
+meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public boolean selfOperated()
+
+CLSS public final static !enum dsqlsim.architecture.Architecture$Family
+ outer dsqlsim.architecture.Architecture
+fld public final static dsqlsim.architecture.Architecture$Family ACTIVE_ACTIVE
+fld public final static dsqlsim.architecture.Architecture$Family AURORA
+fld public final static dsqlsim.architecture.Architecture$Family DSQL
+fld public final static dsqlsim.architecture.Architecture$Family OTHER
+fld public final static dsqlsim.architecture.Architecture$Family SELF_MANAGED
+meth public static dsqlsim.architecture.Architecture$Family valueOf(java.lang.String)
+meth public static dsqlsim.architecture.Architecture$Family[] values()
+supr java.lang.Enum<dsqlsim.architecture.Architecture$Family>
+
+CLSS public final static dsqlsim.architecture.Architecture$RegionSpan
+ outer dsqlsim.architecture.Architecture
+cons public init(int,int,boolean)
+fld public final static dsqlsim.architecture.Architecture$RegionSpan ONE
+meth public boolean several()
+meth public boolean witness()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int least()
+meth public int most()
+supr java.lang.Record
+hfds least,most,witness
+
+CLSS public final static dsqlsim.architecture.Architecture$Setup
+ outer dsqlsim.architecture.Architecture
+cons public init(dsqlsim.ledger.Settings,int,int,boolean,boolean)
+meth public boolean readers()
+meth public boolean serializable()
+meth public dsqlsim.ledger.Settings settings()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int partitions()
+meth public int shardOf(int)
+meth public int shards()
+supr java.lang.Record
+hfds partitions,readers,serializable,settings,shards
+
+CLSS public final dsqlsim.architecture.Architectures
+meth public static dsqlsim.architecture.Architecture of(dsqlsim.architecture.Architecture$Family,boolean)
+meth public static java.util.List<dsqlsim.architecture.Architecture> all()
+meth public static java.util.List<java.lang.String> names()
+meth public static java.util.Optional<dsqlsim.architecture.Architecture> find(java.lang.String)
+meth public static java.util.Optional<dsqlsim.architecture.Architecture> find(java.lang.String,int)
+supr java.lang.Object
+hfds ALL
+
+CLSS public abstract interface dsqlsim.architecture.Client
+meth public abstract void answered(dsqlsim.architecture.Connection,dsqlsim.txn.Attempt,int)
+meth public abstract void began(dsqlsim.architecture.Connection,dsqlsim.txn.Attempt)
+meth public abstract void committed(dsqlsim.architecture.Connection,dsqlsim.txn.Attempt)
+meth public abstract void connected(dsqlsim.architecture.Connection)
+meth public abstract void lost(dsqlsim.architecture.Connection)
+meth public abstract void refused(dsqlsim.architecture.Connection)
+meth public abstract void rejected(dsqlsim.architecture.Connection,dsqlsim.txn.Attempt,dsqlsim.txn.Outcome)
+meth public abstract void unknown(dsqlsim.architecture.Connection,dsqlsim.txn.Attempt)
+meth public void turnedAway(dsqlsim.architecture.Connection)
+
+CLSS public final dsqlsim.architecture.ClientMessages
+innr public abstract interface static ServerEnd
+innr public abstract static Answer
+innr public abstract static Exchange
+innr public abstract static Opening
+innr public abstract static Question
+innr public final static !enum ClientRequest
+innr public final static Connected
+supr java.lang.Object
+
+CLSS public abstract static dsqlsim.architecture.ClientMessages$Answer<%0 extends dsqlsim.world.Node, %1 extends dsqlsim.architecture.ClientMessages$ServerEnd>
+ outer dsqlsim.architecture.ClientMessages
+cons protected init()
+cons protected init({dsqlsim.architecture.ClientMessages$Answer%1},dsqlsim.txn.Attempt,int,int)
+fld protected int what
+fld public dsqlsim.txn.Outcome outcome
+fld public final static int ANSWERED = 1
+fld public final static int BEGAN = 0
+fld public final static int COMMITTED = 2
+fld public final static int REJECTED = 3
+fld public final static int UNKNOWN = 4
+fld public int journal
+fld public long commit
+fld public long sequence
+fld public long start
+meth protected final long identity()
+meth protected final void describe(dsqlsim.world.Subject)
+meth protected final void set({dsqlsim.architecture.ClientMessages$Answer%1},dsqlsim.txn.Attempt,int,int)
+meth protected void deliver()
+meth public boolean answers(int)
+supr dsqlsim.architecture.ClientMessages$Exchange<{dsqlsim.architecture.ClientMessages$Answer%0},{dsqlsim.architecture.ClientMessages$Answer%1}>
+
+CLSS public final static !enum dsqlsim.architecture.ClientMessages$ClientRequest
+ outer dsqlsim.architecture.ClientMessages
+fld public final static dsqlsim.architecture.ClientMessages$ClientRequest BEGIN
+fld public final static dsqlsim.architecture.ClientMessages$ClientRequest CLOSE
+fld public final static dsqlsim.architecture.ClientMessages$ClientRequest COMMIT
+fld public final static dsqlsim.architecture.ClientMessages$ClientRequest ROLLBACK
+fld public final static dsqlsim.architecture.ClientMessages$ClientRequest STATEMENT
+meth public static dsqlsim.architecture.ClientMessages$ClientRequest valueOf(java.lang.String)
+meth public static dsqlsim.architecture.ClientMessages$ClientRequest[] values()
+supr java.lang.Enum<dsqlsim.architecture.ClientMessages$ClientRequest>
+
+CLSS public final static dsqlsim.architecture.ClientMessages$Connected
+ outer dsqlsim.architecture.ClientMessages
+cons public init(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientMessages$ServerEnd,int)
+meth protected void brokeOff()
+meth protected void deliver()
+meth public static dsqlsim.architecture.ClientMessages$Connected full(dsqlsim.architecture.Connection,int)
+supr dsqlsim.architecture.ClientMessages$Opening<dsqlsim.architecture.ClientSites$ClientSite>
+hfds full,session
+
+CLSS public abstract static dsqlsim.architecture.ClientMessages$Exchange<%0 extends dsqlsim.world.Node, %1 extends dsqlsim.architecture.ClientMessages$ServerEnd>
+ outer dsqlsim.architecture.ClientMessages
+fld protected int statement
+fld protected {dsqlsim.architecture.ClientMessages$Exchange%1} session
+fld public dsqlsim.txn.Attempt attempt
+meth protected final void brokeOff()
+supr dsqlsim.world.Message<{dsqlsim.architecture.ClientMessages$Exchange%0}>
+
+CLSS public abstract static dsqlsim.architecture.ClientMessages$Opening<%0 extends dsqlsim.world.Node>
+ outer dsqlsim.architecture.ClientMessages
+cons protected init(dsqlsim.architecture.Connection,int)
+fld protected final dsqlsim.architecture.Connection connection
+meth protected final int kind()
+meth protected final long identity()
+supr dsqlsim.world.Message<{dsqlsim.architecture.ClientMessages$Opening%0}>
+hfds kind
+
+CLSS public abstract static dsqlsim.architecture.ClientMessages$Question<%0 extends dsqlsim.world.Node, %1 extends dsqlsim.architecture.ClientMessages$ServerEnd>
+ outer dsqlsim.architecture.ClientMessages
+cons protected init()
+cons protected init({dsqlsim.architecture.ClientMessages$Question%1},dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
+fld protected dsqlsim.architecture.ClientMessages$ClientRequest what
+meth protected final long identity()
+meth protected final void describe(dsqlsim.world.Subject)
+meth protected final void set({dsqlsim.architecture.ClientMessages$Question%1},dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
+supr dsqlsim.architecture.ClientMessages$Exchange<{dsqlsim.architecture.ClientMessages$Question%0},{dsqlsim.architecture.ClientMessages$Question%1}>
+
+CLSS public abstract interface static dsqlsim.architecture.ClientMessages$ServerEnd
+ outer dsqlsim.architecture.ClientMessages
+meth public abstract boolean over()
+meth public abstract dsqlsim.architecture.Connection connection()
+meth public abstract void brokeOff()
+
+CLSS public final dsqlsim.architecture.ClientSites
+cons public init(dsqlsim.world.World)
+innr public final static ClientSite
+meth public dsqlsim.architecture.ClientSites$ClientSite of(dsqlsim.architecture.Connection)
+meth public static dsqlsim.architecture.ClientSites everywhere(dsqlsim.world.World)
+meth public void add(int,int)
+supr java.lang.Object
+hfds byRegion,world
+
+CLSS public final static dsqlsim.architecture.ClientSites$ClientSite
+ outer dsqlsim.architecture.ClientSites
+cons public init(dsqlsim.world.World,java.lang.String,int,int)
+meth protected void onCrash()
+meth protected void onRestart()
+meth public boolean outside()
+supr dsqlsim.world.Node
+
+CLSS public final dsqlsim.architecture.Connection
+cons public init(long,int,int,int,int,boolean,dsqlsim.architecture.Client)
+cons public init(long,int,int,int,int,dsqlsim.architecture.Client)
+fld public dsqlsim.txn.Attempt attempt
+fld public final boolean readers
+fld public final dsqlsim.architecture.Client client
+fld public final int clientRegion
+fld public final int clientZone
+fld public final int endpoint
+fld public final int workload
+fld public final long id
+fld public java.lang.Object front
+fld public java.lang.Object server
+fld public long openedAt
+supr java.lang.Object
+
+CLSS public abstract interface dsqlsim.architecture.Deployment
+innr public final static Belief
+innr public final static Footprint
+innr public final static Waiting
+meth public abstract dsqlsim.architecture.Deployment$Footprint footprint()
+meth public abstract dsqlsim.architecture.Gateway gateway()
+meth public abstract dsqlsim.architecture.Injections injections()
+meth public abstract dsqlsim.txn.Survivors survivors()
+meth public abstract void dropConnections(boolean[],double,long)
+meth public abstract void loseDisk(dsqlsim.world.Node)
+meth public boolean plays(dsqlsim.world.Node,java.lang.String)
+meth public dsqlsim.architecture.Deployment$Waiting waiting()
+meth public java.util.List<dsqlsim.architecture.Deployment$Belief> beliefs()
+meth public java.util.List<java.lang.String> stoppedForGood()
+meth public java.util.Optional<java.lang.String> operate(java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
+meth public java.util.Optional<java.lang.String> waitsUntil(dsqlsim.world.Node,dsqlsim.txn.Attempt)
+meth public void audit()
+meth public void noteLostLeaders()
+
+CLSS public final static dsqlsim.architecture.Deployment$Belief
+ outer dsqlsim.architecture.Deployment
+cons public init(java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String about()
+meth public java.lang.String holds()
+meth public java.lang.String place()
+supr java.lang.Record
+hfds about,holds,place
+
+CLSS public final static dsqlsim.architecture.Deployment$Footprint
+ outer dsqlsim.architecture.Deployment
+cons public init(dsqlsim.architecture.Deployment$Footprint$Compute,int,int,int,int)
+innr public final static !enum Compute
+meth public dsqlsim.architecture.Deployment$Footprint$Compute compute()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int copiesBilled()
+meth public int machines()
+meth public int sentTo()
+meth public int writesBilled()
+supr java.lang.Record
+hfds compute,copiesBilled,machines,sentTo,writesBilled
+
+CLSS public final static !enum dsqlsim.architecture.Deployment$Footprint$Compute
+ outer dsqlsim.architecture.Deployment$Footprint
+fld public final static dsqlsim.architecture.Deployment$Footprint$Compute CAPACITY
+fld public final static dsqlsim.architecture.Deployment$Footprint$Compute INSTANCES
+fld public final static dsqlsim.architecture.Deployment$Footprint$Compute REQUESTS
+meth public static dsqlsim.architecture.Deployment$Footprint$Compute valueOf(java.lang.String)
+meth public static dsqlsim.architecture.Deployment$Footprint$Compute[] values()
+supr java.lang.Enum<dsqlsim.architecture.Deployment$Footprint$Compute>
+
+CLSS public final static dsqlsim.architecture.Deployment$Waiting
+ outer dsqlsim.architecture.Deployment
+cons public init(java.util.List<java.lang.String>,java.util.List<java.lang.String>,boolean,boolean)
+fld public final static dsqlsim.architecture.Deployment$Waiting NOBODY
+meth public boolean possible()
+meth public boolean stalled()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> lagging()
+meth public java.util.List<java.lang.String> sentences()
+supr java.lang.Record
+hfds lagging,possible,sentences,stalled
+
+CLSS public abstract interface dsqlsim.architecture.Gateway
+meth public abstract void begin(dsqlsim.architecture.Connection)
+meth public abstract void close(dsqlsim.architecture.Connection)
+meth public abstract void commit(dsqlsim.architecture.Connection)
+meth public abstract void connect(dsqlsim.architecture.Connection)
+meth public abstract void rollback(dsqlsim.architecture.Connection)
+meth public abstract void statement(dsqlsim.architecture.Connection,int)
+
+CLSS public final dsqlsim.architecture.Guarantees
+cons public init(boolean,java.util.Set<java.lang.String>,java.util.List<dsqlsim.architecture.Guarantees$Bound>)
+innr public final static Bound
+meth public boolean most()
+meth public boolean promises(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.architecture.Guarantees$Bound> bounds()
+meth public java.util.Set<java.lang.String> checks()
+meth public static dsqlsim.architecture.Guarantees allBut(java.util.Set<java.lang.String>,java.util.List<dsqlsim.architecture.Guarantees$Bound>)
+meth public static dsqlsim.architecture.Guarantees only(java.util.Set<java.lang.String>,java.util.List<dsqlsim.architecture.Guarantees$Bound>)
+supr java.lang.Record
+hfds bounds,checks,most
+
+CLSS public final static dsqlsim.architecture.Guarantees$Bound
+ outer dsqlsim.architecture.Guarantees
+cons public init(java.lang.String,java.lang.String,double,java.lang.String)
+meth public double seconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String disruption()
+meth public java.lang.String metric()
+meth public java.lang.String source()
+supr java.lang.Record
+hfds disruption,metric,seconds,source
+
+CLSS public final dsqlsim.architecture.Injections
+cons public init()
+innr public final static Conflicts
+innr public final static Refusals
+meth public boolean refuses(long,int)
+meth public dsqlsim.txn.Outcome conflict(long)
+meth public void add(dsqlsim.architecture.Injections$Conflicts)
+meth public void add(dsqlsim.architecture.Injections$Refusals)
+meth public void remove(java.lang.Object)
+supr java.lang.Object
+hfds conflicts,refusals
+
+CLSS public final static dsqlsim.architecture.Injections$Conflicts
+ outer dsqlsim.architecture.Injections
+cons public init(double,dsqlsim.txn.Outcome,long)
+meth public double share()
+meth public dsqlsim.txn.Outcome outcome()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long key()
+supr java.lang.Record
+hfds key,outcome,share
+
+CLSS public final static dsqlsim.architecture.Injections$Refusals
+ outer dsqlsim.architecture.Injections
+cons public init(boolean[],double,long)
+meth public boolean[] endpoints()
+meth public double share()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long key()
+supr java.lang.Record
+hfds endpoints,key,share
+
+CLSS public abstract dsqlsim.architecture.SessionGateway
+cons protected init(dsqlsim.world.World,dsqlsim.architecture.ClientSites)
+fld protected final dsqlsim.world.World world
+intf dsqlsim.architecture.Gateway
+meth protected abstract void ask(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientMessages$ClientRequest,int)
+meth protected final dsqlsim.architecture.ClientSites$ClientSite site(dsqlsim.architecture.Connection)
+meth public final void commit(dsqlsim.architecture.Connection)
+meth public final void rollback(dsqlsim.architecture.Connection)
+meth public final void statement(dsqlsim.architecture.Connection,int)
+meth public void begin(dsqlsim.architecture.Connection)
+meth public void close(dsqlsim.architecture.Connection)
+supr java.lang.Object
+hfds sites
+
+CLSS public final dsqlsim.architecture.Topology
+cons public init(dsqlsim.architecture.Architecture,dsqlsim.world.Geography,int,int)
+meth public boolean multiRegion()
+meth public dsqlsim.architecture.Architecture design()
+meth public dsqlsim.architecture.Topology home()
+meth public dsqlsim.architecture.Topology on(dsqlsim.architecture.Architecture)
+meth public dsqlsim.world.Geography places()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int partitions()
+meth public int shards()
+supr java.lang.Record
+hfds design,partitions,places,shards
+
+CLSS public final dsqlsim.architecture.aurora.Aurora
+intf dsqlsim.architecture.Architecture
+meth public dsqlsim.architecture.Architecture$Family family()
+meth public dsqlsim.architecture.Architecture$RegionSpan span()
+meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
+meth public dsqlsim.architecture.Guarantees guarantees(dsqlsim.architecture.Architecture$Setup)
+meth public java.lang.String name()
+meth public java.lang.String roleWithDisk()
+meth public java.util.List<java.lang.String> roles()
+meth public java.util.Set<java.lang.String> settings()
+meth public static dsqlsim.architecture.aurora.Aurora global()
+meth public static dsqlsim.architecture.aurora.Aurora multiAz()
+supr java.lang.Object
+hfds GLOBAL_ROLES,RESILIENCE,ROLES,global,name
+
+CLSS abstract interface dsqlsim.architecture.aurora.package-info
+
+CLSS public final dsqlsim.architecture.dsql.Dsql
+intf dsqlsim.architecture.Architecture
+meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public dsqlsim.architecture.Architecture$Family family()
+meth public dsqlsim.architecture.Architecture$RegionSpan span()
+meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
+meth public dsqlsim.architecture.Guarantees guarantees(dsqlsim.architecture.Architecture$Setup)
+meth public java.lang.String name()
+meth public java.lang.String roleWithDisk()
+meth public java.util.List<java.lang.String> roles()
+meth public java.util.Set<java.lang.String> settings()
+meth public static dsqlsim.architecture.dsql.Dsql multiRegion()
+meth public static dsqlsim.architecture.dsql.Dsql singleRegion()
+supr java.lang.Object
+hfds multiRegion,name
+
+CLSS abstract interface dsqlsim.architecture.dsql.package-info
+
+CLSS public final dsqlsim.architecture.lww.Lww
+cons public init()
+intf dsqlsim.architecture.Architecture
+meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public dsqlsim.architecture.Architecture$Family family()
+meth public dsqlsim.architecture.Architecture$RegionSpan span()
+meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
+meth public dsqlsim.architecture.Guarantees guarantees(dsqlsim.architecture.Architecture$Setup)
+meth public java.lang.String name()
+meth public java.lang.String roleWithDisk()
+meth public java.util.List<java.lang.String> roles()
+meth public java.util.Set<java.lang.String> settings()
+supr java.lang.Object
+hfds SOURCE
+
+CLSS abstract interface dsqlsim.architecture.lww.package-info
+
+CLSS abstract interface dsqlsim.architecture.package-info
+
+CLSS public final dsqlsim.architecture.selfmanaged.SelfManaged
+cons public init()
+intf dsqlsim.architecture.Architecture
+meth public boolean selfOperated()
+meth public dsqlsim.architecture.Architecture$Family family()
+meth public dsqlsim.architecture.Architecture$RegionSpan span()
+meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
+meth public dsqlsim.architecture.Guarantees guarantees(dsqlsim.architecture.Architecture$Setup)
+meth public java.lang.String name()
+meth public java.lang.String roleWithDisk()
+meth public java.util.List<java.lang.String> roles()
+meth public java.util.Set<java.lang.String> settings()
+supr java.lang.Object
+hfds SOURCE
+
+CLSS abstract interface dsqlsim.architecture.selfmanaged.package-info
+
+CLSS public final dsqlsim.check.Checkers
+cons public init(dsqlsim.measure.DurabilityAudit,dsqlsim.check.Checkers$Limits,boolean)
+innr public final static Limits
+intf dsqlsim.txn.Observer
+meth public java.util.List<dsqlsim.report.SafetyResult> results(java.util.function.Predicate<java.lang.String>)
+meth public static java.util.List<java.lang.String> ids()
+meth public void appended(int,long,long,long,long,int[],long)
+meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
+meth public void broke(java.lang.String,java.lang.String,long,long,long)
+meth public void clockLied(int,long,long)
+meth public void delivered(int,int,long,long,long,int[],long)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finish(long)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void forgetOldRows(java.util.List<dsqlsim.txn.Survivors$Copy>,long)
+meth public void inherited(int,long,long,long,long,int[],long)
+meth public void journal(int,int,int)
+meth public void leads(int,int,long,long)
+meth public void members(long,int,long,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void promised(int,int,long,long)
+meth public void read(java.util.List<dsqlsim.txn.Survivors$Copy>,long)
+meth public void refused(long,int,dsqlsim.txn.Outcome,long,long)
+meth public void released(int,long,long)
+meth public void restored(int,int,long,long)
+meth public void started(dsqlsim.txn.Attempt)
+meth public void stored(int,int,long,long,long)
+supr java.lang.Object
+hfds all,clocks,decisions,deliveries,ends,entries,leaders,promises,refusals,releases,rows,states,storage,transactions,writers
+
+CLSS public final static dsqlsim.check.Checkers$Limits
+ outer dsqlsim.check.Checkers
+cons public init(double,double,double,long,long,long)
+fld public final static dsqlsim.check.Checkers$Limits NONE
+meth public double bytes()
+meth public double rowSize()
+meth public double rows()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long age()
+meth public long conflictWindow()
+meth public long retention()
+supr java.lang.Record
+hfds age,bytes,conflictWindow,retention,rowSize,rows
+
+CLSS abstract interface dsqlsim.check.package-info
+
+CLSS public final dsqlsim.cli.AssumptionsCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds files,impact,metrics,options,prefix,repeat,spec
+hcls AssumptionList,DocumentedAssumption
+
+CLSS public final dsqlsim.cli.CheckCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds files,json,overrides,quiet,spec
+hcls CheckSummary,CheckedFile
+
+CLSS public final dsqlsim.cli.CompareCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds MISSED,REPEAT_MAX,VIOLATED,architectures,argument,asWritten,files,options,repeat,spec
+
+CLSS public final dsqlsim.cli.CompletionCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call()
+supr java.lang.Object
+hfds spec
+
+CLSS public final dsqlsim.cli.DecideCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds MISSED,files,load,options,regions,rpo,rto,save,spec
+
+CLSS public final dsqlsim.cli.DiffCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds REPEAT_MAX,arguments,files,options,repeat,spec,without
+hcls Running
+
+CLSS public final dsqlsim.cli.ExploreCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.scenario.InvalidScenario,java.io.IOException,java.lang.InterruptedException
+meth public void by(dsqlsim.run.Workers)
+supr java.lang.Object
+hfds FOUND,KILL_SEEDS,NOT_DETERMINISTIC,RUNS,SAVE_EVERY,SHORTEST_NANOS,architecture,argument,budget,bug,json,killTable,out,overrides,quiet,runs,seed,spec,threads,time,unshrunk,verify,workers
+hcls ExplorationSummary,FoundViolation
+
+CLSS public final dsqlsim.cli.FaultsCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds json,kind,spec
+hcls DocumentedFault,FaultList
+
+CLSS public final dsqlsim.cli.HistoryCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds BAD_USAGE,OK,UNKNOWN,VIOLATED,file,json,model,quiet,spec
+hcls HistoryVerdicts,Judged
+
+CLSS public final dsqlsim.cli.InitCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario
+supr java.lang.Object
+hfds SCHEMA,file,force,json,name,spec
+hcls CreatedFiles
+
+CLSS public final dsqlsim.cli.LabCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws java.lang.InterruptedException
+supr java.lang.Object
+hfds port,spec
+
+CLSS public final dsqlsim.cli.ListCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario
+supr java.lang.Object
+hfds json,spec
+hcls Bundled,ScenarioList
+
+CLSS public final dsqlsim.cli.Main
+meth public !varargs static int run(dsqlsim.run.Workers,java.lang.String[])
+meth public static void main(java.lang.String[])
+supr java.lang.Object
+hfds BAD_INPUT,COMMANDS,INTERNAL_ERROR,NARROWEST
+hcls Commands
+
+CLSS public final dsqlsim.cli.MetricsCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds json,spec
+hcls DocumentedMetric,MetricList
+
+CLSS public final dsqlsim.cli.RegionsCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds IN_A_LINE,SETTINGS,json,region,spec
+hcls Place,RegionList,RoundTrip
+
+CLSS public final dsqlsim.cli.ReplayCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.scenario.InvalidScenario
+supr java.lang.Object
+hfds VIOLATED,budget,file,overrides,quiet,spec
+
+CLSS public final dsqlsim.cli.RiskCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+meth public void by(dsqlsim.run.Workers)
+supr java.lang.Object
+hfds RUNS_MAX,architectures,argument,html,json,longerThan,markdown,options,runs,spec,workers
+
+CLSS public final dsqlsim.cli.RunCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,files,governing,history,link,noChecks,quiet,ranges,spec,standard,studies,traces,transactions,verbose,verify,without
+
+CLSS public final dsqlsim.cli.SampleCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call()
+supr java.lang.Object
+hfds BAD_USAGE,NANOS,N_MAX,QUANTILES,distribution,json,n,quiet,seed,spec
+hcls Summary
+
+CLSS public final dsqlsim.cli.SchemaCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds SCENARIO,json,kind,spec
+
+CLSS public final dsqlsim.cli.ShowCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario
+supr java.lang.Object
+hfds json,name,spec
+
+CLSS public final dsqlsim.cli.SweepCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds RUNS_MAX,VIOLATED,argument,csv,files,latinHypercube,metrics,options,out,repeat,sobol,spec,studies,vary
+
+CLSS public final dsqlsim.cli.ValidateCommand
+cons public init()
+intf java.util.concurrent.Callable<java.lang.Integer>
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,java.lang.InterruptedException
+supr java.lang.Object
+hfds full,html,ids,json,markdown,merged,quiet,seeds,spec
+hcls Processor
+
+CLSS public final dsqlsim.compare.DecisionFile
+cons public init(java.util.List<java.lang.String>,double,java.lang.String,java.lang.String)
+fld public final static java.lang.String PATH = "decision.yaml"
+meth public double perSecond()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String rpo()
+meth public java.lang.String rto()
+meth public java.lang.String text()
+meth public java.util.List<java.lang.String> regions()
+supr java.lang.Record
+hfds perSecond,regions,rpo,rto
+
+CLSS public final dsqlsim.compare.Decisions
+cons public init(dsqlsim.scenario.Scenario,java.util.List<java.lang.String>)
+meth public dsqlsim.scenario.Scenario scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> notes()
+meth public static dsqlsim.compare.Decisions in(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
+meth public static long outcomeNanos(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
+supr java.lang.Record
+hfds OUTCOME_NANOS,notes,scenario
+
+CLSS public final dsqlsim.compare.DesignComparison
+cons public init(dsqlsim.scenario.Scenario,java.util.List<dsqlsim.compare.Fit>,long,int,boolean,dsqlsim.run.Options)
+meth public dsqlsim.report.Comparison ranged(dsqlsim.report.Comparison,int) throws java.lang.InterruptedException
+meth public dsqlsim.report.Comparison run(dsqlsim.run.Tasks,java.util.function.DoubleConsumer,java.util.function.Consumer<dsqlsim.report.Comparison>) throws java.lang.InterruptedException
+meth public dsqlsim.report.Comparison run(int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public dsqlsim.report.Comparison run(int,java.util.function.DoubleConsumer,java.util.function.Consumer<dsqlsim.report.Comparison>) throws java.lang.InterruptedException
+supr java.lang.Object
+hfds asWritten,fits,longest,options,repeat,scenario,seed
+hcls Guess
+
+CLSS public final dsqlsim.compare.Fit
+cons public init(dsqlsim.architecture.Architecture,dsqlsim.scenario.Scenario,java.util.List<java.lang.String>,java.lang.String)
+meth public boolean fits()
+meth public dsqlsim.architecture.Architecture architecture()
+meth public dsqlsim.compare.Fit assuming(java.lang.String,java.lang.String)
+meth public dsqlsim.scenario.Scenario scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String reason()
+meth public java.util.List<java.lang.String> changes()
+meth public static dsqlsim.compare.Fit of(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
+meth public static java.util.List<dsqlsim.compare.Fit> all(dsqlsim.scenario.Scenario)
+supr java.lang.Record
+hfds architecture,changes,reason,scenario
+
+CLSS public final dsqlsim.compare.ImpactStudy
+cons public init(dsqlsim.scenario.Scenario,long,int,java.util.List<java.lang.String>,dsqlsim.run.Options)
+fld public final static java.util.List<java.lang.String> USUAL
+meth public dsqlsim.report.Impact run(java.lang.String,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+supr java.lang.Object
+hfds RTO,base,metrics,options,repeat,seed
+hcls RangeEnd
+
+CLSS public final dsqlsim.compare.Metrics
+meth public static java.util.Map<java.lang.String,java.lang.String> units(dsqlsim.report.SweepResult)
+meth public static java.util.Optional<java.lang.String> problem(java.lang.String)
+supr java.lang.Object
+
+CLSS public final dsqlsim.compare.RecoveryRanges
+meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,int) throws java.lang.InterruptedException
+supr java.lang.Object
+hfds WORTH_A_RUN
+hcls Extreme
+
+CLSS public final dsqlsim.compare.Regressions
+meth public int compared()
+meth public java.util.List<java.lang.String> found()
+meth public static dsqlsim.compare.Regressions between(dsqlsim.report.RunResult,dsqlsim.report.RunResult,double)
+supr java.lang.Object
+hfds BY_CHANCE,ENOUGH,before,compared,found,now,tolerance
+
+CLSS public final dsqlsim.compare.RunDiff
+innr public final static SeededScenario
+meth public dsqlsim.report.Diff diff()
+meth public dsqlsim.report.RunResult first()
+meth public dsqlsim.report.RunResult second()
+meth public dsqlsim.report.RunResult twin(java.util.List<java.lang.String>)
+meth public static dsqlsim.compare.RunDiff of(dsqlsim.compare.RunDiff$SeededScenario,dsqlsim.compare.RunDiff$SeededScenario,int,dsqlsim.run.Options,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public static dsqlsim.compare.RunDiff ofFiles(java.lang.String,dsqlsim.report.RunResult,java.lang.String,dsqlsim.report.RunResult)
+meth public static dsqlsim.compare.RunDiff ofTwin(dsqlsim.compare.RunDiff$SeededScenario,java.util.List<java.lang.String>,int,dsqlsim.run.Options,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+supr java.lang.Object
+hfds diff,first,second
+hcls ComparedSide,Matching
+
+CLSS public final static dsqlsim.compare.RunDiff$SeededScenario
+ outer dsqlsim.compare.RunDiff
+cons public init(java.lang.String,dsqlsim.scenario.Scenario,long)
+meth public dsqlsim.scenario.Scenario scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String label()
+meth public long seed()
+supr java.lang.Record
+hfds label,scenario,seed
+
+CLSS abstract interface dsqlsim.compare.package-info
+
+CLSS public final dsqlsim.engine.EngineConfig
+cons public init(dsqlsim.ledger.Settings,boolean)
+fld public final double maxConnections
+fld public final dsqlsim.engine.EngineConfig$SqlIsolation isolation
+fld public final dsqlsim.kernel.Distribution connectTime
+fld public final dsqlsim.kernel.Distribution statementTime
+fld public final dsqlsim.kernel.Distribution writeTime
+fld public final int capacity
+fld public final long deadlockTimeout
+fld public final long keepAlive
+fld public final long lockTimeout
+fld public final long retention
+innr public final static !enum SqlIsolation
+meth public static int servers(double)
+supr java.lang.Object
+hfds ENDLESS
+
+CLSS public final static !enum dsqlsim.engine.EngineConfig$SqlIsolation
+ outer dsqlsim.engine.EngineConfig
+fld public final static dsqlsim.engine.EngineConfig$SqlIsolation READ_COMMITTED
+fld public final static dsqlsim.engine.EngineConfig$SqlIsolation REPEATABLE_READ
+fld public final static dsqlsim.engine.EngineConfig$SqlIsolation SERIALIZABLE
+meth public static dsqlsim.engine.EngineConfig$SqlIsolation valueOf(java.lang.String)
+meth public static dsqlsim.engine.EngineConfig$SqlIsolation[] values()
+supr java.lang.Enum<dsqlsim.engine.EngineConfig$SqlIsolation>
+
+CLSS public abstract dsqlsim.engine.Instance
+cons protected init(dsqlsim.world.World,dsqlsim.engine.EngineConfig,java.lang.String,java.lang.String,int,int,int)
+fld protected dsqlsim.txn.RowVersions rows
+fld protected long lastLsn
+fld protected long lastTimestamp
+fld public final dsqlsim.engine.EngineConfig config
+meth protected abstract boolean accepts()
+meth protected abstract boolean writes()
+meth protected abstract int journal()
+meth protected abstract long snapshot(dsqlsim.engine.SqlSession)
+meth protected abstract void append(dsqlsim.engine.Redo)
+meth protected boolean divert(dsqlsim.engine.SqlSession,dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
+meth protected boolean readable(dsqlsim.engine.SqlSession)
+meth protected dsqlsim.kernel.TimerLane keepAlive(dsqlsim.engine.SqlSession)
+meth protected dsqlsim.txn.Outcome refusal(dsqlsim.txn.Attempt)
+meth protected final <%0 extends dsqlsim.world.Node> void send({%%0},dsqlsim.world.Message<{%%0}>)
+meth protected final dsqlsim.engine.Redo log(long,int[],dsqlsim.engine.SqlSession)
+meth protected final dsqlsim.engine.SqlSession accept(dsqlsim.architecture.Connection,dsqlsim.world.Node,dsqlsim.engine.SqlSession)
+meth protected final dsqlsim.kernel.TimerLane lane(long)
+meth protected final java.util.List<dsqlsim.engine.SqlSession> sessions()
+meth protected final long draw(long,long)
+meth protected final void drop(dsqlsim.engine.SqlSession)
+meth protected final void dropAll()
+meth protected final void install(dsqlsim.engine.Redo)
+meth protected final void send(dsqlsim.engine.SqlMessages$SqlReply,dsqlsim.world.Node,long)
+meth protected final void write(dsqlsim.engine.Redo)
+meth protected long nextTimestamp()
+meth protected long silence(dsqlsim.architecture.Connection)
+meth protected void forwardBroke(dsqlsim.engine.SqlSession,dsqlsim.engine.SqlSession)
+meth protected void forwarded(dsqlsim.engine.SqlSession,dsqlsim.engine.SqlMessages$SqlReply)
+meth protected void installed(dsqlsim.engine.Redo)
+meth protected void onCrash()
+meth protected void onRestart()
+meth protected void turnAway(dsqlsim.engine.SqlSession)
+meth public final long now()
+meth public final void drop(double,long,boolean[])
+supr dsqlsim.world.Node
+hfds RETRANSMITTED_AFTER,deadlockLane,forgotten,keepAliveLane,lockLane,locks,processors,sessions
+
+CLSS public final dsqlsim.engine.Redo
+fld public dsqlsim.txn.Version[] versions
+fld public final int[] rows
+fld public final long appendedAt
+fld public final long attempt
+fld public final long lsn
+fld public final long timestamp
+fld public long durableAt
+meth public void orphan()
+supr java.lang.Object
+hfds NOTHING,session
+
+CLSS public final dsqlsim.engine.RowLocks
+cons public init()
+innr public abstract static Locker
+meth public boolean acquire(dsqlsim.engine.RowLocks$Locker,int,boolean)
+meth public boolean deadlocked(dsqlsim.engine.RowLocks$Locker)
+meth public void clear()
+meth public void release(dsqlsim.engine.RowLocks$Locker)
+meth public void withdraw(dsqlsim.engine.RowLocks$Locker)
+supr java.lang.Object
+hfds graph,locks,unused
+hcls RowLock,WaitGraph
+
+CLSS public abstract static dsqlsim.engine.RowLocks$Locker
+ outer dsqlsim.engine.RowLocks
+cons public init()
+meth protected abstract void granted()
+meth public final boolean waitsForLock()
+meth public final int locksHeld()
+supr java.lang.Object
+hfds ahead,behind,count,held,searched,waitingFor,wantsExclusive
+
+CLSS public final dsqlsim.engine.SqlGateway
+cons public init(dsqlsim.world.World,dsqlsim.engine.SqlGateway$Directory,dsqlsim.architecture.Injections)
+innr public abstract interface static Directory
+meth protected void ask(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientMessages$ClientRequest,int)
+meth public void begin(dsqlsim.architecture.Connection)
+meth public void close(dsqlsim.architecture.Connection)
+meth public void connect(dsqlsim.architecture.Connection)
+supr dsqlsim.architecture.SessionGateway
+hfds AT_ONCE,directory,injections
+hcls ClientEnd
+
+CLSS public abstract interface static dsqlsim.engine.SqlGateway$Directory
+ outer dsqlsim.engine.SqlGateway
+meth public abstract dsqlsim.engine.Instance forConnection(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
+meth public abstract dsqlsim.engine.Instance forReading(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
+
+CLSS public final dsqlsim.engine.SqlMessages
+innr public final static SqlReply
+supr java.lang.Object
+hcls ConnectionBroken,ConnectionRefused,NotTaken,SqlConnect,SqlConnected,SqlKinds,SqlOpen,SqlRequest
+
+CLSS public final static dsqlsim.engine.SqlMessages$SqlReply
+ outer dsqlsim.engine.SqlMessages
+meth protected int kind()
+meth protected void deliver()
+meth public boolean ends()
+meth public boolean isBegin()
+meth public dsqlsim.engine.SqlMessages$SqlReply from(dsqlsim.engine.SqlSession)
+meth public static dsqlsim.engine.SqlMessages$SqlReply began(dsqlsim.engine.SqlSession,dsqlsim.txn.Attempt,long)
+meth public static dsqlsim.engine.SqlMessages$SqlReply rejected(dsqlsim.engine.SqlSession,dsqlsim.txn.Attempt,dsqlsim.txn.Outcome)
+meth public static dsqlsim.engine.SqlMessages$SqlReply unknown(dsqlsim.engine.SqlSession,dsqlsim.txn.Attempt)
+supr dsqlsim.architecture.ClientMessages$Answer<dsqlsim.world.Node,dsqlsim.engine.SqlSession>
+
+CLSS public final dsqlsim.engine.SqlSession
+fld public final dsqlsim.architecture.Connection connection
+fld public final dsqlsim.engine.Instance instance
+fld public final dsqlsim.engine.SqlSession origin
+fld public final dsqlsim.world.Node peer
+fld public java.lang.Object attachment
+intf dsqlsim.architecture.ClientMessages$ServerEnd
+meth protected void granted()
+meth public boolean over()
+meth public dsqlsim.architecture.Connection connection()
+meth public dsqlsim.txn.Attempt attempt()
+meth public int turn()
+meth public void ask(dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
+meth public void brokeOff()
+meth public void goOn(int)
+meth public void reject(dsqlsim.txn.Outcome)
+supr dsqlsim.engine.RowLocks$Locker
+hfds REFUSED_AFTER,attempt,committing,config,dead,execute,holds,index,keepAlive,lockWait,plan,snapshot,start,statement,turn
+hcls Execute,IdleCheck,SessionEvent
+
+CLSS abstract interface dsqlsim.engine.package-info
+
+CLSS public final !enum dsqlsim.explore.Budget
+fld public final static dsqlsim.explore.Budget ANY
+fld public final static dsqlsim.explore.Budget LIES
+fld public final static dsqlsim.explore.Budget SURVIVABLE
+meth public java.lang.String label()
+meth public static dsqlsim.explore.Budget valueOf(java.lang.String)
+meth public static dsqlsim.explore.Budget[] values()
+meth public static java.util.Optional<dsqlsim.explore.Budget> of(java.lang.String)
+supr java.lang.Enum<dsqlsim.explore.Budget>
+
+CLSS public final dsqlsim.explore.Exploration
+cons public init(dsqlsim.explore.Request,dsqlsim.explore.Totals,java.util.function.Consumer<dsqlsim.explore.Totals>)
+meth public dsqlsim.explore.Exploration by(dsqlsim.run.Workers)
+meth public dsqlsim.explore.Totals run() throws java.lang.InterruptedException
+meth public static java.lang.String drawn(long,int,dsqlsim.explore.Budget)
+supr java.lang.Object
+hfds TOGETHER,dice,early,endNanos,failure,last,next,progress,request,totals,workers
+
+CLSS public final dsqlsim.explore.ExploreReport
+cons public init(dsqlsim.explore.Request,dsqlsim.explore.Totals)
+meth public java.util.List<java.lang.String> lines()
+meth public java.util.Map<java.lang.String,java.util.Map<java.lang.String,java.lang.Long>> coverage()
+supr java.lang.Object
+hfds INTERESTING,request,rows,totals
+hcls PossibleRows
+
+CLSS public final dsqlsim.explore.KillTable
+cons public init(java.nio.file.Path,java.nio.file.Path,long,int,int,int)
+meth public void write(java.util.function.Consumer<java.lang.String>) throws java.io.IOException,java.lang.InterruptedException
+supr java.lang.Object
+hfds HEAD,file,firstSeed,runs,scenarios,seeds,threads
+hcls Example
+
+CLSS public final dsqlsim.explore.Request
+cons public init(long,int,long,dsqlsim.explore.Budget,dsqlsim.ledger.PlantedBug,dsqlsim.scenario.Scenario,java.lang.String,boolean,boolean,int)
+meth public boolean untilFound()
+meth public boolean verify()
+meth public dsqlsim.explore.Budget budget()
+meth public dsqlsim.ledger.PlantedBug bug()
+meth public dsqlsim.scenario.Scenario base()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int runs()
+meth public int threads()
+meth public java.lang.String architecture()
+meth public long nanos()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,base,budget,bug,nanos,runs,seed,threads,untilFound,verify
+
+CLSS public final dsqlsim.explore.StateFile
+cons public init(java.nio.file.Path,dsqlsim.explore.Request)
+meth public dsqlsim.explore.Totals read() throws java.io.IOException
+meth public void write(dsqlsim.explore.Totals) throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds MAPPER,path,request
+hcls SavedExploration
+
+CLSS public final dsqlsim.explore.Totals
+cons public init()
+innr public final static Finding
+meth public double bound()
+meth public int runs()
+meth public int violated()
+meth public java.util.List<dsqlsim.explore.Totals$Finding> findings()
+meth public java.util.Map<java.lang.String,java.lang.Integer> kinds()
+meth public java.util.Map<java.lang.String,java.lang.Long> events()
+meth public java.util.Map<java.lang.String,java.util.Map<java.lang.String,java.lang.Long>> states()
+meth public java.util.Map<java.lang.String,long[]> cells()
+meth public long fired()
+supr java.lang.Object
+hfds coverage,events,findings,fired,kinds,runs,violated
+hcls ExploredRun
+
+CLSS public final static dsqlsim.explore.Totals$Finding
+ outer dsqlsim.explore.Totals
+cons public init(int,java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int number()
+meth public java.lang.String anomaly()
+meth public java.lang.String check()
+meth public java.lang.String text()
+meth public java.util.List<java.lang.String> evidence()
+supr java.lang.Record
+hfds anomaly,check,evidence,number,text
+
+CLSS public final dsqlsim.explore.ViolationFile
+meth public static void write(java.nio.file.Path,dsqlsim.explore.Totals$Finding,dsqlsim.explore.Request,boolean) throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+
+CLSS public final dsqlsim.explore.ViolationStory
+meth public boolean quorumLost()
+meth public boolean violated()
+meth public java.util.List<java.lang.String> checks()
+meth public java.util.List<java.lang.String> excerpt()
+meth public java.util.List<java.lang.String> sentences()
+meth public static dsqlsim.explore.ViolationStory of(dsqlsim.scenario.Scenario,dsqlsim.explore.Budget)
+supr java.lang.Object
+hfds ATTEMPT,NAMED_MAX,budget,names,quorumLost,recorded,scenario,violations
+hcls SpaceTime,StoryRecorder
+
+CLSS abstract interface dsqlsim.explore.package-info
+
+CLSS public abstract interface dsqlsim.fault.Action
+innr public abstract interface static Healing
+innr public final static InjectionStep
+meth public abstract dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public abstract dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public java.lang.String describe()
+meth public java.lang.String workload()
+meth public java.util.List<dsqlsim.fault.Action$InjectionStep> steps(dsqlsim.architecture.Topology,dsqlsim.ledger.Settings,long,long)
+meth public java.util.List<dsqlsim.fault.Target> targets()
+
+CLSS public abstract interface static dsqlsim.fault.Action$Healing
+ outer dsqlsim.fault.Action
+ anno 0 java.lang.FunctionalInterface()
+fld public final static dsqlsim.fault.Action$Healing NOTHING
+meth public abstract void heal()
+
+CLSS public final static dsqlsim.fault.Action$InjectionStep
+ outer dsqlsim.fault.Action
+cons public init(long,long,dsqlsim.fault.Action)
+meth public dsqlsim.fault.Action action()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long afterNanos()
+meth public long lastsNanos()
+supr java.lang.Record
+hfds action,afterNanos,lastsNanos
+
+CLSS public final dsqlsim.fault.ClockFault
+cons public init(java.util.List<dsqlsim.fault.Target>,dsqlsim.fault.ClockFault$ClockTrouble)
+innr public abstract interface static ClockTrouble
+innr public final static ClockStep
+innr public final static Disrupt
+innr public final static Drift
+innr public final static Lie
+innr public final static LoseSync
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.ClockFault$ClockTrouble wrong()
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,targets,wrong
+
+CLSS public final static dsqlsim.fault.ClockFault$ClockStep
+ outer dsqlsim.fault.ClockFault
+cons public init(long)
+intf dsqlsim.fault.ClockFault$ClockTrouble
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public long nanos()
+supr java.lang.Record
+hfds nanos
+
+CLSS public abstract interface static dsqlsim.fault.ClockFault$ClockTrouble
+ outer dsqlsim.fault.ClockFault
+meth public abstract java.lang.String describe()
+
+CLSS public final static dsqlsim.fault.ClockFault$Disrupt
+ outer dsqlsim.fault.ClockFault
+cons public init()
+intf dsqlsim.fault.ClockFault$ClockTrouble
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+supr java.lang.Record
+
+CLSS public final static dsqlsim.fault.ClockFault$Drift
+ outer dsqlsim.fault.ClockFault
+cons public init(double)
+intf dsqlsim.fault.ClockFault$ClockTrouble
+meth public double ppm()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+supr java.lang.Record
+hfds ppm
+
+CLSS public final static dsqlsim.fault.ClockFault$Lie
+ outer dsqlsim.fault.ClockFault
+cons public init(long)
+intf dsqlsim.fault.ClockFault$ClockTrouble
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public long nanos()
+supr java.lang.Record
+hfds nanos
+
+CLSS public final static dsqlsim.fault.ClockFault$LoseSync
+ outer dsqlsim.fault.ClockFault
+cons public init()
+intf dsqlsim.fault.ClockFault$ClockTrouble
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+supr java.lang.Record
+
+CLSS public final dsqlsim.fault.Conflict
+cons public init(double,dsqlsim.txn.Outcome)
+intf dsqlsim.fault.Action
+meth public double share()
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.txn.Outcome outcome()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+supr java.lang.Record
+hfds KIND,outcome,share
+
+CLSS public final dsqlsim.fault.ConnectionFailure
+cons public init(java.util.List<dsqlsim.fault.Target>,double,java.lang.String)
+intf dsqlsim.fault.Action
+meth public double share()
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.lang.String mode()
+meth public java.util.List<dsqlsim.fault.Target> endpoints()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,endpoints,mode,share
+
+CLSS public final dsqlsim.fault.Crash
+cons public init(java.util.List<dsqlsim.fault.Target>)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,targets
+
+CLSS public final dsqlsim.fault.DiskFault
+cons public init(java.util.List<dsqlsim.fault.Target>,dsqlsim.fault.DiskFault$DiskTrouble,double)
+innr public final static !enum DiskTrouble
+intf dsqlsim.fault.Action
+meth public double factor()
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.DiskFault$DiskTrouble wrong()
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,factor,targets,wrong
+hcls Way
+
+CLSS public final static !enum dsqlsim.fault.DiskFault$DiskTrouble
+ outer dsqlsim.fault.DiskFault
+fld public final static dsqlsim.fault.DiskFault$DiskTrouble LOSE
+fld public final static dsqlsim.fault.DiskFault$DiskTrouble SLOW
+fld public final static dsqlsim.fault.DiskFault$DiskTrouble STALL
+meth public static dsqlsim.fault.DiskFault$DiskTrouble valueOf(java.lang.String)
+meth public static dsqlsim.fault.DiskFault$DiskTrouble[] values()
+supr java.lang.Enum<dsqlsim.fault.DiskFault$DiskTrouble>
+
+CLSS public final !enum dsqlsim.fault.Disruption
+fld public final static dsqlsim.fault.Disruption APPLICATION
+fld public final static dsqlsim.fault.Disruption INFRASTRUCTURE
+fld public final static dsqlsim.fault.Disruption REGION
+fld public final static dsqlsim.fault.Disruption ZONE
+meth public java.lang.String label()
+meth public static dsqlsim.fault.Disruption valueOf(java.lang.String)
+meth public static dsqlsim.fault.Disruption[] values()
+supr java.lang.Enum<dsqlsim.fault.Disruption>
+
+CLSS public final dsqlsim.fault.Dns
+cons public init(java.lang.String,java.util.List<dsqlsim.fault.Target>)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.lang.String what()
+meth public java.util.List<dsqlsim.fault.Target> endpoints()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds EMPTY,KIND,WHATS,endpoints,what
+
+CLSS public final dsqlsim.fault.Fault
+cons public init(java.lang.String,java.lang.String,long,long,long,int,dsqlsim.fault.Disruption,dsqlsim.fault.Action,int)
+fld public final static long LASTS = -1
+meth public boolean lasts()
+meth public dsqlsim.fault.Action action()
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.Fault moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int count()
+meth public int line()
+meth public java.lang.String id()
+meth public java.lang.String kind()
+meth public long atNanos()
+meth public long everyNanos()
+meth public long forNanos()
+supr java.lang.Record
+hfds action,atNanos,count,disruption,everyNanos,forNanos,id,kind,line
+
+CLSS public final dsqlsim.fault.FaultKind
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.Map<dsqlsim.architecture.Architecture$Family,dsqlsim.fault.FaultKind$Meaning>,java.util.function.BiFunction<dsqlsim.yaml.Cursor,dsqlsim.fault.Targets$FaultScope,dsqlsim.fault.Action>)
+innr public final static Meaning
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String example()
+meth public java.lang.String meaningFor(dsqlsim.architecture.Architecture)
+meth public java.lang.String name()
+meth public java.lang.String summary()
+meth public java.util.Map<dsqlsim.architecture.Architecture$Family,dsqlsim.fault.FaultKind$Meaning> meanings()
+meth public java.util.function.BiFunction<dsqlsim.yaml.Cursor,dsqlsim.fault.Targets$FaultScope,dsqlsim.fault.Action> parser()
+supr java.lang.Record
+hfds example,meanings,name,parser,summary
+
+CLSS public final static dsqlsim.fault.FaultKind$Meaning
+ outer dsqlsim.fault.FaultKind
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String oneRegion()
+meth public java.lang.String several()
+supr java.lang.Record
+hfds oneRegion,several
+
+CLSS public final dsqlsim.fault.FaultSchedule
+innr public final static Occurrence
+meth public static java.util.List<dsqlsim.fault.FaultSchedule$Occurrence> of(java.util.List<dsqlsim.fault.Fault>,dsqlsim.architecture.Topology,dsqlsim.ledger.Settings,long,long)
+supr java.lang.Object
+
+CLSS public final static dsqlsim.fault.FaultSchedule$Occurrence
+ outer dsqlsim.fault.FaultSchedule
+fld public final dsqlsim.fault.Action action
+fld public final int fault
+fld public final long at
+fld public final long until
+fld public final static long NEVER = 9223372036854775807
+meth public void begin(dsqlsim.fault.RunningSystem)
+meth public void end()
+supr java.lang.Object
+hfds healing
+
+CLSS public final dsqlsim.fault.Faults
+meth public static java.util.Collection<dsqlsim.fault.FaultKind> all()
+meth public static java.util.Optional<dsqlsim.fault.FaultKind> find(java.lang.String)
+supr java.lang.Object
+hfds ALL
+
+CLSS public final dsqlsim.fault.HotKeys
+cons public init(java.lang.String,double,int)
+intf dsqlsim.fault.Action
+meth public double share()
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int keys()
+meth public java.lang.String describe()
+meth public java.lang.String workload()
+supr java.lang.Record
+hfds KIND,keys,share,workload
+
+CLSS public final dsqlsim.fault.Impair
+cons public init(java.util.List<dsqlsim.fault.Target>,java.util.List<dsqlsim.fault.Target>,dsqlsim.fault.Impair$Impairment)
+innr public final static Impairment
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.Impair$Impairment impairment()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.List<dsqlsim.fault.Target> other()
+meth public java.util.List<dsqlsim.fault.Target> side()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,impairment,other,side
+
+CLSS public final static dsqlsim.fault.Impair$Impairment
+ outer dsqlsim.fault.Impair
+cons public init(dsqlsim.kernel.Distribution,dsqlsim.kernel.Distribution,double,double,double,boolean,boolean)
+meth public boolean clients()
+meth public boolean datagrams()
+meth public double duplicate()
+meth public double loss()
+meth public double share()
+meth public dsqlsim.kernel.Distribution delay()
+meth public dsqlsim.kernel.Distribution jitter()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds clients,datagrams,delay,duplicate,jitter,loss,share
+
+CLSS public final dsqlsim.fault.Load
+cons public init(java.lang.String,double)
+intf dsqlsim.fault.Action
+meth public double factor()
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.lang.String workload()
+supr java.lang.Record
+hfds KIND,factor,workload
+
+CLSS public final dsqlsim.fault.Operate
+cons public init(java.lang.String,dsqlsim.fault.Target,long)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.Target to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String what()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+meth public long decisionNanos()
+supr java.lang.Record
+hfds FAILOVER,SWITCHOVER,decisionNanos,to,what
+
+CLSS public final dsqlsim.fault.Outage
+cons public init(java.util.List<dsqlsim.fault.Target>)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds REGION,ZONE,targets
+
+CLSS public final dsqlsim.fault.Partition
+cons public init(java.util.List<dsqlsim.fault.Target>,java.util.List<dsqlsim.fault.Target>,dsqlsim.fault.Partition$Direction,boolean)
+innr public final static !enum Direction
+intf dsqlsim.fault.Action
+meth public boolean clients()
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.Partition$Direction direction()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.List<dsqlsim.fault.Target> other()
+meth public java.util.List<dsqlsim.fault.Target> side()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,clients,direction,other,side
+hcls Sides
+
+CLSS public final static !enum dsqlsim.fault.Partition$Direction
+ outer dsqlsim.fault.Partition
+fld public final static dsqlsim.fault.Partition$Direction BOTH
+fld public final static dsqlsim.fault.Partition$Direction INBOUND
+fld public final static dsqlsim.fault.Partition$Direction OUTBOUND
+meth public java.lang.String label()
+meth public static dsqlsim.fault.Partition$Direction valueOf(java.lang.String)
+meth public static dsqlsim.fault.Partition$Direction[] values()
+supr java.lang.Enum<dsqlsim.fault.Partition$Direction>
+
+CLSS public final dsqlsim.fault.Pause
+cons public init(java.util.List<dsqlsim.fault.Target>)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,targets
+
+CLSS public final dsqlsim.fault.RandomFaults
+cons public init(java.util.List<java.lang.String>,java.util.List<dsqlsim.fault.Target>,long,long,boolean,long)
+intf dsqlsim.fault.Action
+meth public boolean survivable()
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.fault.Action$InjectionStep> steps(dsqlsim.architecture.Topology,dsqlsim.ledger.Settings,long,long)
+meth public java.util.List<dsqlsim.fault.Target> targets()
+meth public java.util.List<dsqlsim.fault.Target> units()
+meth public java.util.List<java.lang.String> kinds()
+meth public long mtbfNanos()
+meth public long mttrNanos()
+meth public long settleNanos()
+supr java.lang.Record
+hfds COUNT_MAX,KIND,SECOND,kinds,mtbfNanos,mttrNanos,settleNanos,survivable,units
+hcls RandomKinds
+
+CLSS public final dsqlsim.fault.Roles
+fld public final static java.lang.String ADJUDICATOR = "adjudicator"
+fld public final static java.lang.String ADJUDICATOR_LEADER = "adjudicator-leader"
+fld public final static java.lang.String CROSSBAR = "crossbar"
+fld public final static java.lang.String JOURNAL = "journal"
+fld public final static java.lang.String QUERY_PROCESSOR = "query-processor"
+fld public final static java.lang.String STORAGE = "storage"
+fld public final static java.util.List<java.lang.String> AROUND
+meth public static java.util.List<java.lang.String> known(dsqlsim.architecture.Architecture)
+supr java.lang.Object
+
+CLSS public final dsqlsim.fault.RollingRestart
+cons public init(dsqlsim.fault.Target,int,long,long)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.Target target()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int nodes()
+meth public java.util.List<dsqlsim.fault.Action$InjectionStep> steps(dsqlsim.architecture.Topology,dsqlsim.ledger.Settings,long,long)
+meth public java.util.List<dsqlsim.fault.Target> targets()
+meth public long downNanos()
+meth public long gapNanos()
+supr java.lang.Record
+hfds KIND,downNanos,gapNanos,nodes,target
+
+CLSS public final dsqlsim.fault.RunningSystem
+cons public init(dsqlsim.world.World,dsqlsim.architecture.Deployment,dsqlsim.workload.Clients,dsqlsim.fault.RunningSystem$Orders,java.util.function.BiFunction<java.lang.String,java.util.List<dsqlsim.fault.Target>,java.lang.Runnable>)
+innr public abstract interface static Orders
+meth public boolean aimed()
+meth public boolean hit()
+meth public void beginOf(java.lang.String,long,long)
+supr java.lang.Object
+hfds aimed,clients,deployment,draws,endsAt,hit,key,names,orders,power,world
+
+CLSS public abstract interface static dsqlsim.fault.RunningSystem$Orders
+ outer dsqlsim.fault.RunningSystem
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract void give(long,java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
+
+CLSS public final dsqlsim.fault.Slow
+cons public init(java.util.List<dsqlsim.fault.Target>,double)
+intf dsqlsim.fault.Action
+meth public double factor()
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+supr java.lang.Record
+hfds KIND,factor,targets
+
+CLSS public final dsqlsim.fault.Target
+cons public init(java.lang.String,java.lang.String,java.lang.String,int,int,double)
+meth public boolean contains(dsqlsim.world.Node,dsqlsim.world.Geography)
+meth public boolean isPlace()
+meth public double share()
+meth public dsqlsim.fault.Target in(java.lang.String,java.lang.String)
+meth public dsqlsim.fault.Target ofShard(int)
+meth public dsqlsim.fault.Target picking(int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int pick()
+meth public int shard()
+meth public java.lang.String region()
+meth public java.lang.String role()
+meth public java.lang.String toString()
+meth public java.lang.String zone()
+meth public static dsqlsim.fault.Target region(java.lang.String)
+meth public static dsqlsim.fault.Target role(java.lang.String)
+meth public static dsqlsim.fault.Target zone(java.lang.String,java.lang.String)
+supr java.lang.Record
+hfds pick,region,role,shard,share,zone
+
+CLSS public final dsqlsim.fault.Targets
+innr public final static FaultScope
+meth public static dsqlsim.fault.Target place(dsqlsim.yaml.Cursor,dsqlsim.fault.Targets$FaultScope)
+meth public static java.util.List<dsqlsim.fault.Target> parse(dsqlsim.yaml.Cursor,dsqlsim.fault.Targets$FaultScope)
+supr java.lang.Object
+hcls Nodes,Workloads
+
+CLSS public final static dsqlsim.fault.Targets$FaultScope
+ outer dsqlsim.fault.Targets
+cons public init(dsqlsim.architecture.Topology,java.util.List<java.lang.String>)
+meth public dsqlsim.architecture.Topology topology()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> workloads()
+supr java.lang.Record
+hfds topology,workloads
+
+CLSS abstract interface dsqlsim.fault.package-info
+
+CLSS public final dsqlsim.history.Histories
+meth public static java.util.List<dsqlsim.history.History> read(java.lang.String,java.lang.String) throws dsqlsim.history.History$MalformedHistoryException
+supr java.lang.Object
+hcls JsonHistories
+
+CLSS public final dsqlsim.history.History
+cons public init(java.lang.String,java.util.Map<java.lang.String,java.lang.String>,java.util.List<dsqlsim.history.History$Txn>)
+innr public final static MalformedHistoryException
+innr public final static Op
+innr public final static Txn
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<dsqlsim.history.History$Txn> txns()
+meth public java.util.Map<java.lang.String,java.lang.String> init()
+supr java.lang.Record
+hfds init,name,txns
+
+CLSS public final static dsqlsim.history.History$MalformedHistoryException
+ outer dsqlsim.history.History
+supr java.lang.Exception
+hfds serialVersionUID
+
+CLSS public final static dsqlsim.history.History$Op
+ outer dsqlsim.history.History
+cons public init(dsqlsim.history.History$Op$OperationKind,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
+innr public final static !enum OperationKind
+meth public dsqlsim.history.History$Op$OperationKind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String key()
+meth public java.lang.String value()
+meth public java.util.List<java.lang.String> list()
+supr java.lang.Record
+hfds key,kind,list,value
+
+CLSS public final static !enum dsqlsim.history.History$Op$OperationKind
+ outer dsqlsim.history.History$Op
+fld public final static dsqlsim.history.History$Op$OperationKind APPEND
+fld public final static dsqlsim.history.History$Op$OperationKind READ
+fld public final static dsqlsim.history.History$Op$OperationKind WRITE
+meth public static dsqlsim.history.History$Op$OperationKind valueOf(java.lang.String)
+meth public static dsqlsim.history.History$Op$OperationKind[] values()
+supr java.lang.Enum<dsqlsim.history.History$Op$OperationKind>
+
+CLSS public final static dsqlsim.history.History$Txn
+ outer dsqlsim.history.History
+cons public init(java.lang.String,java.lang.String,double,double,dsqlsim.history.History$Txn$TransactionStatus,java.util.List<dsqlsim.history.History$Op>)
+cons public init(java.lang.String,java.lang.String,double,double,dsqlsim.history.History$Txn$TransactionStatus,java.util.List<dsqlsim.history.History$Op>,double,double,dsqlsim.history.History$Txn$Origin,boolean)
+innr public final static !enum TransactionStatus
+innr public final static Origin
+meth public boolean lost()
+meth public double commit()
+meth public double committedAt()
+meth public double snapshotAt()
+meth public double start()
+meth public dsqlsim.history.History$Txn$Origin origin()
+meth public dsqlsim.history.History$Txn$TransactionStatus status()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String id()
+meth public java.lang.String session()
+meth public java.util.List<dsqlsim.history.History$Op> ops()
+supr java.lang.Record
+hfds commit,committedAt,id,lost,ops,origin,session,snapshotAt,start,status
+
+CLSS public final static dsqlsim.history.History$Txn$Origin
+ outer dsqlsim.history.History$Txn
+cons public init(java.lang.String,java.lang.String,java.lang.String,double)
+meth public double offered()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String kind()
+meth public java.lang.String region()
+meth public java.lang.String transaction()
+supr java.lang.Record
+hfds kind,offered,region,transaction
+
+CLSS public final static !enum dsqlsim.history.History$Txn$TransactionStatus
+ outer dsqlsim.history.History$Txn
+fld public final static dsqlsim.history.History$Txn$TransactionStatus ABORTED
+fld public final static dsqlsim.history.History$Txn$TransactionStatus COMMITTED
+fld public final static dsqlsim.history.History$Txn$TransactionStatus UNKNOWN
+meth public static dsqlsim.history.History$Txn$TransactionStatus valueOf(java.lang.String)
+meth public static dsqlsim.history.History$Txn$TransactionStatus[] values()
+supr java.lang.Enum<dsqlsim.history.History$Txn$TransactionStatus>
+
+CLSS public final dsqlsim.history.HistoryChecker
+innr public final static Judgement
+meth public static dsqlsim.history.HistoryChecker$Judgement check(dsqlsim.history.History,dsqlsim.history.Model)
+supr java.lang.Object
+
+CLSS public final static dsqlsim.history.HistoryChecker$Judgement
+ outer dsqlsim.history.HistoryChecker
+cons public init(dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict,java.lang.String,java.util.List<java.lang.String>)
+innr public final static !enum HistoryVerdict
+meth public dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String anomaly()
+meth public java.util.List<java.lang.String> cycle()
+supr java.lang.Record
+hfds FINE,anomaly,cycle,verdict
+
+CLSS public final static !enum dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict
+ outer dsqlsim.history.HistoryChecker$Judgement
+fld public final static dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict OK
+fld public final static dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict UNKNOWN
+fld public final static dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict VIOLATED
+meth public static dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict valueOf(java.lang.String)
+meth public static dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict[] values()
+supr java.lang.Enum<dsqlsim.history.HistoryChecker$Judgement$HistoryVerdict>
+
+CLSS public final dsqlsim.history.HistoryWriter
+meth public static java.lang.String edn(dsqlsim.history.History)
+meth public static java.lang.String json(dsqlsim.history.History)
+supr java.lang.Object
+hcls TransactionEvent
+
+CLSS public final !enum dsqlsim.history.Model
+fld public final static dsqlsim.history.Model ANSI_SI
+fld public final static dsqlsim.history.Model EXACT_TIMESTAMPS
+fld public final static dsqlsim.history.Model SERIALIZABLE
+fld public final static dsqlsim.history.Model SESSION_SI
+fld public final static dsqlsim.history.Model SNAPSHOT_ISOLATION
+fld public final static dsqlsim.history.Model STRICT_SERIALIZABLE
+fld public final static dsqlsim.history.Model STRONG_SI
+meth public java.lang.String label()
+meth public static dsqlsim.history.Model valueOf(java.lang.String)
+meth public static dsqlsim.history.Model[] values()
+meth public static java.util.List<java.lang.String> labels()
+meth public static java.util.Optional<dsqlsim.history.Model> find(java.lang.String)
+supr java.lang.Enum<dsqlsim.history.Model>
+hfds needsTime,serial
+
+CLSS abstract interface dsqlsim.history.package-info
+
+CLSS public final dsqlsim.json.JsonArray
+cons public init()
+cons public init(java.util.Collection<?>)
+meth public !varargs static dsqlsim.json.JsonArray of(java.lang.Object[])
+meth public dsqlsim.json.JsonObject addObject()
+meth public java.lang.String toString()
+supr java.util.ArrayList<java.lang.Object>
+hfds serialVersionUID
+
+CLSS public final dsqlsim.json.JsonObject
+cons public init()
+meth public dsqlsim.json.JsonArray array(java.lang.String)
+meth public dsqlsim.json.JsonObject object(java.lang.String)
+meth public dsqlsim.json.JsonObject with(java.lang.String,java.lang.Object)
+meth public java.lang.String toString()
+supr java.util.LinkedHashMap<java.lang.String,java.lang.Object>
+hfds serialVersionUID
+
+CLSS abstract interface dsqlsim.json.package-info
+
+CLSS public abstract dsqlsim.kernel.Distribution
+cons public init()
+fld public final static dsqlsim.kernel.Distribution ZERO
+fld public final static long MAX_NANOS = 1152921504606846976
+meth public abstract double cdf(double)
+meth public abstract double mean()
+meth public abstract dsqlsim.kernel.Distribution scaled(double)
+meth public abstract java.lang.String toString()
+meth public abstract long sample(long)
+meth public boolean isConstant()
+meth public boolean isZero()
+meth public dsqlsim.kernel.Distribution plus(double)
+meth public long median()
+meth public long quantile(double)
+meth public static dsqlsim.kernel.Distribution absNormal(double,double)
+meth public static dsqlsim.kernel.Distribution constant(double)
+meth public static dsqlsim.kernel.Distribution constant(long)
+meth public static dsqlsim.kernel.Distribution exponential(double)
+meth public static dsqlsim.kernel.Distribution lognormal(double,double)
+meth public static dsqlsim.kernel.Distribution lognormalByMean(double,double)
+meth public static dsqlsim.kernel.Distribution mix(java.util.List<java.lang.Double>,java.util.List<dsqlsim.kernel.Distribution>)
+meth public static dsqlsim.kernel.Distribution pareto(double,double)
+meth public static dsqlsim.kernel.Distribution uniform(double,double)
+meth public static dsqlsim.kernel.Distribution weibull(double,double)
+supr java.lang.Object
+hfds median
+hcls Constant,Mix,Shifted,Uniform
+
+CLSS public final dsqlsim.kernel.DistributionParser
+innr public final static MalformedDistribution
+meth public static dsqlsim.kernel.Distribution parse(java.lang.String)
+meth public static dsqlsim.kernel.Distribution parseUnitless(java.lang.String)
+supr java.lang.Object
+hfds A_DURATION,A_LAW,A_NAME,DEPTH_MAX,SECOND,depth,scanner,unitless
+hcls Scanner
+
+CLSS public final static dsqlsim.kernel.DistributionParser$MalformedDistribution
+ outer dsqlsim.kernel.DistributionParser
+meth public int offset()
+supr java.lang.IllegalArgumentException
+hfds offset,serialVersionUID
+
+CLSS public final dsqlsim.kernel.Divisor
+cons public init(int)
+meth public int quotient(int)
+meth public int remainder(int)
+supr java.lang.Object
+hfds inverse,shift,value
+
+CLSS public final dsqlsim.kernel.Draws
+cons public init(dsqlsim.kernel.Distribution,int,long)
+meth public double distance()
+meth public double lag1()
+meth public double mean()
+meth public double variance()
+meth public long max()
+meth public long min()
+meth public long quantile(double)
+supr java.lang.Object
+hfds lag1,law,mean,sorted,variance
+
+CLSS public final dsqlsim.kernel.Durations
+meth public static double unit(java.lang.String)
+meth public static java.lang.String format(double)
+supr java.lang.Object
+hfds NANOS,SECOND,UNITS
+
+CLSS public abstract dsqlsim.kernel.Event
+cons public init()
+innr public final static Deferred
+meth protected abstract int kind()
+meth protected abstract void fire()
+meth protected boolean routine()
+meth protected int node()
+meth public final boolean pending()
+supr java.lang.Object
+hfds next,place,previous,rank,slot,time
+hcls WaitingEvents
+
+CLSS public final static dsqlsim.kernel.Event$Deferred
+ outer dsqlsim.kernel.Event
+cons public init(int,java.lang.Runnable)
+meth protected int kind()
+meth protected void fire()
+supr dsqlsim.kernel.Event
+hfds action,kind
+
+CLSS public final dsqlsim.kernel.ExpiringMap
+cons public init(long)
+meth public long get(long)
+meth public long size()
+meth public void put(long,long,long)
+supr java.lang.Object
+hfds LATEST,SEARCHES,SERIES,SERIES_BIT,earlier,generationFrom,generationSince,highest,latest,latestFrom,pairs,searched,sortedInBefore,span
+
+CLSS public final dsqlsim.kernel.Invariant
+meth public static void check(boolean,java.lang.String)
+meth public static void check(boolean,java.lang.String,long)
+supr java.lang.Object
+
+CLSS public final dsqlsim.kernel.LongMap
+cons public init()
+fld public final static long ABSENT = -9223372036854775808
+meth public boolean contains(long)
+meth public int size()
+meth public long get(long)
+meth public long remove(long)
+meth public void clear()
+meth public void put(long,long)
+supr java.lang.Object
+hfds cells,size
+
+CLSS public final dsqlsim.kernel.LongObjectMap<%0 extends java.lang.Object>
+cons public init()
+meth public dsqlsim.kernel.LongObjectMap<{dsqlsim.kernel.LongObjectMap%0}> copy()
+meth public int size()
+meth public void clear()
+meth public void put(long,{dsqlsim.kernel.LongObjectMap%0})
+meth public void remove(long)
+meth public {dsqlsim.kernel.LongObjectMap%0} get(long)
+supr java.lang.Object
+hfds keys,size,values
+
+CLSS public final dsqlsim.kernel.LongQueue
+cons public init()
+meth public boolean isEmpty()
+meth public dsqlsim.kernel.LongQueue copy()
+meth public long end()
+meth public long first()
+meth public long get(long)
+meth public void add(long)
+meth public void dropFirst(int)
+meth public void dropLast(int)
+supr java.lang.Object
+hfds PAGE,PAGE_BITS,end,first,pages,spare
+
+CLSS public final dsqlsim.kernel.Randomness
+meth public static double uniform(long)
+meth public static long below(long,long)
+meth public static long key(long,java.lang.String)
+meth public static long key(long,long)
+meth public static long mix(long)
+supr java.lang.Object
+hfds GOLDEN
+
+CLSS public final dsqlsim.kernel.Recycler<%0 extends dsqlsim.kernel.Event>
+cons public init(java.util.function.Supplier<{dsqlsim.kernel.Recycler%0}>)
+meth public void giveBack({dsqlsim.kernel.Recycler%0})
+meth public {dsqlsim.kernel.Recycler%0} take()
+supr java.lang.Object
+hfds maker,spare
+
+CLSS public final dsqlsim.kernel.RowTable
+cons public init(int)
+fld public final static int NOWHERE = -1
+meth public dsqlsim.kernel.RowTable copy()
+meth public int find(int)
+meth public int next(int)
+meth public int reach(int)
+meth public long at(int)
+meth public long at(int,int)
+meth public long get(int)
+meth public void forget(int,long)
+meth public void remove(int)
+meth public void set(int,int,long)
+meth public void set(int,long)
+supr java.lang.Object
+hfds DENSE_FROM,DENSE_MAX,GROUP_BITS,KEY,LISTED,NUMBER,PAGE,PAGE_BITS,UNUSED,dense,denseRows,listed,page,pageCount,pages,width
+
+CLSS public final dsqlsim.kernel.Simulation
+cons public init(long)
+fld public final static long LAST_NANOS = 4611686018427387904
+innr public abstract interface static EventListener
+innr public final static SimulationFailure
+meth public boolean mayRunAhead(long)
+meth public long ahead(long,dsqlsim.kernel.Event)
+meth public long aheadUntil()
+meth public long fired()
+meth public long idleUntil()
+meth public long now()
+meth public long pendingCount()
+meth public long seed()
+meth public void after(long,dsqlsim.kernel.Event)
+meth public void at(long,dsqlsim.kernel.Event)
+meth public void cancel(dsqlsim.kernel.Event)
+meth public void inTurnOf(long,long,dsqlsim.kernel.Event)
+meth public void onEvent(dsqlsim.kernel.Simulation$EventListener)
+meth public void resume()
+meth public void runUntil(long)
+meth public void stop()
+supr java.lang.Object
+hfds AHEAD_MAX,FEW,aheadRank,aheadUntil,far,fired,horizon,listener,listensAfter,near,now,pending,seed,sequence,stopped,turn
+
+CLSS public abstract interface static dsqlsim.kernel.Simulation$EventListener
+ outer dsqlsim.kernel.Simulation
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract void fired(long,long,int,int)
+meth public long after()
+
+CLSS public final static dsqlsim.kernel.Simulation$SimulationFailure
+ outer dsqlsim.kernel.Simulation
+meth public int kind()
+meth public int node()
+meth public long number()
+meth public long seed()
+meth public long timeNanos()
+supr java.lang.RuntimeException
+hfds kind,node,number,seed,serialVersionUID,timeNanos
+
+CLSS public final dsqlsim.kernel.Station
+cons public init(int)
+fld public final static int UNLIMITED = 2147483647
+meth public double utilisation(long)
+meth public int present(long)
+meth public java.math.BigInteger busyNanos(long)
+meth public java.math.BigInteger presentNanos(long)
+meth public java.math.BigInteger stayNanos()
+meth public long admit(long,long)
+meth public long admitted()
+meth public long backlog(long)
+meth public static dsqlsim.kernel.Station withBooks(int)
+meth public void clear(long)
+supr java.lang.Object
+hfds admitted,bookedUntil,busy,departures,freeAt,keepsBooks,present,servers,stays
+hcls LongHeap
+
+CLSS public final dsqlsim.kernel.TimerLane
+cons public init(dsqlsim.kernel.Simulation,long)
+meth public long lengthNanos()
+meth public void cancel(dsqlsim.kernel.Event)
+meth public void start(dsqlsim.kernel.Event)
+supr java.lang.Object
+hfds alarm,first,last,lengthNanos,simulation
+hcls LaneAlarm
+
+CLSS public final dsqlsim.kernel.TokenBucket
+cons public init(double,double)
+meth public boolean take(long)
+meth public void add(double)
+meth public void skipTo(long)
+supr java.lang.Object
+hfds TOKEN,capacity,filledAt,level,perSecond
+
+CLSS public final dsqlsim.kernel.WideSum
+cons public init()
+meth public java.math.BigInteger value()
+meth public void add(dsqlsim.kernel.WideSum)
+meth public void add(long)
+meth public void addProduct(long,long)
+meth public void clear()
+supr java.lang.Object
+hfds high,low
+
+CLSS public abstract dsqlsim.kernel.Zipf
+innr public final static AliasTable
+meth public abstract long rank(long)
+meth public static dsqlsim.kernel.Zipf of(long,double)
+supr java.lang.Object
+hcls Flat,RejectionInversion,ZipfTable
+
+CLSS public final static dsqlsim.kernel.Zipf$AliasTable
+ outer dsqlsim.kernel.Zipf
+cons public init(double[])
+fld public final static int SIZE_MAX = 4194304
+meth public int draw(long)
+meth public int size()
+supr java.lang.Object
+hfds ALIAS,ALIAS_BITS,cells
+
+CLSS abstract interface dsqlsim.kernel.package-info
+
+CLSS public final dsqlsim.kit.AnyScenario
+meth public static net.jqwik.api.Arbitrary<dsqlsim.kit.Dsqlsim> ofDsql()
+meth public static net.jqwik.api.Arbitrary<java.lang.String> fault()
+meth public static net.jqwik.api.Arbitrary<java.lang.String> topology()
+meth public static net.jqwik.api.Arbitrary<java.lang.String> workload()
+supr java.lang.Object
+hfds HEALED_MS
+
+CLSS public final dsqlsim.kit.Dsqlsim
+meth public dsqlsim.kit.Dsqlsim seed(long)
+meth public dsqlsim.kit.Dsqlsim set(java.lang.String,java.lang.String)
+meth public dsqlsim.kit.Dsqlsim with(java.lang.String)
+meth public dsqlsim.kit.RunOutcome run()
+meth public java.lang.String toString()
+meth public static dsqlsim.kit.Dsqlsim drawn(long,int)
+meth public static dsqlsim.kit.Dsqlsim scenario(java.lang.String)
+meth public static dsqlsim.kit.Dsqlsim yaml(java.lang.String)
+supr java.lang.Object
+hfds overrides,text
+hcls FaultText
+
+CLSS public final dsqlsim.kit.RunOutcome
+meth public dsqlsim.kit.RunOutcome hasCommitted(java.lang.String,long)
+meth public dsqlsim.kit.RunOutcome hasNoViolation()
+meth public dsqlsim.kit.RunOutcome meetsExpectations()
+meth public dsqlsim.kit.RunOutcome meetsObjectives()
+meth public dsqlsim.kit.RunOutcome violates(java.lang.String)
+meth public dsqlsim.report.RunResult result()
+supr java.lang.Object
+hfds result
+
+CLSS abstract interface dsqlsim.kit.package-info
+
+CLSS public final dsqlsim.lab.LabEngine
+meth public static java.lang.String breakpoints()
+meth public static java.lang.String check(java.lang.String,java.lang.String,java.util.List<java.lang.String>)
+meth public static java.lang.String compare(java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+meth public static java.lang.String gallery()
+meth public static java.lang.String pull(java.lang.String,java.lang.String,double)
+meth public static java.lang.String ranges(java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+meth public static java.lang.String regions()
+meth public static java.lang.String run(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario
+meth public static java.lang.String schema()
+meth public static java.lang.String step(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.lang.String,double,java.lang.String,boolean,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario
+supr java.lang.Object
+hfds FIRST_RUN
+
+CLSS public final dsqlsim.lab.LabLink
+fld public final static int PORT = 8137
+fld public final static java.lang.String HERE = "http://127.0.0.1:8137/"
+meth public static java.lang.String to(java.lang.String,dsqlsim.scenario.Scenario,long)
+supr java.lang.Object
+hfds STORED_MAX
+
+CLSS abstract interface dsqlsim.lab.package-info
+
+CLSS public final dsqlsim.ledger.Assumption
+cons public init(java.lang.String,dsqlsim.ledger.Kind,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,dsqlsim.ledger.Assumption$Confidence,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+innr public final static !enum Confidence
+meth public dsqlsim.ledger.Assumption$Confidence confidence()
+meth public dsqlsim.ledger.Kind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String awsMulti()
+meth public java.lang.String awsSingle()
+meth public java.lang.String calibratedTo()
+meth public java.lang.String high()
+meth public java.lang.String id()
+meth public java.lang.String ideal()
+meth public java.lang.String low()
+meth public java.lang.String note()
+meth public java.lang.String part()
+meth public java.lang.String source()
+meth public java.lang.String standard(dsqlsim.ledger.Preset,boolean)
+meth public java.lang.String unit()
+meth public java.util.List<java.lang.String> words()
+meth public java.util.Optional<java.lang.String> problem(java.lang.String)
+supr java.lang.Record
+hfds awsMulti,awsSingle,calibratedTo,confidence,high,id,ideal,kind,low,note,part,source,unit,words
+
+CLSS public final static !enum dsqlsim.ledger.Assumption$Confidence
+ outer dsqlsim.ledger.Assumption
+fld public final static dsqlsim.ledger.Assumption$Confidence DOCUMENTED
+fld public final static dsqlsim.ledger.Assumption$Confidence ENGINEER
+fld public final static dsqlsim.ledger.Assumption$Confidence INFERRED
+fld public final static dsqlsim.ledger.Assumption$Confidence MEASURED
+meth public java.lang.String label()
+meth public static dsqlsim.ledger.Assumption$Confidence valueOf(java.lang.String)
+meth public static dsqlsim.ledger.Assumption$Confidence[] values()
+supr java.lang.Enum<dsqlsim.ledger.Assumption$Confidence>
+
+CLSS public final dsqlsim.ledger.AwsRegion
+cons public init(java.lang.String,java.lang.String,double,double)
+meth public double latitude()
+meth public double longitude()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String city()
+meth public java.lang.String name()
+meth public static java.util.List<dsqlsim.ledger.AwsRegion> all()
+meth public static java.util.Optional<dsqlsim.ledger.AwsRegion> find(java.lang.String)
+meth public static java.util.Optional<java.lang.String> meant(java.lang.String)
+supr java.lang.Record
+hfds ALL,EARTH_KM,FIBRE_KM_PER_SECOND,city,latitude,longitude,name
+
+CLSS public final !enum dsqlsim.ledger.Kind
+fld public final static dsqlsim.ledger.Kind CHOICE
+fld public final static dsqlsim.ledger.Kind DISTRIBUTION
+fld public final static dsqlsim.ledger.Kind DURATION
+fld public final static dsqlsim.ledger.Kind FACTOR
+fld public final static dsqlsim.ledger.Kind NUMBER
+fld public final static dsqlsim.ledger.Kind OFFSET
+fld public final static dsqlsim.ledger.Kind PPM
+fld public final static dsqlsim.ledger.Kind RANGE
+fld public final static dsqlsim.ledger.Kind RATE
+fld public final static dsqlsim.ledger.Kind REGION
+fld public final static dsqlsim.ledger.Kind SHARE
+fld public final static dsqlsim.ledger.Kind SIZE
+meth public java.lang.String expected()
+meth public java.lang.String label()
+meth public static dsqlsim.ledger.Kind valueOf(java.lang.String)
+meth public static dsqlsim.ledger.Kind[] values()
+supr java.lang.Enum<dsqlsim.ledger.Kind>
+hfds expected,label
+
+CLSS public final dsqlsim.ledger.Ledger
+meth public static java.util.Collection<dsqlsim.ledger.Assumption> all()
+meth public static java.util.Collection<java.lang.String> ids()
+meth public static java.util.Optional<dsqlsim.ledger.Assumption> find(java.lang.String)
+meth public static java.util.Optional<java.lang.String> problem(java.lang.String,java.lang.String)
+supr java.lang.Object
+hfds ENTRIES,READER
+
+CLSS public final !enum dsqlsim.ledger.PlantedBug
+fld public final static dsqlsim.ledger.PlantedBug ACK_BEFORE_QUORUM
+fld public final static dsqlsim.ledger.PlantedBug ADOPTS_THE_LONGEST_LOG
+fld public final static dsqlsim.ledger.PlantedBug ALREADY_COMMITTED_TOO_SOON
+fld public final static dsqlsim.ledger.PlantedBug ANSWER_THE_UNAWARE
+fld public final static dsqlsim.ledger.PlantedBug BELIEVES_A_DISRUPTED_CLOCK
+fld public final static dsqlsim.ledger.PlantedBug BELIEVE_OLD_ABORT
+fld public final static dsqlsim.ledger.PlantedBug BOUND_IGNORES_DRIFT
+fld public final static dsqlsim.ledger.PlantedBug CONFLICTS_OF_NEIGHBOURS
+fld public final static dsqlsim.ledger.PlantedBug COUNTS_VOID_GRANTS
+fld public final static dsqlsim.ledger.PlantedBug CROSSBAR_RESTARTS_BY_THE_CLOCK
+fld public final static dsqlsim.ledger.PlantedBug CROSSBAR_SKIPS_JOURNAL
+fld public final static dsqlsim.ledger.PlantedBug CROSSBAR_TRUSTS_ONE_REPLICA
+fld public final static dsqlsim.ledger.PlantedBug ENTRYWISE_ADOPTION
+fld public final static dsqlsim.ledger.PlantedBug EPOCH_GRANTED_TWICE
+fld public final static dsqlsim.ledger.PlantedBug FLOOR_IGNORES_LEASE
+fld public final static dsqlsim.ledger.PlantedBug FORGET_PROMISE
+fld public final static dsqlsim.ledger.PlantedBug LAGGARD_NOT_REPLACED
+fld public final static dsqlsim.ledger.PlantedBug LEARNER_VOTES
+fld public final static dsqlsim.ledger.PlantedBug NONE
+fld public final static dsqlsim.ledger.PlantedBug NO_COMMIT_WAIT
+fld public final static dsqlsim.ledger.PlantedBug NO_CONFLICT_CHECK
+fld public final static dsqlsim.ledger.PlantedBug NO_FENCING
+fld public final static dsqlsim.ledger.PlantedBug NO_FLOOR_IN_VOTE
+fld public final static dsqlsim.ledger.PlantedBug NO_RECHECK
+fld public final static dsqlsim.ledger.PlantedBug NO_TAU_MAX
+fld public final static dsqlsim.ledger.PlantedBug PARTIAL_REPLAY
+fld public final static dsqlsim.ledger.PlantedBug READMIT_WATERMARK_NOW
+fld public final static dsqlsim.ledger.PlantedBug REFUSES_WHAT_IT_FORGOT
+fld public final static dsqlsim.ledger.PlantedBug RELEASES_OVER_A_GAP
+fld public final static dsqlsim.ledger.PlantedBug REPLAY_OWN_JOURNAL_ONLY
+fld public final static dsqlsim.ledger.PlantedBug RETRY_APPLIED_TWICE
+fld public final static dsqlsim.ledger.PlantedBug SERVE_BELOW_WATERMARK
+fld public final static dsqlsim.ledger.PlantedBug SHOWS_WHAT_IS_TO_COME
+fld public final static dsqlsim.ledger.PlantedBug SNAPSHOT_THROUGH_A_CUT
+fld public final static dsqlsim.ledger.PlantedBug STORAGE_SKIPS_REPLAYS
+fld public final static dsqlsim.ledger.PlantedBug TIMEOUT_INCLUDES_THE_WAIT
+fld public final static dsqlsim.ledger.PlantedBug TWO_WRITERS
+fld public final static dsqlsim.ledger.PlantedBug VECTOR_CLOCK_TOTAL_ORDER
+fld public final static dsqlsim.ledger.PlantedBug VOLATILE_GRANTS
+fld public final static dsqlsim.ledger.PlantedBug VOTE_PAST_LEASE
+meth public java.lang.String label()
+meth public static dsqlsim.ledger.PlantedBug of(java.lang.String)
+meth public static dsqlsim.ledger.PlantedBug valueOf(java.lang.String)
+meth public static dsqlsim.ledger.PlantedBug[] values()
+meth public static java.lang.String[] labels()
+supr java.lang.Enum<dsqlsim.ledger.PlantedBug>
+
+CLSS public final !enum dsqlsim.ledger.Preset
+fld public final static dsqlsim.ledger.Preset AWS
+fld public final static dsqlsim.ledger.Preset IDEAL
+meth public java.lang.String label()
+meth public static dsqlsim.ledger.Preset valueOf(java.lang.String)
+meth public static dsqlsim.ledger.Preset[] values()
+supr java.lang.Enum<dsqlsim.ledger.Preset>
+
+CLSS public final dsqlsim.ledger.RegionLatency
+cons public init(java.lang.String,java.lang.String,long,long,java.lang.String,java.lang.String)
+fld public final static java.lang.String DETOUR = "network.detour"
+meth public boolean isAssumed()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String from()
+meth public java.lang.String measured()
+meth public java.lang.String source()
+meth public java.lang.String to()
+meth public long p50Nanos()
+meth public long p99Nanos()
+meth public static java.util.List<dsqlsim.ledger.RegionLatency> all()
+meth public static java.util.Optional<dsqlsim.ledger.RegionLatency> between(java.lang.String,java.lang.String)
+meth public static java.util.Optional<dsqlsim.ledger.RegionLatency> between(java.lang.String,java.lang.String,dsqlsim.ledger.Settings)
+supr java.lang.Record
+hfds DETOUR_BASE,MEASURED,SOURCE,TABLE,from,measured,p50Nanos,p99Nanos,source,to
+
+CLSS public final dsqlsim.ledger.RegionSet
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
+meth public boolean has(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String source()
+meth public java.util.List<java.lang.String> assumed()
+meth public java.util.List<java.lang.String> documented()
+meth public java.util.List<java.lang.String> members()
+meth public static boolean isDocumented(java.util.Collection<java.lang.String>)
+meth public static java.util.List<dsqlsim.ledger.RegionSet> all()
+meth public static java.util.Optional<java.lang.String> witnessOf(java.util.Collection<java.lang.String>)
+supr java.lang.Record
+hfds ALL,assumed,documented,name,source
+
+CLSS public final dsqlsim.ledger.Settings
+innr public final static Setting
+meth public boolean asked(java.lang.String)
+meth public boolean on(java.lang.String)
+meth public boolean overridden(java.lang.String)
+meth public double number(java.lang.String)
+meth public dsqlsim.kernel.Distribution distribution(java.lang.String)
+meth public dsqlsim.ledger.Settings remembering()
+meth public dsqlsim.ledger.Settings under(dsqlsim.ledger.Preset,boolean)
+meth public dsqlsim.ledger.Settings with(java.lang.String,java.lang.String)
+meth public java.lang.String text(java.lang.String)
+meth public java.util.List<dsqlsim.ledger.Settings$Setting> all()
+meth public long nanos(java.lang.String)
+meth public long[] range(java.lang.String)
+meth public static dsqlsim.ledger.Settings of(dsqlsim.ledger.Preset,boolean,java.util.Map<java.lang.String,java.lang.String>)
+meth public void unasked(java.lang.Runnable)
+supr java.lang.Object
+hfds ELECTION_TIMEOUT,KEEPALIVE,SIGNS_PER_TIMEOUT,asked,closed,settings,values
+
+CLSS public final static dsqlsim.ledger.Settings$Setting
+ outer dsqlsim.ledger.Settings
+cons public init(dsqlsim.ledger.Assumption,java.lang.String,boolean)
+meth public boolean overridden()
+meth public dsqlsim.ledger.Assumption assumption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds assumption,overridden,text
+
+CLSS public final dsqlsim.ledger.Shapes
+fld public final static dsqlsim.yaml.Shape<dsqlsim.kernel.Distribution> DISTRIBUTION
+supr java.lang.Object
+
+CLSS abstract interface dsqlsim.ledger.package-info
+
+CLSS public final dsqlsim.measure.DurabilityAudit
+innr public final static AuditAlone
+meth public java.lang.String evidence()
+meth public long examined()
+meth public long lost()
+meth public void tell(java.util.function.LongConsumer)
+supr java.lang.Object
+hfds STEPS,acknowledged,byFault,charged,current,examined,journals,lasts,listener,survivors,unexplained
+hcls AcknowledgedCommits,Audited
+
+CLSS public final static dsqlsim.measure.DurabilityAudit$AuditAlone
+ outer dsqlsim.measure.DurabilityAudit
+cons public init(int,dsqlsim.txn.Survivors)
+intf dsqlsim.txn.Observer
+meth public dsqlsim.measure.DurabilityAudit audit()
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finish()
+meth public void injected(int,long)
+supr java.lang.Object
+hfds audit
+
+CLSS public final dsqlsim.measure.ExpectationEvaluator
+cons public init(dsqlsim.measure.Measures)
+innr public final static Expected
+meth public java.util.List<dsqlsim.report.ExpectationResult> evaluate(java.util.List<dsqlsim.measure.ExpectationEvaluator$Expected>)
+meth public static java.util.List<dsqlsim.report.SafetyResult> mark(java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.measure.ExpectationEvaluator$Expected>)
+supr java.lang.Object
+hfds measures
+
+CLSS public final static dsqlsim.measure.ExpectationEvaluator$Expected
+ outer dsqlsim.measure.ExpectationEvaluator
+cons public init(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.util.function.DoublePredicate,java.lang.String,boolean,java.lang.String,int)
+meth public boolean equal()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.String metric()
+meth public java.lang.String phase()
+meth public java.lang.String text()
+meth public java.lang.String verdict()
+meth public java.util.List<java.lang.String> arguments()
+meth public java.util.function.DoublePredicate bound()
+supr java.lang.Record
+hfds arguments,bound,equal,line,metric,phase,text,verdict
+
+CLSS public final dsqlsim.measure.MeasurePlan
+cons public init(long,long,long,java.util.List<java.lang.String>,java.util.List<dsqlsim.measure.MeasurePlan$MeasuredWorkload>,java.util.List<dsqlsim.measure.MeasurePlan$FaultEntry>)
+fld public final static long NONE = 9223372036854775807
+innr public final static FaultEntry
+innr public final static MeasuredWorkload
+innr public final static ObjectiveTarget
+meth public boolean timed()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.measure.MeasurePlan$FaultEntry> faults()
+meth public java.util.List<dsqlsim.measure.MeasurePlan$MeasuredWorkload> workloads()
+meth public java.util.List<java.lang.String> regions()
+meth public long durationNanos()
+meth public long stopAttempts()
+meth public long warmupNanos()
+supr java.lang.Record
+hfds durationNanos,faults,regions,stopAttempts,warmupNanos,workloads
+
+CLSS public final static dsqlsim.measure.MeasurePlan$FaultEntry
+ outer dsqlsim.measure.MeasurePlan
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String description()
+meth public java.lang.String disruption()
+meth public java.lang.String id()
+meth public java.lang.String kind()
+meth public long withinNanos()
+supr java.lang.Record
+hfds description,disruption,id,kind,withinNanos
+
+CLSS public final static dsqlsim.measure.MeasurePlan$MeasuredWorkload
+ outer dsqlsim.measure.MeasurePlan
+cons public init(java.lang.String,int,long,int,boolean)
+meth public boolean byName()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int kinds()
+meth public int region()
+meth public java.lang.String name()
+meth public long deadlineNanos()
+supr java.lang.Record
+hfds byName,deadlineNanos,kinds,name,region
+
+CLSS public final static dsqlsim.measure.MeasurePlan$ObjectiveTarget
+ outer dsqlsim.measure.MeasurePlan
+cons public init(java.lang.String,java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpoSeconds()
+meth public java.lang.Double rtoSeconds()
+meth public java.lang.String disruption()
+supr java.lang.Record
+hfds disruption,rpoSeconds,rtoSeconds
+
+CLSS public final dsqlsim.measure.Measures
+cons public init(dsqlsim.measure.Recorder,java.util.List<dsqlsim.report.SafetyResult>,java.lang.Double)
+meth public java.lang.Double value(java.lang.String,java.util.List<java.lang.String>,java.lang.String)
+meth public java.lang.String verdict(java.lang.String)
+supr java.lang.Object
+hfds cost,recorder,safety,tallies
+hcls PhaseClients
+
+CLSS public final dsqlsim.measure.Metric
+innr public final static !enum Argument
+innr public final static !enum Better
+innr public final static !enum Restriction
+innr public final static !enum Topic
+innr public final static !enum Unit
+meth public boolean needsArgument()
+meth public boolean takes(dsqlsim.measure.Metric$Argument)
+meth public dsqlsim.measure.Metric$Better better()
+meth public dsqlsim.measure.Metric$Restriction restriction()
+meth public dsqlsim.measure.Metric$Topic topic()
+meth public dsqlsim.measure.Metric$Unit unit()
+meth public java.lang.String description()
+meth public java.lang.String name()
+meth public java.lang.String title()
+meth public java.lang.String usage()
+meth public java.util.List<dsqlsim.measure.Metric$Argument> arguments()
+supr java.lang.Object
+hfds arguments,better,description,name,restriction,title,topic,unit,value
+
+CLSS public final static !enum dsqlsim.measure.Metric$Argument
+ outer dsqlsim.measure.Metric
+fld public final static dsqlsim.measure.Metric$Argument CHECK
+fld public final static dsqlsim.measure.Metric$Argument EVENT
+fld public final static dsqlsim.measure.Metric$Argument OPERATION
+fld public final static dsqlsim.measure.Metric$Argument REGION
+fld public final static dsqlsim.measure.Metric$Argument REGION_OR_WORKLOAD
+meth public static dsqlsim.measure.Metric$Argument valueOf(java.lang.String)
+meth public static dsqlsim.measure.Metric$Argument[] values()
+supr java.lang.Enum<dsqlsim.measure.Metric$Argument>
+
+CLSS public final static !enum dsqlsim.measure.Metric$Better
+ outer dsqlsim.measure.Metric
+fld public final static dsqlsim.measure.Metric$Better HIGHER
+fld public final static dsqlsim.measure.Metric$Better LOWER
+fld public final static dsqlsim.measure.Metric$Better NEITHER
+meth public static dsqlsim.measure.Metric$Better valueOf(java.lang.String)
+meth public static dsqlsim.measure.Metric$Better[] values()
+supr java.lang.Enum<dsqlsim.measure.Metric$Better>
+
+CLSS public final static !enum dsqlsim.measure.Metric$Restriction
+ outer dsqlsim.measure.Metric
+fld public final static dsqlsim.measure.Metric$Restriction ANY
+fld public final static dsqlsim.measure.Metric$Restriction FAULTS
+fld public final static dsqlsim.measure.Metric$Restriction NONE
+meth public static dsqlsim.measure.Metric$Restriction valueOf(java.lang.String)
+meth public static dsqlsim.measure.Metric$Restriction[] values()
+supr java.lang.Enum<dsqlsim.measure.Metric$Restriction>
+
+CLSS public final static !enum dsqlsim.measure.Metric$Topic
+ outer dsqlsim.measure.Metric
+fld public final static dsqlsim.measure.Metric$Topic ANOMALIES
+fld public final static dsqlsim.measure.Metric$Topic AVAILABILITY
+fld public final static dsqlsim.measure.Metric$Topic COMMITS
+fld public final static dsqlsim.measure.Metric$Topic CONFLICTS
+fld public final static dsqlsim.measure.Metric$Topic COST
+fld public final static dsqlsim.measure.Metric$Topic FAILURES
+fld public final static dsqlsim.measure.Metric$Topic LOSS
+fld public final static dsqlsim.measure.Metric$Topic NONE
+fld public final static dsqlsim.measure.Metric$Topic READS
+fld public final static dsqlsim.measure.Metric$Topic RECOVERY
+fld public final static dsqlsim.measure.Metric$Topic TRANSACTIONS
+meth public static dsqlsim.measure.Metric$Topic valueOf(java.lang.String)
+meth public static dsqlsim.measure.Metric$Topic[] values()
+supr java.lang.Enum<dsqlsim.measure.Metric$Topic>
+
+CLSS public final static !enum dsqlsim.measure.Metric$Unit
+ outer dsqlsim.measure.Metric
+fld public final static dsqlsim.measure.Metric$Unit COUNT
+fld public final static dsqlsim.measure.Metric$Unit DURATION
+fld public final static dsqlsim.measure.Metric$Unit MONEY
+fld public final static dsqlsim.measure.Metric$Unit RATE
+fld public final static dsqlsim.measure.Metric$Unit RATIO
+fld public final static dsqlsim.measure.Metric$Unit SHARE
+fld public final static dsqlsim.measure.Metric$Unit VERDICT
+meth public java.lang.String label()
+meth public java.lang.String symbol()
+meth public static dsqlsim.measure.Metric$Unit valueOf(java.lang.String)
+meth public static dsqlsim.measure.Metric$Unit[] values()
+supr java.lang.Enum<dsqlsim.measure.Metric$Unit>
+hfds symbol
+
+CLSS public final dsqlsim.measure.MetricCatalog
+fld public final static java.util.List<java.lang.String> EVENTS
+fld public final static java.util.List<java.lang.String> OPERATIONS
+fld public final static java.util.List<java.lang.String> STATISTICS
+fld public final static java.util.List<java.lang.String> VERDICTS
+meth public static java.lang.String unit(java.lang.String)
+meth public static java.util.Collection<dsqlsim.measure.Metric> all()
+meth public static java.util.Collection<java.lang.String> names()
+meth public static java.util.Optional<dsqlsim.measure.Metric> find(java.lang.String)
+meth public static java.util.Optional<dsqlsim.measure.Metric> ofValue(java.lang.String)
+supr java.lang.Object
+hfds METRICS
+
+CLSS public final dsqlsim.measure.Recorder
+cons public init(dsqlsim.measure.MeasurePlan,dsqlsim.txn.Survivors)
+intf dsqlsim.txn.Observer
+meth public dsqlsim.measure.DurabilityAudit audit()
+meth public void abandoned(long,int,long)
+meth public void acknowledged(int,long,long)
+meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
+meth public void cacheRead(int,boolean,long)
+meth public void clocks(java.util.function.IntToDoubleFunction)
+meth public void commitWaited(int,long,long,long)
+meth public void connected(int,int,int,long,long,long,boolean)
+meth public void connecting(int,int,int,long,long)
+meth public void counted(dsqlsim.txn.Incident,int,long)
+meth public void delivered(int,int,long,long,long,int[],long)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finish(long)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void happened(java.lang.String,int,int,long,long)
+meth public void healed(int,long)
+meth public void injected(int,long)
+meth public void leads(int,int,long,long)
+meth public void lockWaited(int,long,long)
+meth public void noted(java.lang.String,java.lang.String,java.lang.String,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void places(java.util.function.IntUnaryOperator)
+meth public void promised(int,int,long,long)
+meth public void readWaited(int,long,long)
+meth public void replicated(int,long,long)
+meth public void sent(dsqlsim.txn.Attempt)
+meth public void started(dsqlsim.txn.Attempt)
+supr java.lang.Object
+hfds audit,cacheReads,clients,endNanos,hotKeys,incidents,leaders,marks,phases,plan,poolWaits,recoveries,timeline,unserved,waits,windows
+hcls CacheReads,Incidents,Unserved
+
+CLSS public final dsqlsim.measure.ReplicationScalars
+cons public init()
+meth public dsqlsim.report.Replications result()
+meth public static dsqlsim.report.Replications$Interval interval(org.apache.commons.math3.stat.descriptive.SummaryStatistics)
+meth public static dsqlsim.report.Replications$Scalar scalar(java.lang.String,double[],int)
+meth public static java.util.List<dsqlsim.report.Replications$Scalar> of(java.util.List<java.util.Map<java.lang.String,java.lang.Double>>)
+meth public void add(java.util.Map<java.lang.String,java.lang.Double>)
+supr java.lang.Object
+hfds BOTH_SIDES,columns,count
+hcls Column
+
+CLSS public final dsqlsim.measure.ResultBuilder
+cons public init(dsqlsim.measure.Recorder,dsqlsim.measure.ResultBuilder$Names)
+innr public abstract interface static Names
+meth public double waitForConnection(int)
+meth public dsqlsim.measure.Usage usage()
+meth public dsqlsim.report.Timeline timeline()
+meth public java.util.List<dsqlsim.measure.UsersAway> away()
+meth public java.util.List<dsqlsim.report.FaultResult> faults(java.util.List<dsqlsim.measure.MeasurePlan$ObjectiveTarget>)
+meth public java.util.List<dsqlsim.report.RunResult$FailoverGap> failoverGaps()
+meth public java.util.List<dsqlsim.report.RunResult$HotKey> hotKeys()
+meth public java.util.List<dsqlsim.report.RunResult$PhaseResult> phases()
+meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
+meth public java.util.List<dsqlsim.report.RunResult$SystemEvent> events()
+meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
+meth public java.util.List<java.lang.String> unserved(java.util.function.DoubleSupplier)
+meth public java.util.List<java.lang.String> warnings()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
+meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
+supr java.lang.Object
+hfds clients,names,plan,recorder
+hcls ClientResults
+
+CLSS public abstract interface static dsqlsim.measure.ResultBuilder$Names
+ outer dsqlsim.measure.ResultBuilder
+meth public abstract java.lang.String key(int)
+meth public abstract java.lang.String node(int)
+
+CLSS public final dsqlsim.measure.Scalars
+meth public static java.util.Map<java.lang.String,java.lang.Double> of(dsqlsim.measure.Measures,dsqlsim.measure.MeasurePlan)
+supr java.lang.Object
+hfds WHOLE,measures,plan,values
+
+CLSS public final dsqlsim.measure.Usage
+cons public init(java.lang.String,double,long,long,long,long,long)
+meth public double seconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String phase()
+meth public long commits()
+meth public long fruitless()
+meth public long reading()
+meth public long rowsWritten()
+meth public long statements()
+meth public long writing()
+supr java.lang.Record
+hfds fruitless,phase,reading,rowsWritten,seconds,statements,writing
+
+CLSS public final dsqlsim.measure.UsersAway
+cons public init(double,double)
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds from,to
+
+CLSS abstract interface dsqlsim.measure.package-info
+
+CLSS public final dsqlsim.parquet.ParquetColumn
+cons public init(java.lang.String,dsqlsim.parquet.ParquetColumn$ValueKind)
+fld public final static int NULL = -1
+innr public final static !enum ValueKind
+meth public int number(int)
+meth public int size()
+meth public java.lang.Object get(int)
+meth public java.lang.String name()
+meth public java.util.List<java.lang.Object> distinct()
+meth public void add(java.lang.Object)
+supr java.lang.Object
+hfds distinct,kind,name,numbers,rows,size
+
+CLSS public final static !enum dsqlsim.parquet.ParquetColumn$ValueKind
+ outer dsqlsim.parquet.ParquetColumn
+fld public final static dsqlsim.parquet.ParquetColumn$ValueKind NUMBER
+fld public final static dsqlsim.parquet.ParquetColumn$ValueKind TEXT
+fld public final static dsqlsim.parquet.ParquetColumn$ValueKind WHOLE
+meth public static dsqlsim.parquet.ParquetColumn$ValueKind valueOf(java.lang.String)
+meth public static dsqlsim.parquet.ParquetColumn$ValueKind[] values()
+supr java.lang.Enum<dsqlsim.parquet.ParquetColumn$ValueKind>
+hfds code,type
+
+CLSS public final dsqlsim.parquet.ParquetFile
+meth public static byte[] write(java.util.List<dsqlsim.parquet.ParquetColumn>,java.lang.String)
+meth public static java.util.Map<java.lang.String,dsqlsim.parquet.ParquetColumn> read(byte[]) throws java.io.IOException
+supr java.lang.Object
+hfds BY_DICTIONARY,DATA_PAGE,DICTIONARY_PAGE,LEVELS,MAGIC,OPTIONAL,PLAIN
+hcls PackedNumbers
+
+CLSS abstract interface dsqlsim.parquet.package-info
+
+CLSS public final dsqlsim.report.Comparison
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>)
+fld public final static int FORMAT = 1
+innr public final static !enum PromiseVerdict
+innr public final static ComparedDesign
+innr public final static ComparisonRow
+innr public final static LeftOut
+innr public final static PromiseResult
+meth public boolean isOutOfReach()
+meth public dsqlsim.report.Comparison reproducedBy(java.lang.String)
+meth public dsqlsim.report.Comparison with(java.util.List<dsqlsim.report.WorstCase>)
+meth public dsqlsim.report.RunResult hardest(dsqlsim.report.WorstCase)
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.lang.String workloadFingerprint()
+meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign> designs()
+meth public java.util.List<dsqlsim.report.Comparison$ComparisonRow> table()
+meth public java.util.List<dsqlsim.report.Comparison$LeftOut> leftOut()
+meth public java.util.List<dsqlsim.report.Comparison$PromiseResult> promises()
+meth public java.util.List<dsqlsim.report.MetricDifference> differences()
+meth public java.util.List<dsqlsim.report.RunResult> hardest()
+meth public java.util.List<dsqlsim.report.RunResult> results()
+meth public java.util.List<dsqlsim.report.WorstCase> worst()
+meth public java.util.List<java.lang.String> notes()
+meth public java.util.List<java.lang.String> warnings()
+meth public long seed()
+supr java.lang.Record
+hfds designs,differences,format,leftOut,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
+
+CLSS public final static dsqlsim.report.Comparison$ComparedDesign
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless>)
+innr public final static Meaningless
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String architecture()
+meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless> meaningless()
+meth public java.util.List<java.lang.String> adaptations()
+supr java.lang.Record
+hfds adaptations,architecture,meaningless
+
+CLSS public final static dsqlsim.report.Comparison$ComparedDesign$Meaningless
+ outer dsqlsim.report.Comparison$ComparedDesign
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fault()
+meth public java.lang.String reason()
+supr java.lang.Record
+hfds fault,reason
+
+CLSS public final static dsqlsim.report.Comparison$ComparisonRow
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell>,java.lang.String)
+innr public final static Cell
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String better()
+meth public java.lang.String name()
+meth public java.lang.String title()
+meth public java.lang.String unit()
+meth public java.lang.String why()
+meth public java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell> cells()
+supr java.lang.Record
+hfds better,cells,name,title,unit,why
+
+CLSS public final static dsqlsim.report.Comparison$ComparisonRow$Cell
+ outer dsqlsim.report.Comparison$ComparisonRow
+cons public init(java.lang.Double,java.lang.String,boolean)
+meth public boolean best()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double value()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds best,text,value
+
+CLSS public final static dsqlsim.report.Comparison$LeftOut
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String architecture()
+meth public java.lang.String reason()
+supr java.lang.Record
+hfds architecture,reason
+
+CLSS public final static dsqlsim.report.Comparison$PromiseResult
+ outer dsqlsim.report.Comparison
+cons public init(java.lang.String,java.lang.String,java.lang.Double,dsqlsim.report.Comparison$PromiseVerdict,java.lang.String,java.lang.String)
+meth public dsqlsim.report.Comparison$PromiseVerdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double bound()
+meth public java.lang.String architecture()
+meth public java.lang.String found()
+meth public java.lang.String promise()
+meth public java.lang.String source()
+supr java.lang.Record
+hfds architecture,bound,found,promise,source,verdict
+
+CLSS public final static !enum dsqlsim.report.Comparison$PromiseVerdict
+ outer dsqlsim.report.Comparison
+fld public final static dsqlsim.report.Comparison$PromiseVerdict HOLDS
+fld public final static dsqlsim.report.Comparison$PromiseVerdict NOT_PROMISED
+fld public final static dsqlsim.report.Comparison$PromiseVerdict UNKNOWN
+fld public final static dsqlsim.report.Comparison$PromiseVerdict VIOLATED
+meth public java.lang.String label()
+meth public static dsqlsim.report.Comparison$PromiseVerdict valueOf(java.lang.String)
+meth public static dsqlsim.report.Comparison$PromiseVerdict[] values()
+supr java.lang.Enum<dsqlsim.report.Comparison$PromiseVerdict>
+
+CLSS public final dsqlsim.report.ComparisonReport
+meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Comparison)
+meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
+supr java.lang.Object
+hfds DIFFERENCES_SHOWN,comparison,designs,repeated
+
+CLSS public final dsqlsim.report.ComparisonSummary
+cons public init(dsqlsim.report.Comparison,boolean)
+innr public final static Row
+meth public java.lang.String headline()
+meth public java.lang.String sentence()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ComparisonSummary$Row> rows()
+meth public java.util.List<java.lang.String> guesses()
+meth public static boolean knowsOutages(dsqlsim.report.RunResult)
+meth public static double longestOutage(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult)
+supr java.lang.Object
+hfds AWAY,COST,LOST,NOT_KNOWN,WORTH_MENTIONING,YEARLY,comparison,whole,worst
+
+CLSS public final static dsqlsim.report.ComparisonSummary$Row
+ outer dsqlsim.report.ComparisonSummary
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String title()
+meth public java.util.List<java.lang.String> cells()
+supr java.lang.Record
+hfds cells,title
+
+CLSS public final dsqlsim.report.ComposedReport
+cons public init(dsqlsim.report.ComposedReport$ReportHead,java.util.List<dsqlsim.report.ComposedReport$Section>)
+innr public abstract interface static ReportBlock
+innr public final static !enum Importance
+innr public final static !enum Tone
+innr public final static CommandToRepeat
+innr public final static KeyFigures
+innr public final static Phrase
+innr public final static Picture
+innr public final static Points
+innr public final static ReportHead
+innr public final static ReportText
+innr public final static Section
+innr public final static ShareLine
+innr public final static SharesOverTime
+innr public final static Stretches
+meth public dsqlsim.report.ComposedReport$ReportHead head()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+supr java.lang.Record
+hfds head,sections
+
+CLSS public final static dsqlsim.report.ComposedReport$CommandToRepeat
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds text
+
+CLSS public final static !enum dsqlsim.report.ComposedReport$Importance
+ outer dsqlsim.report.ComposedReport
+fld public final static dsqlsim.report.ComposedReport$Importance BRIEF
+fld public final static dsqlsim.report.ComposedReport$Importance DETAIL
+fld public final static dsqlsim.report.ComposedReport$Importance FIRST
+fld public final static dsqlsim.report.ComposedReport$Importance FULL
+meth public static dsqlsim.report.ComposedReport$Importance valueOf(java.lang.String)
+meth public static dsqlsim.report.ComposedReport$Importance[] values()
+supr java.lang.Enum<dsqlsim.report.ComposedReport$Importance>
+
+CLSS public final static dsqlsim.report.ComposedReport$KeyFigures
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<dsqlsim.report.Headline>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Headline> figures()
+supr java.lang.Record
+hfds figures
+
+CLSS public final static dsqlsim.report.ComposedReport$Phrase
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String)
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String drawing()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds drawing,text,tone
+
+CLSS public final static dsqlsim.report.ComposedReport$Picture
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.util.List<dsqlsim.report.Plot$LegendEntry>,java.util.function.Supplier<java.lang.String>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String caption()
+meth public java.util.List<dsqlsim.report.Plot$LegendEntry> legend()
+meth public java.util.function.Supplier<java.lang.String> drawing()
+supr java.lang.Record
+hfds caption,drawing,legend
+
+CLSS public final static dsqlsim.report.ComposedReport$Points
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<dsqlsim.report.ComposedReport$ReportText>,int)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int most()
+meth public java.util.List<dsqlsim.report.ComposedReport$ReportText> sentences()
+supr java.lang.Record
+hfds most,sentences
+
+CLSS public abstract interface static dsqlsim.report.ComposedReport$ReportBlock
+ outer dsqlsim.report.ComposedReport
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public dsqlsim.report.ComposedReport$ReportBlock showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
+
+CLSS public final static dsqlsim.report.ComposedReport$ReportHead
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String answer()
+meth public java.lang.String question()
+meth public java.lang.String subject()
+meth public java.lang.String summary()
+meth public java.lang.String verdict()
+supr java.lang.Record
+hfds answer,question,subject,summary,tone,verdict
+
+CLSS public final static dsqlsim.report.ComposedReport$ReportText
+ outer dsqlsim.report.ComposedReport
+cons public init(dsqlsim.report.ComposedReport$Importance,java.util.List<dsqlsim.report.ComposedReport$Phrase>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ComposedReport$Phrase> phrases()
+supr java.lang.Record
+hfds importance,phrases
+
+CLSS public final static dsqlsim.report.ComposedReport$Section
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ComposedReport$ReportBlock>,int)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance titled()
+meth public dsqlsim.report.ComposedReport$Section showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int most()
+meth public java.lang.String id()
+meth public java.lang.String label()
+meth public java.lang.String lead()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ComposedReport$ReportBlock> blocks()
+supr java.lang.Record
+hfds blocks,id,lead,most,title,titled
+
+CLSS public final static dsqlsim.report.ComposedReport$ShareLine
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.util.List<java.lang.Double>,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String note()
+meth public java.util.List<java.lang.Double> shares()
+supr java.lang.Record
+hfds name,note,shares
+
+CLSS public final static dsqlsim.report.ComposedReport$SharesOverTime
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<dsqlsim.report.ComposedReport$ShareLine>,java.util.List<dsqlsim.report.ComposedReport$Stretches>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ComposedReport$ShareLine> curves()
+meth public java.util.List<dsqlsim.report.ComposedReport$Stretches> marks()
+supr java.lang.Record
+hfds curves,marks
+
+CLSS public final static dsqlsim.report.ComposedReport$Stretches
+ outer dsqlsim.report.ComposedReport
+cons public init(java.lang.String,java.util.List<double[]>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<double[]> ends()
+supr java.lang.Record
+hfds ends,name
+
+CLSS public final static !enum dsqlsim.report.ComposedReport$Tone
+ outer dsqlsim.report.ComposedReport
+fld public final static dsqlsim.report.ComposedReport$Tone BAD
+fld public final static dsqlsim.report.ComposedReport$Tone GOOD
+fld public final static dsqlsim.report.ComposedReport$Tone PLAIN
+fld public final static dsqlsim.report.ComposedReport$Tone SOFT
+fld public final static dsqlsim.report.ComposedReport$Tone STRONG
+fld public final static dsqlsim.report.ComposedReport$Tone UNSURE
+meth public boolean isVerdict()
+meth public java.lang.String style()
+meth public static dsqlsim.report.ComposedReport$Tone valueOf(java.lang.String)
+meth public static dsqlsim.report.ComposedReport$Tone[] values()
+supr java.lang.Enum<dsqlsim.report.ComposedReport$Tone>
+
+CLSS public final dsqlsim.report.CostEstimate
+cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>)
+innr public final static Item
+meth public double month()
+meth public double total()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String basis()
+meth public java.lang.String currency()
+meth public java.util.List<dsqlsim.report.CostEstimate$Item> items()
+supr java.lang.Record
+hfds basis,currency,items,month,total
+
+CLSS public final static dsqlsim.report.CostEstimate$Item
+ outer dsqlsim.report.CostEstimate
+cons public init(java.lang.String,double,java.lang.String,double,java.lang.String,double,java.lang.String)
+meth public double amount()
+meth public double price()
+meth public double quantity()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String from()
+meth public java.lang.String name()
+meth public java.lang.String setting()
+meth public java.lang.String unit()
+supr java.lang.Record
+hfds amount,from,name,price,quantity,setting,unit
+
+CLSS public final dsqlsim.report.Diff
+cons public init(int,dsqlsim.report.Diff$Side,dsqlsim.report.Diff$Side,dsqlsim.report.Diff$FirstEvent,java.util.List<dsqlsim.report.MetricDifference>,dsqlsim.report.Diff$TransactionChanges,java.util.List<java.lang.String>)
+fld public final static int FORMAT = 1
+innr public final static FirstEvent
+innr public final static Side
+innr public final static TransactionChanges
+meth public dsqlsim.report.Diff$FirstEvent firstEvent()
+meth public dsqlsim.report.Diff$Side a()
+meth public dsqlsim.report.Diff$Side b()
+meth public dsqlsim.report.Diff$TransactionChanges transactions()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public java.util.List<dsqlsim.report.MetricDifference> metrics()
+meth public java.util.List<java.lang.String> warnings()
+supr java.lang.Record
+hfds a,b,firstEvent,format,metrics,transactions,warnings
+
+CLSS public final static dsqlsim.report.Diff$FirstEvent
+ outer dsqlsim.report.Diff
+cons public init(java.lang.Long,double,java.lang.String,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Long number()
+meth public java.lang.String a()
+meth public java.lang.String b()
+supr java.lang.Record
+hfds a,at,b,number
+
+CLSS public final static dsqlsim.report.Diff$Side
+ outer dsqlsim.report.Diff
+cons public init(java.lang.String,java.lang.String,java.lang.String,long,java.lang.String,java.lang.String,int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int replications()
+meth public java.lang.String architecture()
+meth public java.lang.String fingerprint()
+meth public java.lang.String label()
+meth public java.lang.String scenario()
+meth public java.lang.String version()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,fingerprint,label,replications,scenario,seed,version
+
+CLSS public final static dsqlsim.report.Diff$TransactionChanges
+ outer dsqlsim.report.Diff
+cons public init(long,long,long,long,long,long,long,long,long,long,double,java.util.List<dsqlsim.report.Diff$TransactionChanges$Changed>)
+innr public final static Changed
+innr public final static Fate
+meth public double delaySeconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Diff$TransactionChanges$Changed> worst()
+meth public long aborted()
+meth public long delayed()
+meth public long failed()
+meth public long gaveUp()
+meth public long hastened()
+meth public long matched()
+meth public long onlyA()
+meth public long onlyB()
+meth public long rescued()
+meth public long same()
+supr java.lang.Record
+hfds aborted,delaySeconds,delayed,failed,gaveUp,hastened,matched,onlyA,onlyB,rescued,same,worst
+
+CLSS public final static dsqlsim.report.Diff$TransactionChanges$Changed
+ outer dsqlsim.report.Diff$TransactionChanges
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,dsqlsim.report.Diff$TransactionChanges$Fate,dsqlsim.report.Diff$TransactionChanges$Fate)
+meth public double offered()
+meth public dsqlsim.report.Diff$TransactionChanges$Fate a()
+meth public dsqlsim.report.Diff$TransactionChanges$Fate b()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String change()
+meth public java.lang.String id()
+meth public java.lang.String workload()
+supr java.lang.Record
+hfds a,b,change,id,offered,workload
+
+CLSS public final static dsqlsim.report.Diff$TransactionChanges$Fate
+ outer dsqlsim.report.Diff$TransactionChanges
+cons public init(java.lang.String,java.lang.Double,int,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int attempts()
+meth public java.lang.Double seconds()
+meth public java.lang.String outcome()
+meth public java.util.List<java.lang.String> causes()
+supr java.lang.Record
+hfds attempts,causes,outcome,seconds
+
+CLSS public final dsqlsim.report.DiffReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
+supr java.lang.Object
+hfds METRICS_SHOWN,TRANSACTIONS_SHOWN,diff
+
+CLSS public final dsqlsim.report.Exemplar
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,java.util.List<dsqlsim.report.Exemplar$NodeLane>,java.util.List<dsqlsim.report.Exemplar$Arrow>,java.util.List<dsqlsim.report.Exemplar$Span>,java.util.List<dsqlsim.report.Exemplar$ClockReading>,java.util.List<dsqlsim.report.Exemplar$NodeMark>,dsqlsim.report.Exemplar$Span,java.util.List<dsqlsim.report.Exemplar$Step>)
+innr public final static Arrow
+innr public final static ClockReading
+innr public final static NodeLane
+innr public final static NodeMark
+innr public final static Span
+innr public final static Step
+meth public double at()
+meth public dsqlsim.report.Exemplar$Span conflict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String kind()
+meth public java.lang.String summary()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.Exemplar$Arrow> arrows()
+meth public java.util.List<dsqlsim.report.Exemplar$ClockReading> clocks()
+meth public java.util.List<dsqlsim.report.Exemplar$NodeLane> lanes()
+meth public java.util.List<dsqlsim.report.Exemplar$NodeMark> marks()
+meth public java.util.List<dsqlsim.report.Exemplar$Span> spans()
+meth public java.util.List<dsqlsim.report.Exemplar$Step> steps()
+supr java.lang.Record
+hfds arrows,at,clocks,conflict,kind,lanes,marks,spans,steps,summary,title
+
+CLSS public final static dsqlsim.report.Exemplar$Arrow
+ outer dsqlsim.report.Exemplar
+cons public init(int,int,double,java.lang.Double,java.lang.Double,boolean,boolean,java.lang.String,int)
+meth public boolean held()
+meth public boolean other()
+meth public double leaves()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int from()
+meth public int step()
+meth public int to()
+meth public java.lang.Double arrives()
+meth public java.lang.Double lost()
+meth public java.lang.String name()
+supr java.lang.Record
+hfds arrives,from,held,leaves,lost,name,other,step,to
+
+CLSS public final static dsqlsim.report.Exemplar$ClockReading
+ outer dsqlsim.report.Exemplar
+cons public init(int,double,double,double,double,java.lang.String,int)
+meth public double at()
+meth public double earliest()
+meth public double latest()
+meth public double timestamp()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int lane()
+meth public int step()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds at,earliest,lane,latest,step,timestamp,what
+
+CLSS public final static dsqlsim.report.Exemplar$NodeLane
+ outer dsqlsim.report.Exemplar
+cons public init(java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String node()
+meth public java.lang.String place()
+meth public java.lang.String role()
+supr java.lang.Record
+hfds node,place,role
+
+CLSS public final static dsqlsim.report.Exemplar$NodeMark
+ outer dsqlsim.report.Exemplar
+cons public init(int,double,java.lang.String,int)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int lane()
+meth public int step()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds at,lane,step,what
+
+CLSS public final static dsqlsim.report.Exemplar$Span
+ outer dsqlsim.report.Exemplar
+cons public init(int,double,double,boolean,java.lang.String,int)
+meth public boolean waits()
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int lane()
+meth public int step()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds from,lane,step,to,waits,what
+
+CLSS public final static dsqlsim.report.Exemplar$Step
+ outer dsqlsim.report.Exemplar
+cons public init(double,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds at,text
+
+CLSS public final dsqlsim.report.ExpectationResult
+cons public init(java.lang.String,java.lang.Double,dsqlsim.report.Verdict,int,java.lang.String,java.lang.String)
+cons public init(java.lang.String,java.lang.Double,dsqlsim.report.Verdict,int,java.lang.String,java.lang.String,java.lang.Double)
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.Double value()
+meth public java.lang.Double worst()
+meth public java.lang.String found()
+meth public java.lang.String text()
+meth public java.lang.String unit()
+meth public static dsqlsim.report.ExpectationResult over(java.util.List<dsqlsim.report.ExpectationResult>)
+supr java.lang.Record
+hfds found,line,text,unit,value,verdict,worst
+
+CLSS public final dsqlsim.report.FaultResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult)
+innr public final static FaultWindow
+innr public final static LostTransaction
+innr public final static ObjectiveResult
+innr public final static RecoveryPoint
+innr public final static RecoveryRange
+innr public final static RecoveryTime
+innr public final static Slower
+meth public double at()
+meth public dsqlsim.report.FaultResult judged(dsqlsim.report.FaultResult$ObjectiveResult)
+meth public dsqlsim.report.FaultResult with(java.util.List<dsqlsim.report.FaultResult$RecoveryTime>)
+meth public dsqlsim.report.FaultResult$ObjectiveResult objective()
+meth public dsqlsim.report.FaultResult$RecoveryPoint rpo()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double healed()
+meth public java.lang.String description()
+meth public java.lang.String disruption()
+meth public java.lang.String id()
+meth public java.lang.String kind()
+meth public java.util.List<dsqlsim.report.FaultResult$FaultWindow> windows()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> endpointRto()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> rto()
+supr java.lang.Record
+hfds at,description,disruption,endpointRto,healed,id,kind,objective,rpo,rto,windows
+
+CLSS public final static dsqlsim.report.FaultResult$FaultWindow
+ outer dsqlsim.report.FaultResult
+cons public init(double,java.lang.Double)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double healed()
+supr java.lang.Record
+hfds at,healed
+
+CLSS public final static dsqlsim.report.FaultResult$LostTransaction
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.String,java.lang.String,double,java.util.List<java.lang.String>)
+meth public double acknowledged()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String id()
+meth public java.lang.String workload()
+meth public java.util.List<java.lang.String> keys()
+supr java.lang.Record
+hfds acknowledged,id,keys,workload
+
+CLSS public final static dsqlsim.report.FaultResult$ObjectiveResult
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+meth public dsqlsim.report.Verdict rpoVerdict()
+meth public dsqlsim.report.Verdict rtoVerdict()
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.Double within()
+meth public static dsqlsim.report.FaultResult$ObjectiveResult over(java.util.List<dsqlsim.report.FaultResult$ObjectiveResult>)
+supr java.lang.Record
+hfds rpo,rpoVerdict,rto,rtoVerdict,verdict,within
+
+CLSS public final static dsqlsim.report.FaultResult$RecoveryPoint
+ outer dsqlsim.report.FaultResult
+cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>)
+meth public boolean allUnavailable()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double seconds()
+meth public java.util.List<dsqlsim.report.FaultResult$LostTransaction> transactions()
+meth public long lost()
+meth public long unavailable()
+supr java.lang.Record
+hfds allUnavailable,lost,seconds,transactions,unavailable
+
+CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double high()
+meth public java.lang.Double low()
+meth public java.lang.String text()
+meth public java.util.List<java.lang.String> restsOn()
+supr java.lang.Record
+hfds high,low,restsOn
+
+CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower)
+cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower,dsqlsim.report.FaultResult$RecoveryRange)
+meth public boolean recovered()
+meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.FaultResult$RecoveryTime ranging(dsqlsim.report.FaultResult$RecoveryRange)
+meth public dsqlsim.report.FaultResult$Slower slower()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double from()
+meth public java.lang.Double seconds()
+meth public java.lang.String operation()
+meth public java.lang.String region()
+meth public java.util.Map<java.lang.String,java.lang.Double> parts()
+supr java.lang.Record
+hfds from,operation,parts,range,recovered,region,seconds,slower
+
+CLSS public final static dsqlsim.report.FaultResult$Slower
+ outer dsqlsim.report.FaultResult
+cons public init(java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double before()
+meth public java.lang.Double since()
+supr java.lang.Record
+hfds before,since
+
+CLSS public final dsqlsim.report.Figures
+fld public final static java.lang.String NONE = "-"
+meth public static java.lang.String count(long)
+meth public static java.lang.String digits(double)
+meth public static java.lang.String duration(java.lang.Double)
+meth public static java.lang.String moment(double)
+meth public static java.lang.String rate(java.lang.Double)
+meth public static java.lang.String ratio(java.lang.Double)
+meth public static java.lang.String share(java.lang.Double)
+meth public static java.lang.String value(java.lang.Double,java.lang.String)
+supr java.lang.Object
+
+CLSS public final dsqlsim.report.FileOutput
+innr public abstract interface static Content
+innr public final static UnwritableOutputException
+meth public static void makeFolder(java.nio.file.Path) throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public static void requireWritable(java.nio.file.Path) throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public static void write(java.nio.file.Path,byte[]) throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public static void write(java.nio.file.Path,dsqlsim.report.FileOutput$Content) throws dsqlsim.report.FileOutput$UnwritableOutputException
+supr java.lang.Object
+hfds PART
+
+CLSS public abstract interface static dsqlsim.report.FileOutput$Content
+ outer dsqlsim.report.FileOutput
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract void writeTo(java.io.OutputStream) throws java.io.IOException
+
+CLSS public final static dsqlsim.report.FileOutput$UnwritableOutputException
+ outer dsqlsim.report.FileOutput
+meth public static dsqlsim.report.FileOutput$UnwritableOutputException of(java.nio.file.Path,java.io.IOException)
+supr java.io.IOException
+hfds serialVersionUID
+
+CLSS public final dsqlsim.report.Gist
+meth public static java.lang.String of(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
+supr java.lang.Object
+hfds SLOWER
+hcls Away
+
+CLSS public final dsqlsim.report.Headline
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String definition()
+meth public java.lang.String label()
+meth public java.lang.String note()
+meth public java.lang.String value()
+meth public static dsqlsim.report.ComposedReport$Tone tone(dsqlsim.report.RunResult)
+meth public static java.util.List<dsqlsim.report.Headline> of(dsqlsim.report.RunResult)
+supr java.lang.Record
+hfds SERVED,TONES,definition,label,note,tone,value
+hcls Candidate
+
+CLSS public final dsqlsim.report.HtmlReport
+meth public boolean hasPlaces()
+meth public boolean hasTimeline()
+meth public dsqlsim.report.ReportTable timeTable()
+meth public dsqlsim.report.RunResult result()
+meth public java.lang.String bucket()
+meth public java.lang.String contentPolicy()
+meth public java.lang.String data()
+meth public java.lang.String link()
+meth public java.lang.String picture()
+meth public java.lang.String places()
+meth public java.lang.String placesCaption()
+meth public java.lang.String placesData()
+meth public java.lang.String spaceTime(dsqlsim.report.Exemplar)
+meth public java.lang.String style()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+meth public java.util.List<dsqlsim.report.Exemplar> exemplars()
+meth public java.util.List<java.lang.String> scripts()
+meth public static java.lang.String render(dsqlsim.report.RunResult)
+meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>)
+meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>,java.lang.String)
+supr java.lang.Object
+hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,exemplars,library,link,moments,report,result
+
+CLSS public final dsqlsim.report.Impact
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
+fld public final static int FORMAT = 1
+innr public final static Bar
+innr public final static End
+innr public final static Refused
+innr public final static Tornado
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public int runs()
+meth public java.lang.String architecture()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.Impact$Refused> refused()
+meth public java.util.List<dsqlsim.report.Impact$Tornado> metrics()
+meth public java.util.Map<java.lang.String,java.lang.Double> base()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,base,format,metrics,refused,repeat,reproduce,runs,scenario,seed,version
+
+CLSS public final static dsqlsim.report.Impact$Bar
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.Impact$End,dsqlsim.report.Impact$End,java.lang.Double)
+meth public dsqlsim.report.Impact$End high()
+meth public dsqlsim.report.Impact$End low()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double swing()
+meth public java.lang.String confidence()
+meth public java.lang.String id()
+meth public java.lang.String value()
+supr java.lang.Record
+hfds confidence,high,id,low,swing,value
+
+CLSS public final static dsqlsim.report.Impact$End
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double value()
+meth public java.lang.String setting()
+supr java.lang.Record
+hfds setting,value
+
+CLSS public final static dsqlsim.report.Impact$Refused
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String id()
+meth public java.lang.String reason()
+meth public java.lang.String setting()
+supr java.lang.Record
+hfds id,reason,setting
+
+CLSS public final static dsqlsim.report.Impact$Tornado
+ outer dsqlsim.report.Impact
+cons public init(java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Impact$Bar>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String metric()
+meth public java.lang.String unit()
+meth public java.util.List<dsqlsim.report.Impact$Bar> entries()
+supr java.lang.Record
+hfds entries,metric,unit
+
+CLSS public final dsqlsim.report.ImpactReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Impact)
+supr java.lang.Object
+hfds SHOWN,impact
+hcls BarScale
+
+CLSS public final dsqlsim.report.JUnitReport
+meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
+supr java.lang.Object
+hcls Ending,JUnitCase
+
+CLSS public final dsqlsim.report.MarkdownReport
+meth public static java.lang.String render(dsqlsim.report.ComposedReport)
+supr java.lang.Object
+hfds text
+
+CLSS public final dsqlsim.report.MermaidSequence
+meth public static java.lang.String render(dsqlsim.report.Exemplar)
+supr java.lang.Object
+hcls Line
+
+CLSS public final dsqlsim.report.MetricDifference
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval)
+meth public boolean real()
+meth public dsqlsim.report.Replications$Interval interval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double a()
+meth public java.lang.Double b()
+meth public java.lang.Double difference()
+meth public java.lang.String against()
+meth public java.lang.String architecture()
+meth public java.lang.String name()
+meth public java.lang.String unit()
+supr java.lang.Record
+hfds a,against,architecture,b,difference,interval,name,unit
+
+CLSS public final dsqlsim.report.OutageParts
+meth public static java.lang.String sum(dsqlsim.report.FaultResult$RecoveryTime)
+supr java.lang.Object
+
+CLSS public final dsqlsim.report.Plot
+innr public final static LegendEntry
+meth public dsqlsim.report.Plot curve(java.lang.String,java.lang.String,java.util.List<double[]>)
+meth public dsqlsim.report.Plot dot(int,java.lang.String,double,java.lang.String)
+meth public dsqlsim.report.Plot named(java.lang.String,java.lang.String)
+meth public dsqlsim.report.Plot points(java.lang.String,java.lang.String,java.util.List<double[]>)
+meth public dsqlsim.report.Plot range(int,java.lang.String,double,double)
+meth public java.lang.String svg(java.lang.String)
+meth public java.util.List<dsqlsim.report.Plot$LegendEntry> legend()
+meth public static dsqlsim.report.Plot axes(java.lang.String,double,java.lang.String,double)
+meth public static dsqlsim.report.Plot rows(java.util.List<java.lang.String>,java.lang.String,double)
+supr java.lang.Object
+hfds HEIGHT,LEFT,NAMES,RIGHT,ROW,TOP,WIDTH,across,bottom,left,legend,svg,up
+
+CLSS public final static dsqlsim.report.Plot$LegendEntry
+ outer dsqlsim.report.Plot
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String style()
+supr java.lang.Record
+hfds name,style
+
+CLSS public final dsqlsim.report.Replications
+cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
+fld public final static dsqlsim.report.Replications ONE
+fld public final static int SAMPLES_MAX = 10000
+innr public final static Interval
+innr public final static Samples
+innr public final static Scalar
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int count()
+meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
+meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
+supr java.lang.Record
+hfds count,scalars
+
+CLSS public final static dsqlsim.report.Replications$Interval
+ outer dsqlsim.report.Replications
+cons public init(java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double high()
+meth public java.lang.Double low()
+supr java.lang.Record
+hfds high,low
+
+CLSS public final static dsqlsim.report.Replications$Samples
+ outer dsqlsim.report.Replications
+intf java.util.RandomAccess
+meth public double[] sorted()
+meth public int size()
+meth public java.lang.Double get(int)
+meth public static dsqlsim.report.Replications$Samples of(double[],int)
+supr java.util.AbstractList<java.lang.Double>
+hfds values
+
+CLSS public final static dsqlsim.report.Replications$Scalar
+ outer dsqlsim.report.Replications
+cons public init(java.lang.String,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
+cons public init(java.lang.String,java.lang.String,int,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
+meth public dsqlsim.report.Replications$Interval interval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int count()
+meth public int never()
+meth public java.lang.Double max()
+meth public java.lang.Double mean()
+meth public java.lang.Double min()
+meth public java.lang.Double p50()
+meth public java.lang.Double p90()
+meth public java.lang.Double p95()
+meth public java.lang.Double p99()
+meth public java.lang.Double sd()
+meth public java.lang.String name()
+meth public java.lang.String unit()
+meth public java.util.List<java.lang.Double> values()
+supr java.lang.Record
+hfds count,interval,max,mean,min,name,never,p50,p90,p95,p99,sd,unit,values
+
+CLSS public final !enum dsqlsim.report.ReportFormat
+fld public final static dsqlsim.report.ReportFormat CSV
+fld public final static dsqlsim.report.ReportFormat HTML
+fld public final static dsqlsim.report.ReportFormat JSON
+fld public final static dsqlsim.report.ReportFormat JUNIT
+fld public final static dsqlsim.report.ReportFormat MARKDOWN
+fld public final static dsqlsim.report.ReportFormat NOTE
+fld public final static dsqlsim.report.ReportFormat PICTURE
+fld public final static java.util.List<dsqlsim.report.ReportFormat> SHARED
+innr public final static CsvReport
+meth public byte[] bytes(dsqlsim.report.Comparison)
+meth public byte[] bytes(dsqlsim.report.RunResult)
+meth public byte[] bytes(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>)
+meth public java.lang.String fileName()
+meth public static dsqlsim.report.ReportFormat valueOf(java.lang.String)
+meth public static dsqlsim.report.ReportFormat[] values()
+supr java.lang.Enum<dsqlsim.report.ReportFormat>
+hfds fileName
+hcls AnswerNote
+
+CLSS public final static dsqlsim.report.ReportFormat$CsvReport
+ outer dsqlsim.report.ReportFormat
+meth public static java.lang.String render(dsqlsim.report.RunResult)
+supr java.lang.Object
+
+CLSS public final dsqlsim.report.ReportPage
+meth public dsqlsim.report.ComposedReport$ReportHead head()
+meth public java.lang.String contentPolicy()
+meth public java.lang.String link()
+meth public java.lang.String style()
+meth public java.lang.String title()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+meth public static java.lang.String render(dsqlsim.report.ComposedReport,java.lang.String)
+meth public static java.lang.String render(dsqlsim.report.ComposedReport,java.lang.String,java.lang.String)
+supr java.lang.Object
+hfds link,report,version
+hcls Template
+
+CLSS public final dsqlsim.report.ReportTable
+cons public init(dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ReportTable$TableColumn>,java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>>,int,boolean)
+innr public final static !enum CellKind
+innr public final static TableColumn
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean alike()
+meth public boolean isEmpty()
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public dsqlsim.report.ReportTable showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int most()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ReportTable$TableColumn> columns()
+meth public java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>> rows()
+supr java.lang.Record
+hfds alike,columns,importance,most,rows,title
+hcls TableOf
+
+CLSS public final static !enum dsqlsim.report.ReportTable$CellKind
+ outer dsqlsim.report.ReportTable
+fld public final static dsqlsim.report.ReportTable$CellKind CODE
+fld public final static dsqlsim.report.ReportTable$CellKind FIGURE
+fld public final static dsqlsim.report.ReportTable$CellKind NAME
+fld public final static dsqlsim.report.ReportTable$CellKind PROSE
+meth public java.lang.String style()
+meth public static dsqlsim.report.ReportTable$CellKind valueOf(java.lang.String)
+meth public static dsqlsim.report.ReportTable$CellKind[] values()
+supr java.lang.Enum<dsqlsim.report.ReportTable$CellKind>
+
+CLSS public final static dsqlsim.report.ReportTable$TableColumn
+ outer dsqlsim.report.ReportTable
+cons public init(java.lang.String,dsqlsim.report.ReportTable$CellKind,dsqlsim.report.ComposedReport$Importance)
+meth public dsqlsim.report.ComposedReport$Importance importance()
+meth public dsqlsim.report.ReportTable$CellKind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String title()
+supr java.lang.Record
+hfds importance,kind,title
+
+CLSS public final dsqlsim.report.Requirement
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+meth public boolean isMet()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> unmet()
+supr java.lang.Record
+hfds name,unmet
+
+CLSS public final dsqlsim.report.ResultJson
+fld public final static java.util.List<java.lang.String> FORMATS
+innr public final static UnreadableResultException
+meth public static byte[] bytes(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.RunResult read(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
+meth public static java.lang.String schema()
+meth public static java.lang.String schema(java.lang.String)
+meth public static java.lang.String text(java.lang.Object)
+meth public static java.lang.String write(dsqlsim.report.RunResult)
+supr java.lang.Object
+hfds MAPPER,WRITER
+hcls Finite
+
+CLSS public final static dsqlsim.report.ResultJson$UnreadableResultException
+ outer dsqlsim.report.ResultJson
+supr java.lang.Exception
+hfds serialVersionUID
+
+CLSS public final dsqlsim.report.RiskPage
+meth public dsqlsim.report.RiskResult result()
+meth public java.lang.String causes()
+meth public java.lang.String colour(int)
+meth public java.lang.String contentPolicy()
+meth public java.lang.String curves()
+meth public java.lang.String minutes()
+meth public java.lang.String style()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
+meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
+meth public java.util.List<java.lang.String> kinds()
+meth public static java.lang.String render(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
+supr java.lang.Object
+hfds report,result
+
+CLSS public final dsqlsim.report.RiskReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
+supr java.lang.Object
+hfds CAUSES_SHOWN,NOT_SEEN,SECONDS,longerThan,ran,result
+hcls CauseOfDesign,ChangeOfDesign
+
+CLSS public final dsqlsim.report.RiskResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.util.List<dsqlsim.report.RiskResult$FailureSource>,java.util.List<dsqlsim.report.RiskResult$RiskOfDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<java.lang.String>,java.lang.String)
+fld public final static int FORMAT = 1
+innr public final static BoundedFigure
+innr public final static FailureSource
+innr public final static LongerAway
+innr public final static OtherRate
+innr public final static RiskOfDesign
+innr public final static SavingChange
+innr public final static ShareOfMinutes
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.Comparison$LeftOut> leftOut()
+meth public java.util.List<dsqlsim.report.RiskResult$FailureSource> failures()
+meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
+meth public java.util.List<java.lang.String> warnings()
+meth public long seed()
+supr java.lang.Record
+hfds designs,failures,format,leftOut,reproduce,scenario,seed,version,warnings
+
+CLSS public final static dsqlsim.report.RiskResult$BoundedFigure
+ outer dsqlsim.report.RiskResult
+cons public init(double,double,double)
+meth public double high()
+meth public double low()
+meth public double mean()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds high,low,mean
+
+CLSS public final static dsqlsim.report.RiskResult$FailureSource
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,double,java.lang.String,double,boolean)
+meth public boolean assumed()
+meth public double mean()
+meth public double perYear()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String lasts()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds assumed,lasts,mean,perYear,what
+
+CLSS public final static dsqlsim.report.RiskResult$LongerAway
+ outer dsqlsim.report.RiskResult
+cons public init(double,double,double,double)
+meth public double high()
+meth public double low()
+meth public double mean()
+meth public double than()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds high,low,mean,than
+
+CLSS public final static dsqlsim.report.RiskResult$OtherRate
+ outer dsqlsim.report.RiskResult
+cons public init(double,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure)
+meth public double factor()
+meth public dsqlsim.report.RiskResult$BoundedFigure anyLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure commitsLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure minutesAway()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds anyLost,commitsLost,factor,minutesAway
+
+CLSS public final static dsqlsim.report.RiskResult$RiskOfDesign
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$LongerAway>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$SavingChange>,java.util.List<dsqlsim.report.RiskResult$OtherRate>,int,java.lang.String)
+meth public dsqlsim.report.RiskResult$BoundedFigure anyLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure commitsLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure minutesAway()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int runs()
+meth public java.lang.String architecture()
+meth public java.lang.String error()
+meth public java.util.List<dsqlsim.report.RiskResult$LongerAway> longer()
+meth public java.util.List<dsqlsim.report.RiskResult$OtherRate> rates()
+meth public java.util.List<dsqlsim.report.RiskResult$SavingChange> changes()
+meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> causes()
+meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> parts()
+meth public static dsqlsim.report.RiskResult$RiskOfDesign failed(java.lang.String,java.lang.String)
+supr java.lang.Record
+hfds anyLost,architecture,causes,changes,commitsLost,error,longer,minutesAway,parts,rates,runs
+
+CLSS public final static dsqlsim.report.RiskResult$SavingChange
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,double)
+meth public double saved()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String from()
+meth public java.lang.String setting()
+meth public java.lang.String to()
+supr java.lang.Record
+hfds from,saved,setting,to
+
+CLSS public final static dsqlsim.report.RiskResult$ShareOfMinutes
+ outer dsqlsim.report.RiskResult
+cons public init(java.lang.String,double)
+meth public double minutes()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds minutes,what
+
+CLSS public final dsqlsim.report.RunReport
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
+supr java.lang.Object
+hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
+
+CLSS public final dsqlsim.report.RunResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
+fld public final static int FORMAT = 1
+innr public final static !enum RunVerdict
+innr public final static AssumptionUse
+innr public final static FailoverGap
+innr public final static HotKey
+innr public final static PhaseResult
+innr public final static RegionResult
+innr public final static RunSummary
+innr public final static ScenarioSource
+innr public final static SystemEvent
+meth public dsqlsim.report.CostEstimate cost()
+meth public dsqlsim.report.Diff twin()
+meth public dsqlsim.report.Replications replications()
+meth public dsqlsim.report.RunResult besideTwin(dsqlsim.report.Diff)
+meth public dsqlsim.report.RunResult judged(java.util.List<dsqlsim.report.ExpectationResult>,java.util.List<dsqlsim.report.FaultResult>)
+meth public dsqlsim.report.RunResult judged(java.util.List<dsqlsim.report.ExpectationResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.SafetyResult>)
+meth public dsqlsim.report.RunResult with(dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,dsqlsim.report.Replications,java.util.List<java.lang.String>)
+meth public dsqlsim.report.RunResult with(java.util.List<dsqlsim.report.FaultResult>)
+meth public dsqlsim.report.RunResult$RunSummary run()
+meth public dsqlsim.report.RunResult$RunVerdict verdict()
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public dsqlsim.report.Timeline timeline()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public java.util.List<dsqlsim.report.ExpectationResult> expectations()
+meth public java.util.List<dsqlsim.report.FaultResult> faults()
+meth public java.util.List<dsqlsim.report.RunResult$AssumptionUse> assumptions()
+meth public java.util.List<dsqlsim.report.RunResult$FailoverGap> failoverGaps()
+meth public java.util.List<dsqlsim.report.RunResult$HotKey> hotKeys()
+meth public java.util.List<dsqlsim.report.RunResult$PhaseResult> phases()
+meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
+meth public java.util.List<dsqlsim.report.RunResult$SystemEvent> events()
+meth public java.util.List<dsqlsim.report.SafetyResult> safety()
+meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
+meth public java.util.List<java.lang.String> warnings()
+meth public java.util.List<java.util.Map<java.lang.String,java.lang.Double>> metricsByReplication()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
+meth public java.util.Map<java.lang.String,java.lang.Double> metrics()
+meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
+meth public long overwritten()
+supr java.lang.Record
+hfds assumptions,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scenario,timeline,twin,verdict,waits,warnings,workloads
+
+CLSS public final static dsqlsim.report.RunResult$AssumptionUse
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,boolean,java.lang.String)
+meth public boolean overridden()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String confidence()
+meth public java.lang.String id()
+meth public java.lang.String source()
+meth public java.lang.String standard()
+meth public java.lang.String value()
+supr java.lang.Record
+hfds confidence,id,overridden,source,standard,value
+
+CLSS public final static dsqlsim.report.RunResult$FailoverGap
+ outer dsqlsim.report.RunResult
+cons public init(int,double,java.lang.Double,java.lang.Double,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int shard()
+meth public java.lang.Double gap()
+meth public java.lang.Double leaderGap()
+meth public java.lang.String cause()
+supr java.lang.Record
+hfds at,cause,gap,leaderGap,shard
+
+CLSS public final static dsqlsim.report.RunResult$HotKey
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String key()
+meth public long aborts()
+meth public long commits()
+supr java.lang.Record
+hfds aborts,commits,key
+
+CLSS public final static dsqlsim.report.RunResult$PhaseResult
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,double,double,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>)
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
+meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
+supr java.lang.Record
+hfds from,name,regions,to,workloads
+
+CLSS public final static dsqlsim.report.RunResult$RegionResult
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double abortRate()
+meth public java.lang.Double availability()
+meth public java.lang.Double availabilityTime()
+meth public java.lang.Double throughput()
+meth public java.lang.String name()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
+supr java.lang.Record
+hfds abortRate,availability,availabilityTime,latency,name,throughput,waits
+
+CLSS public final static dsqlsim.report.RunResult$RunSummary
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
+meth public boolean selfOperated()
+meth public double simulated()
+meth public double warmup()
+meth public dsqlsim.report.RunResult$RunSummary reproducedBy(java.lang.String)
+meth public dsqlsim.report.RunResult$RunSummary striking(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String architecture()
+meth public java.lang.String fingerprint()
+meth public java.lang.String reproduce()
+meth public java.lang.String struck()
+meth public java.lang.String version()
+meth public java.lang.String workloadFingerprint()
+meth public long events()
+meth public long messages()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,events,fingerprint,messages,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+
+CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
+ outer dsqlsim.report.RunResult
+fld public final static dsqlsim.report.RunResult$RunVerdict MET
+fld public final static dsqlsim.report.RunResult$RunVerdict MISSED
+fld public final static dsqlsim.report.RunResult$RunVerdict VIOLATED
+meth public static dsqlsim.report.RunResult$RunVerdict valueOf(java.lang.String)
+meth public static dsqlsim.report.RunResult$RunVerdict[] values()
+supr java.lang.Enum<dsqlsim.report.RunResult$RunVerdict>
+
+CLSS public final static dsqlsim.report.RunResult$ScenarioSource
+ outer dsqlsim.report.RunResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String path()
+meth public java.lang.String question()
+meth public java.lang.String sha256()
+supr java.lang.Record
+hfds name,path,question,sha256
+
+CLSS public final static dsqlsim.report.RunResult$SystemEvent
+ outer dsqlsim.report.RunResult
+cons public init(double,java.lang.String,java.lang.Integer,java.lang.String,java.lang.Long,java.lang.String)
+cons public init(double,java.lang.String,java.lang.Integer,java.lang.String,java.lang.Long,java.lang.String,java.lang.String,java.lang.String)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Integer shard()
+meth public java.lang.Long epoch()
+meth public java.lang.String detail()
+meth public java.lang.String fault()
+meth public java.lang.String node()
+meth public java.lang.String subject()
+meth public java.lang.String type()
+supr java.lang.Record
+hfds at,detail,epoch,fault,node,shard,subject,type
+
+CLSS public final dsqlsim.report.SafetyResult
+cons public init(java.lang.String,dsqlsim.report.SafetyResult$SafetyVerdict,java.lang.String,java.lang.String,long,boolean,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<java.lang.String>)
+innr public final static !enum SafetyVerdict
+meth public boolean expected()
+meth public boolean idle()
+meth public dsqlsim.report.SafetyResult asExpected()
+meth public dsqlsim.report.SafetyResult found(java.lang.String)
+meth public dsqlsim.report.SafetyResult$SafetyVerdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String check()
+meth public java.lang.String effect()
+meth public java.lang.String meaning()
+meth public java.util.List<java.lang.String> evidence()
+meth public java.util.Map<java.lang.String,java.lang.Long> anomalies()
+meth public long examined()
+supr java.lang.Record
+hfds anomalies,check,effect,evidence,examined,expected,meaning,verdict
+
+CLSS public final static !enum dsqlsim.report.SafetyResult$SafetyVerdict
+ outer dsqlsim.report.SafetyResult
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict NOT_PROMISED
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict OK
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict UNKNOWN
+fld public final static dsqlsim.report.SafetyResult$SafetyVerdict VIOLATED
+meth public static dsqlsim.report.SafetyResult$SafetyVerdict valueOf(java.lang.String)
+meth public static dsqlsim.report.SafetyResult$SafetyVerdict[] values()
+supr java.lang.Enum<dsqlsim.report.SafetyResult$SafetyVerdict>
+
+CLSS public final dsqlsim.report.Story
+meth public static boolean isFailure(dsqlsim.report.SafetyResult)
+meth public static java.lang.String found(dsqlsim.report.RunResult,dsqlsim.report.ExpectationResult)
+meth public static java.lang.String happened(dsqlsim.report.RunResult$SystemEvent)
+meth public static java.lang.String loss(dsqlsim.report.FaultResult)
+meth public static java.lang.String rpo(dsqlsim.report.FaultResult$RecoveryPoint)
+meth public static java.lang.String rto(dsqlsim.report.FaultResult$RecoveryTime)
+meth public static java.lang.String slower(dsqlsim.report.FaultResult$RecoveryTime)
+meth public static java.lang.String verdict(dsqlsim.report.RunResult)
+meth public static java.lang.String what(dsqlsim.report.FaultResult)
+meth public static java.util.List<dsqlsim.report.SafetyResult> violations(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.String> recovery(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
+meth public static java.util.Optional<java.lang.String> certainty(dsqlsim.report.RunResult)
+meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.RunResult)
+meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
+meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
+supr java.lang.Object
+hfds LATER_SECONDS
+
+CLSS public final dsqlsim.report.StudyPlan
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
+fld public final static int FORMAT = 1
+intf java.io.Serializable
+meth public boolean checks()
+meth public dsqlsim.report.SweepResult$StudyDesign design()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int batch()
+meth public int format()
+meth public int least()
+meth public int repeat()
+meth public java.lang.String path()
+meth public java.lang.String scenario()
+meth public java.lang.String version()
+meth public java.util.List<java.lang.String> set()
+meth public java.util.Map<java.lang.String,java.lang.Double> precision()
+meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
+meth public long seed()
+supr java.lang.Record
+hfds batch,checks,design,format,least,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
+
+CLSS public final dsqlsim.report.SweepReport
+fld public final static java.util.List<java.lang.String> USUAL
+meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.SweepResult,java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>)
+meth public static java.lang.String csv(dsqlsim.report.SweepResult)
+supr java.lang.Object
+hfds DRAWN_SHOWN,FLAT,POINTS_SHOWN,metrics,pictures,sweep,units
+
+CLSS public final dsqlsim.report.SweepResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
+fld public final static int FORMAT = 1
+innr public final static PairedDifference
+innr public final static PathEffect
+innr public final static Point
+innr public final static StudyDesign
+meth public dsqlsim.report.RunResult$ScenarioSource scenario()
+meth public dsqlsim.report.SweepResult$StudyDesign design()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public java.lang.String architecture()
+meth public java.lang.String reproduce()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.SweepResult$PathEffect> effects()
+meth public java.util.List<dsqlsim.report.SweepResult$Point> points()
+meth public java.util.List<java.lang.String> warnings()
+meth public java.util.Map<java.lang.String,java.lang.Double> precision()
+meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
+meth public long seed()
+supr java.lang.Record
+hfds architecture,design,effects,format,points,precision,repeat,reproduce,scenario,seed,vary,version,warnings
+
+CLSS public final static dsqlsim.report.SweepResult$PairedDifference
+ outer dsqlsim.report.SweepResult
+cons public init(java.lang.String,java.lang.String,double,dsqlsim.report.Replications$Interval)
+meth public double mean()
+meth public dsqlsim.report.Replications$Interval interval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String unit()
+supr java.lang.Record
+hfds interval,mean,name,unit
+
+CLSS public final static dsqlsim.report.SweepResult$PathEffect
+ outer dsqlsim.report.SweepResult
+cons public init(java.lang.String,java.lang.String,double,dsqlsim.report.Replications$Interval,double,dsqlsim.report.Replications$Interval)
+meth public double alone()
+meth public double total()
+meth public dsqlsim.report.Replications$Interval aloneInterval()
+meth public dsqlsim.report.Replications$Interval totalInterval()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String metric()
+meth public java.lang.String path()
+supr java.lang.Record
+hfds alone,aloneInterval,metric,path,total,totalInterval
+
+CLSS public final static dsqlsim.report.SweepResult$Point
+ outer dsqlsim.report.SweepResult
+cons public init(java.util.Map<java.lang.String,java.lang.String>,int,int,int,int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.SweepResult$PairedDifference>)
+meth public dsqlsim.report.Replications$Scalar scalar(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int failed()
+meth public int met()
+meth public int missed()
+meth public int violated()
+meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
+meth public java.util.List<dsqlsim.report.SweepResult$PairedDifference> differences()
+meth public java.util.Map<java.lang.String,java.lang.String> values()
+supr java.lang.Record
+hfds differences,failed,met,missed,scalars,values,violated
+
+CLSS public final static dsqlsim.report.SweepResult$StudyDesign
+ outer dsqlsim.report.SweepResult
+cons public init(java.lang.String,int)
+fld public final static java.lang.String LATIN_HYPERCUBE = "latin-hypercube"
+fld public final static java.lang.String SOBOL = "sobol"
+intf java.io.Serializable
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int samples()
+meth public java.lang.String kind()
+supr java.lang.Record
+hfds kind,samples,serialVersionUID
+
+CLSS public final dsqlsim.report.TerminalReport
+meth public static java.lang.String render(dsqlsim.report.ComposedReport,boolean,int)
+supr java.lang.Object
+hfds BESIDE,CURVE,MORE,ink,screen,sparkline
+hcls Sparkline
+
+CLSS public final dsqlsim.report.Timeline
+cons public init(double,double,java.util.List<dsqlsim.report.Timeline$Series>)
+cons public init(double,double,java.util.List<dsqlsim.report.Timeline$Series>,java.util.List<dsqlsim.report.Timeline$Heatmap>,dsqlsim.report.Timeline$SystemMap)
+innr public final static Heatmap
+innr public final static Series
+innr public final static SystemMap
+meth public double bucket()
+meth public double from()
+meth public dsqlsim.report.Timeline with(dsqlsim.report.Timeline$SystemMap)
+meth public dsqlsim.report.Timeline$SystemMap topology()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Timeline$Heatmap> heatmaps()
+meth public java.util.List<dsqlsim.report.Timeline$Series> series()
+supr java.lang.Record
+hfds bucket,from,heatmaps,series,topology
+
+CLSS public final static dsqlsim.report.Timeline$Heatmap
+ outer dsqlsim.report.Timeline
+cons public init(java.lang.String,java.lang.String,double,java.util.List<java.lang.Double>,java.util.List<java.util.List<java.lang.Integer>>)
+meth public double bucket()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String workload()
+meth public java.util.List<java.lang.Double> bounds()
+meth public java.util.List<java.util.List<java.lang.Integer>> counts()
+supr java.lang.Record
+hfds bounds,bucket,counts,name,workload
+
+CLSS public final static dsqlsim.report.Timeline$Series
+ outer dsqlsim.report.Timeline
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.Double>)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.Double>)
+fld public final static java.lang.String ABORTED = "aborted"
+fld public final static java.lang.String AVAILABILITY = "availability"
+fld public final static java.lang.String CLOCK_BOUND = "clock-bound"
+fld public final static java.lang.String COMMITTED = "committed"
+fld public final static java.lang.String FAILED = "failed"
+fld public final static java.lang.String LATENCY_P50 = "latency-p50"
+fld public final static java.lang.String LATENCY_P90 = "latency-p90"
+fld public final static java.lang.String LATENCY_P99 = "latency-p99"
+fld public final static java.lang.String OFFERED = "offered"
+fld public final static java.lang.String WATERMARK_LAG = "watermark-lag"
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.lang.String unit()
+meth public java.lang.String workload()
+meth public java.util.List<java.lang.Double> values()
+supr java.lang.Record
+hfds name,region,unit,values,workload
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap
+ outer dsqlsim.report.Timeline
+cons public init(java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion>,java.util.List<dsqlsim.report.Timeline$SystemMap$Part>,java.util.List<dsqlsim.report.Timeline$SystemMap$State>)
+innr public final static Part
+innr public final static PlacedRegion
+innr public final static State
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Timeline$SystemMap$Part> parts()
+meth public java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion> regions()
+meth public java.util.List<dsqlsim.report.Timeline$SystemMap$State> states()
+supr java.lang.Record
+hfds parts,regions,states
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap$Part
+ outer dsqlsim.report.Timeline$SystemMap
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Integer)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Integer shard()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.lang.String role()
+meth public java.lang.String zone()
+supr java.lang.Record
+hfds name,region,role,shard,zone
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap$PlacedRegion
+ outer dsqlsim.report.Timeline$SystemMap
+cons public init(java.lang.String,boolean,java.util.List<java.lang.String>)
+meth public boolean witness()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> zones()
+supr java.lang.Record
+hfds name,witness,zones
+
+CLSS public final static dsqlsim.report.Timeline$SystemMap$State
+ outer dsqlsim.report.Timeline$SystemMap
+cons public init(double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.util.List<java.lang.String>>)
+meth public double at()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> down()
+meth public java.util.List<java.lang.String> still()
+meth public java.util.List<java.util.List<java.lang.String>> cuts()
+supr java.lang.Record
+hfds at,cuts,down,still
+
+CLSS public final dsqlsim.report.ValidationReport
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.ValidationReport$Curve>,java.util.List<dsqlsim.report.ValidationReport$ValidationRow>,java.util.List<java.lang.String>)
+innr public final static Curve
+innr public final static ValidationRow
+meth public boolean missed(java.util.List<dsqlsim.report.ValidationReport$ValidationRow>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String anchor(dsqlsim.report.ValidationReport$Curve)
+meth public java.lang.String contentPolicy()
+meth public java.lang.String plain(java.lang.String)
+meth public java.lang.String render()
+meth public java.lang.String seeds()
+meth public java.lang.String size()
+meth public java.lang.String style()
+meth public java.lang.String verdict()
+meth public java.lang.String version()
+meth public java.util.List<dsqlsim.report.ValidationReport$Curve> curves()
+meth public java.util.List<dsqlsim.report.ValidationReport$ValidationRow> rows()
+meth public java.util.List<java.lang.String> remains()
+meth public java.util.Map<java.lang.String,java.util.List<dsqlsim.report.ValidationReport$ValidationRow>> cases()
+meth public long missed()
+supr java.lang.Record
+hfds curves,remains,rows,seeds,size,version
+
+CLSS public final static dsqlsim.report.ValidationReport$Curve
+ outer dsqlsim.report.ValidationReport
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.Plot)
+meth public dsqlsim.report.Plot plot()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String text()
+meth public java.lang.String title()
+supr java.lang.Record
+hfds plot,text,title
+
+CLSS public final static dsqlsim.report.ValidationReport$ValidationRow
+ outer dsqlsim.report.ValidationReport
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.String,java.lang.String,long,java.lang.String,java.lang.Double)
+fld public final static java.lang.String FULL = "full"
+fld public final static java.lang.String SMALL = "small"
+meth public boolean holds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double cpu()
+meth public java.lang.Double value()
+meth public java.lang.String expected()
+meth public java.lang.String id()
+meth public java.lang.String kind()
+meth public java.lang.String measured()
+meth public java.lang.String size()
+meth public java.lang.String source()
+meth public java.lang.String title()
+meth public java.lang.String tolerance()
+meth public java.lang.String verdict()
+meth public java.lang.String what()
+meth public long seed()
+supr java.lang.Record
+hfds cpu,expected,id,kind,measured,seed,size,source,title,tolerance,value,verdict,what
+
+CLSS public final !enum dsqlsim.report.Verdict
+fld public final static dsqlsim.report.Verdict MET
+fld public final static dsqlsim.report.Verdict MISSED
+fld public final static dsqlsim.report.Verdict UNKNOWN
+meth public static dsqlsim.report.Verdict valueOf(java.lang.String)
+meth public static dsqlsim.report.Verdict[] values()
+supr java.lang.Enum<dsqlsim.report.Verdict>
+
+CLSS public final dsqlsim.report.VerdictWords
+meth public static dsqlsim.report.ComposedReport$Tone tone(dsqlsim.report.RunResult$RunVerdict)
+meth public static java.lang.String definition(java.lang.String)
+meth public static java.lang.String expected(dsqlsim.report.RunResult)
+meth public static java.lang.String of(dsqlsim.report.SafetyResult)
+meth public static java.lang.String of(dsqlsim.report.Verdict)
+meth public static java.lang.String phase(java.lang.String)
+supr java.lang.Object
+hfds DEFINITIONS
+
+CLSS public final dsqlsim.report.WorkloadResult
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+innr public final static Aborts
+innr public final static Attempts
+innr public final static Failures
+innr public final static LatencyStats
+innr public final static Transactions
+meth public dsqlsim.report.WorkloadResult$Attempts attempts()
+meth public dsqlsim.report.WorkloadResult$Transactions transactions()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double abortRate()
+meth public java.lang.Double availability()
+meth public java.lang.Double availabilityTime()
+meth public java.lang.Double retryAmplification()
+meth public java.lang.Double throughput()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
+supr java.lang.Record
+hfds abortRate,attempts,availability,availabilityTime,latency,name,region,retryAmplification,throughput,transactions
+
+CLSS public final static dsqlsim.report.WorkloadResult$Aborts
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long deadlock()
+meth public long limit()
+meth public long occCatalog()
+meth public long occData()
+meth public long snapshotTooOld()
+meth public long total()
+supr java.lang.Record
+hfds deadlock,limit,occCatalog,occData,snapshotTooOld
+
+CLSS public final static dsqlsim.report.WorkloadResult$Attempts
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long,dsqlsim.report.WorkloadResult$Aborts,dsqlsim.report.WorkloadResult$Failures,long)
+meth public dsqlsim.report.WorkloadResult$Aborts aborted()
+meth public dsqlsim.report.WorkloadResult$Failures failed()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long abandoned()
+meth public long committed()
+meth public long total()
+meth public long unknown()
+supr java.lang.Record
+hfds abandoned,aborted,committed,failed,total,unknown
+
+CLSS public final static dsqlsim.report.WorkloadResult$Failures
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long connection()
+meth public long timeout()
+meth public long total()
+meth public long unavailable()
+supr java.lang.Record
+hfds connection,timeout,unavailable
+
+CLSS public final static dsqlsim.report.WorkloadResult$LatencyStats
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double)
+fld public final static dsqlsim.report.WorkloadResult$LatencyStats NONE
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double max()
+meth public java.lang.Double mean()
+meth public java.lang.Double min()
+meth public java.lang.Double p50()
+meth public java.lang.Double p90()
+meth public java.lang.Double p99()
+meth public java.lang.Double p999()
+meth public java.lang.Double sd()
+meth public long count()
+supr java.lang.Record
+hfds count,max,mean,min,p50,p90,p99,p999,sd
+
+CLSS public final static dsqlsim.report.WorkloadResult$Transactions
+ outer dsqlsim.report.WorkloadResult
+cons public init(long,long,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long duplicates()
+meth public long gaveUp()
+meth public long offered()
+meth public long open()
+meth public long succeeded()
+supr java.lang.Record
+hfds duplicates,gaveUp,offered,open,succeeded
+
+CLSS public final dsqlsim.report.WorstCase
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)
+meth public boolean ran()
+meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.Verdict verdict()
+meth public dsqlsim.report.WorstCase costing(java.lang.Double)
+meth public dsqlsim.report.WorstCase orWorse(dsqlsim.report.WorstCase)
+meth public dsqlsim.report.WorstCase ranging(dsqlsim.report.FaultResult$RecoveryRange)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Boolean allUnavailable()
+meth public java.lang.Boolean recovered()
+meth public java.lang.Double costMonth()
+meth public java.lang.Double minutesAway()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.Long lost()
+meth public java.lang.Long overwritten()
+meth public java.lang.Long unavailable()
+meth public java.lang.String architecture()
+meth public java.lang.String error()
+meth public java.lang.String struck()
+meth public java.util.Map<java.lang.String,java.lang.Double> commitP50()
+meth public java.util.Map<java.lang.String,java.lang.Double> commitP50Struck()
+meth public java.util.Map<java.lang.String,java.lang.Double> parts()
+meth public static dsqlsim.report.WorstCase failed(java.lang.String,java.lang.String)
+supr java.lang.Record
+hfds allUnavailable,architecture,commitP50,commitP50Struck,costMonth,error,lost,minutesAway,overwritten,parts,range,recovered,rpo,rto,struck,unavailable,verdict
+
+CLSS abstract interface dsqlsim.report.package-info
+
+CLSS public final dsqlsim.risk.DesignRisk
+cons public init(java.util.List<dsqlsim.risk.Episodes$Hazard>,dsqlsim.risk.DesignRisk$FailingSystem,long,dsqlsim.risk.DesignRisk$Effort)
+innr public abstract interface static FailingSystem
+innr public final static Effort
+innr public final static Year
+meth public double saved(dsqlsim.risk.DesignRisk$FailingSystem,int) throws java.lang.InterruptedException
+meth public dsqlsim.risk.DesignRisk run(int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public dsqlsim.risk.DesignRisk$Year year(double,double[])
+meth public int runs()
+meth public java.util.Map<java.lang.String,java.lang.Double> causes()
+meth public java.util.Map<java.lang.String,java.lang.Double> parts()
+supr java.lang.Object
+hfds CLOSE_SECONDS,PATIENCE_SECONDS,WATCHED_LEAST,WORTH_A_RUN,WORTH_A_WORD,effort,hazards,kinds,lasting,lengths,seed,settled,system,usual,watched
+hcls PlannedRun
+
+CLSS public final static dsqlsim.risk.DesignRisk$Effort
+ outer dsqlsim.risk.DesignRisk
+cons public init(int,double,double)
+meth public double settledSeconds()
+meth public double watchedSeconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int runs()
+supr java.lang.Record
+hfds runs,settledSeconds,watchedSeconds
+
+CLSS public abstract interface static dsqlsim.risk.DesignRisk$FailingSystem
+ outer dsqlsim.risk.DesignRisk
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract dsqlsim.risk.EpisodeOutcome suffer(dsqlsim.risk.Episode,double,long)
+
+CLSS public final static dsqlsim.risk.DesignRisk$Year
+ outer dsqlsim.risk.DesignRisk
+cons public init(dsqlsim.risk.Estimate,dsqlsim.risk.Estimate,dsqlsim.risk.Estimate,java.util.List<dsqlsim.risk.Estimate>)
+meth public dsqlsim.risk.Estimate anyLost()
+meth public dsqlsim.risk.Estimate commitsLost()
+meth public dsqlsim.risk.Estimate minutesAway()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.risk.Estimate> longer()
+supr java.lang.Record
+hfds anyLost,commitsLost,longer,minutesAway
+
+CLSS public final dsqlsim.risk.Episode
+cons public init(java.util.List<dsqlsim.risk.Episode$Failure>)
+innr public final static Failure
+intf java.io.Serializable
+meth public double length()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.risk.Episode$Failure> failures()
+supr java.lang.Record
+hfds failures
+
+CLSS public final static dsqlsim.risk.Episode$Failure
+ outer dsqlsim.risk.Episode
+cons public init(int,double,double)
+intf java.io.Serializable
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int hazard()
+supr java.lang.Record
+hfds from,hazard,to
+
+CLSS public final dsqlsim.risk.EpisodeOutcome
+cons public init(dsqlsim.risk.Episode,java.util.List<dsqlsim.risk.EpisodeOutcome$AwayTime>,long,long,java.util.Map<java.lang.String,java.lang.Double>)
+innr public final static AwayTime
+intf java.io.Serializable
+meth public dsqlsim.risk.Episode run()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.risk.EpisodeOutcome$AwayTime> away()
+meth public java.util.Map<java.lang.String,java.lang.Double> parts()
+meth public long acknowledged()
+meth public long lost()
+supr java.lang.Record
+hfds AT_ONCE,CLOSE,FAULT,acknowledged,away,lost,parts,run
+hcls TimesAway
+
+CLSS public final static dsqlsim.risk.EpisodeOutcome$AwayTime
+ outer dsqlsim.risk.EpisodeOutcome
+cons public init(double,double)
+intf java.io.Serializable
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds from,to
+
+CLSS public final dsqlsim.risk.Estimate
+cons public init(double,double,double)
+meth public double high()
+meth public double low()
+meth public double mean()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds high,low,mean
+
+CLSS public final dsqlsim.risk.LostRegions
+meth public static dsqlsim.report.Comparison costing(dsqlsim.report.Comparison,dsqlsim.scenario.Scenario)
+supr java.lang.Object
+hfds KIND
+hcls RegionLoss
+
+CLSS public final dsqlsim.risk.RiskStudy
+cons public init(dsqlsim.scenario.Scenario,long,int,java.util.List<java.lang.Double>)
+meth public dsqlsim.report.RiskResult run(java.util.List<dsqlsim.compare.Fit>,java.lang.String,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public dsqlsim.risk.RiskStudy by(dsqlsim.run.Workers)
+supr java.lang.Object
+hfds CURVE,DECISION,OTHER_RATES,WORTH_A_RUN,failures,hazards,longerThan,runs,scenario,seed,workers
+
+CLSS abstract interface dsqlsim.risk.package-info
+
+CLSS public final dsqlsim.run.Bill
+meth public static dsqlsim.report.CostEstimate of(dsqlsim.architecture.Deployment$Footprint,dsqlsim.measure.Usage,long,dsqlsim.ledger.Settings)
+supr java.lang.Object
+hfds GB,HOUR,IO_BYTES,footprint,items,month,rows,settings,times,usage
+
+CLSS public final dsqlsim.run.Experiment
+innr public abstract interface static EarlyEnd
+innr public final static SafetyRun
+meth public static dsqlsim.architecture.Guarantees guarantees(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
+meth public static dsqlsim.report.RunResult run(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
+meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
+meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options,dsqlsim.run.Experiment$EarlyEnd)
+meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
+meth public static long seedOf(long,int)
+supr java.lang.Object
+hfds AUDIT_EVERY,FORGET_EVERY,SLICES,SLICE_MAX,STORAGE_READS,architecture,clients,deployment,faults,keyspace,listeners,operators,options,places,plan,scenario,setup,simulation,stopped,surroundings,world
+hcls NodeClocks
+
+CLSS public abstract interface static dsqlsim.run.Experiment$EarlyEnd
+ outer dsqlsim.run.Experiment
+ anno 0 java.lang.FunctionalInterface()
+fld public final static dsqlsim.run.Experiment$EarlyEnd NEVER
+meth public abstract boolean isReached(long,java.util.function.Supplier<dsqlsim.architecture.Deployment$Waiting>)
+
+CLSS public final static dsqlsim.run.Experiment$SafetyRun
+ outer dsqlsim.run.Experiment
+cons public init(java.util.List<dsqlsim.report.SafetyResult>,long,java.lang.String,dsqlsim.architecture.Deployment$Waiting,boolean)
+meth public boolean endedEarly()
+meth public dsqlsim.architecture.Deployment$Waiting waiting()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fingerprint()
+meth public java.util.List<dsqlsim.report.SafetyResult> safety()
+meth public long events()
+supr java.lang.Record
+hfds endedEarly,events,fingerprint,safety,waiting
+
+CLSS public final dsqlsim.run.HistoryRecorder
+cons public init(dsqlsim.scenario.Scenario,int)
+intf dsqlsim.txn.Observer
+meth public boolean whole()
+meth public dsqlsim.history.History lists(java.lang.String)
+meth public dsqlsim.history.History registers(java.lang.String)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void lost(long)
+meth public void started(dsqlsim.txn.Attempt)
+supr java.lang.Object
+hfds NOTHING,attempts,busy,committedAt,lost,most,sessionOf,sessions,whole,workloads
+
+CLSS public final dsqlsim.run.Latest<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons public init()
+meth public {dsqlsim.run.Latest%1} of({dsqlsim.run.Latest%0},java.util.function.Function<{dsqlsim.run.Latest%0},{dsqlsim.run.Latest%1}>)
+supr java.lang.Object
+hfds key,value
+
+CLSS public final dsqlsim.run.Observers
+cons public init(dsqlsim.txn.Observer,dsqlsim.txn.Observer)
+intf dsqlsim.txn.Observer
+meth public void abandoned(long,int,long)
+meth public void acknowledged(int,long,long)
+meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
+meth public void appended(int,long,long,long,long,int[],long)
+meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
+meth public void broke(java.lang.String,java.lang.String,long,long,long)
+meth public void cacheRead(int,boolean,long)
+meth public void clockLied(int,long,long)
+meth public void commitWaited(int,long,long,long)
+meth public void connected(int,int,int,long,long,long,boolean)
+meth public void connecting(int,int,int,long,long)
+meth public void counted(dsqlsim.txn.Incident,int,long)
+meth public void delivered(int,int,long,long,long,int[],long)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void happened(java.lang.String,int,int,long,long)
+meth public void healed(int,long)
+meth public void inherited(int,long,long,long,long,int[],long)
+meth public void injected(int,long)
+meth public void journal(int,int,int)
+meth public void leads(int,int,long,long)
+meth public void lockWaited(int,long,long)
+meth public void lost(long)
+meth public void members(long,int,long,long)
+meth public void noted(java.lang.String,java.lang.String,java.lang.String,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void promised(int,int,long,long)
+meth public void readWaited(int,long,long)
+meth public void refused(long,int,dsqlsim.txn.Outcome,long,long)
+meth public void released(int,long,long)
+meth public void replicated(int,long,long)
+meth public void restored(int,int,long,long)
+meth public void sent(dsqlsim.txn.Attempt)
+meth public void started(dsqlsim.txn.Attempt)
+meth public void stored(int,int,long,long,long)
+supr java.lang.Object
+hfds first,second
+
+CLSS public final dsqlsim.run.Options
+cons public init(boolean,boolean,dsqlsim.kernel.Simulation$EventListener,dsqlsim.txn.Observer,java.util.List<dsqlsim.trace.Tracer>,java.util.function.DoubleConsumer)
+fld public final static dsqlsim.run.Options STANDARD
+meth public boolean checks()
+meth public boolean measured()
+meth public dsqlsim.kernel.Simulation$EventListener listener()
+meth public dsqlsim.run.Options listening(dsqlsim.kernel.Simulation$EventListener)
+meth public dsqlsim.run.Options observing(dsqlsim.txn.Observer)
+meth public dsqlsim.run.Options reporting(java.util.function.DoubleConsumer)
+meth public dsqlsim.run.Options tracing(java.util.List<dsqlsim.trace.Tracer>)
+meth public dsqlsim.run.Options unmeasured()
+meth public dsqlsim.run.Options withoutChecks()
+meth public dsqlsim.txn.Observer observer()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.trace.Tracer> tracers()
+meth public java.util.function.DoubleConsumer progress()
+supr java.lang.Record
+hfds checks,listener,measured,observer,progress,tracers
+
+CLSS public final dsqlsim.run.Parallel
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> map(int,int,java.util.function.IntFunction<{%%0}>,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public static dsqlsim.run.Tasks on(int)
+meth public static void drain(int,java.util.function.Supplier<java.lang.Runnable>) throws java.lang.InterruptedException
+supr java.lang.Object
+
+CLSS public final dsqlsim.run.Plug
+cons public init(java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fault()
+meth public java.lang.String label()
+meth public java.lang.String what()
+meth public static java.util.List<dsqlsim.run.Plug> of(dsqlsim.scenario.Scenario)
+supr java.lang.Record
+hfds fault,label,what
+
+CLSS public final dsqlsim.run.ProgramVersion
+fld public final static java.lang.String NUMBER = "0.1.0"
+supr java.lang.Object
+
+CLSS public final dsqlsim.run.Repetition
+cons public init(int,java.util.function.IntFunction<dsqlsim.run.Trial>,java.util.function.DoubleConsumer)
+innr public abstract interface static JudgedReplications
+innr public final static Kept
+meth public dsqlsim.report.RunResult run(int) throws java.lang.InterruptedException
+meth public static dsqlsim.report.RunResult merged(dsqlsim.report.RunResult,dsqlsim.run.Repetition$JudgedReplications)
+meth public static dsqlsim.report.RunResult merged(java.util.List<dsqlsim.run.Repetition$Kept>)
+supr java.lang.Object
+hfds VIOLATIONS_NAMED,count,latest,progress,trial
+hcls KeptReplications,PackedScalars
+
+CLSS public abstract interface static dsqlsim.run.Repetition$JudgedReplications
+ outer dsqlsim.run.Repetition
+meth public abstract dsqlsim.report.Replications distributions()
+meth public abstract dsqlsim.report.SafetyResult evidence(int,int)
+meth public abstract java.util.List<dsqlsim.report.ExpectationResult> expectation(int)
+meth public abstract java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> objective(int)
+meth public abstract java.util.List<dsqlsim.report.RunResult$RunVerdict> verdicts()
+meth public abstract java.util.List<dsqlsim.report.SafetyResult> check(int)
+meth public abstract long seed(int)
+
+CLSS public final static dsqlsim.run.Repetition$Kept
+ outer dsqlsim.run.Repetition
+cons public init(dsqlsim.run.Trial,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.run.Trial$Judgements,long)
+meth public dsqlsim.report.RunResult$RunVerdict verdict()
+meth public dsqlsim.run.Trial first()
+meth public dsqlsim.run.Trial$Judgements judged()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
+meth public long seed()
+meth public static dsqlsim.run.Repetition$Kept of(int,dsqlsim.run.Trial)
+supr java.lang.Record
+hfds first,judged,scalars,seed
+
+CLSS public final dsqlsim.run.Reproduction
+meth public static java.lang.String here(java.lang.String,java.lang.String,dsqlsim.scenario.Scenario)
+meth public static java.lang.String line(dsqlsim.scenario.Scenario,long,boolean)
+meth public static java.lang.String line(java.lang.String,dsqlsim.scenario.Scenario,long,boolean)
+meth public static java.lang.String of(java.lang.String,dsqlsim.scenario.Scenario,long)
+meth public static java.lang.String path(dsqlsim.scenario.Scenario)
+meth public static java.lang.String quoted(java.lang.String)
+meth public static java.util.Optional<java.lang.String> bundledName(dsqlsim.scenario.Scenario)
+supr java.lang.Object
+hfds AGAIN,PLAIN
+
+CLSS public final dsqlsim.run.RunSize
+meth public static double steps(dsqlsim.scenario.Scenario)
+supr java.lang.Object
+hfds ANSWER_NANOS,IDLE_STEPS
+
+CLSS public final dsqlsim.run.SteppedRun
+innr public final static EventView
+innr public final static PlacedNode
+innr public final static Stop
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.run.SteppedRun$EventView> views()
+meth public java.util.List<dsqlsim.run.SteppedRun$PlacedNode> nodes()
+meth public static dsqlsim.run.SteppedRun along(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,java.util.function.DoubleConsumer)
+meth public static dsqlsim.run.SteppedRun around(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,long,java.util.function.DoubleConsumer)
+meth public static java.util.Optional<dsqlsim.run.SteppedRun$Stop> find(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,dsqlsim.trace.Breakpoint,long,java.util.function.DoubleConsumer)
+supr java.lang.Object
+hfds BEFORE,EVERY_MAX,UNBOUNDED_NANOS,VIEWS_MAX,experiment,followed,geography,involved,views
+
+CLSS public final static dsqlsim.run.SteppedRun$EventView
+ outer dsqlsim.run.SteppedRun
+cons public init(long,long,java.util.List<dsqlsim.trace.FollowedTransaction$Happening>,java.util.List<dsqlsim.trace.FollowedTransaction$Flight>,java.util.Map<java.lang.String,java.lang.Integer>,java.util.List<java.lang.String>,java.util.Map<java.lang.Integer,java.lang.String>,java.util.List<dsqlsim.architecture.Deployment$Belief>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.architecture.Deployment$Belief> beliefs()
+meth public java.util.List<dsqlsim.trace.FollowedTransaction$Flight> flights()
+meth public java.util.List<dsqlsim.trace.FollowedTransaction$Happening> happened()
+meth public java.util.List<java.lang.String> waits()
+meth public java.util.Map<java.lang.Integer,java.lang.String> states()
+meth public java.util.Map<java.lang.String,java.lang.Integer> traffic()
+meth public long atNanos()
+meth public long event()
+supr java.lang.Record
+hfds atNanos,beliefs,event,flights,happened,states,traffic,waits
+
+CLSS public final static dsqlsim.run.SteppedRun$PlacedNode
+ outer dsqlsim.run.SteppedRun
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int id()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.lang.String role()
+meth public java.lang.String zone()
+supr java.lang.Record
+hfds id,name,region,role,zone
+
+CLSS public final static dsqlsim.run.SteppedRun$Stop
+ outer dsqlsim.run.SteppedRun
+cons public init(long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long event()
+meth public long transaction()
+supr java.lang.Record
+hfds event,transaction
+
+CLSS public abstract interface dsqlsim.run.Tasks
+fld public final static dsqlsim.run.Tasks IN_TURN
+innr public final static TasksInTurn
+meth public abstract <%0 extends java.lang.Object> java.util.List<{%%0}> map(int,java.util.function.IntFunction<{%%0}>,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+
+CLSS public final static dsqlsim.run.Tasks$TasksInTurn
+ outer dsqlsim.run.Tasks
+intf dsqlsim.run.Tasks
+meth public <%0 extends java.lang.Object> java.util.List<{%%0}> map(int,java.util.function.IntFunction<{%%0}>,java.util.function.DoubleConsumer)
+supr java.lang.Object
+
+CLSS public final dsqlsim.run.TransactionLog
+cons public init(dsqlsim.scenario.Scenario)
+intf dsqlsim.txn.Observer
+meth public void connected(int,int,int,long,long,long,boolean)
+meth public void connecting(int,int,int,long,long)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void writeTo(java.io.OutputStream) throws java.io.IOException
+supr java.lang.Object
+hfds CONNECT,HEADER,OPEN,connections,ends,kind,size,starts,succeeded,transactions,workload,workloads
+
+CLSS public final dsqlsim.run.Trial
+cons public init(dsqlsim.report.RunResult,java.util.Map<java.lang.String,java.lang.Double>)
+innr public final static Idle
+innr public final static Judgements
+meth public dsqlsim.report.RunResult result()
+meth public dsqlsim.report.RunResult$RunVerdict verdict()
+meth public dsqlsim.run.Trial$Judgements judged()
+meth public java.util.List<dsqlsim.measure.UsersAway> away()
+meth public java.util.List<dsqlsim.run.Trial$Idle> idle()
+meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
+meth public long seed()
+supr java.lang.Object
+hfds assembly,away,idle,judged,result,scalars,seed
+
+CLSS public final static dsqlsim.run.Trial$Idle
+ outer dsqlsim.run.Trial
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fault()
+meth public java.lang.String reason()
+supr java.lang.Record
+hfds fault,reason
+
+CLSS public final static dsqlsim.run.Trial$Judgements
+ outer dsqlsim.run.Trial
+cons public init(dsqlsim.report.RunResult$RunVerdict,java.util.List<dsqlsim.report.ExpectationResult>,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.FaultResult$ObjectiveResult>,java.util.List<dsqlsim.report.SafetyResult>)
+meth public dsqlsim.report.RunResult$RunVerdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ExpectationResult> expectations()
+meth public java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> objectives()
+meth public java.util.List<dsqlsim.report.SafetyResult> safety()
+meth public java.util.List<java.lang.String> faults()
+supr java.lang.Record
+hfds expectations,faults,objectives,safety,verdict
+
+CLSS public final dsqlsim.run.Verification
+innr public final static Difference
+meth public dsqlsim.run.Trial trial()
+meth public java.util.Optional<dsqlsim.run.Verification$Difference> difference()
+meth public static dsqlsim.run.Verification of(java.util.function.Function<dsqlsim.kernel.Simulation$EventListener,dsqlsim.run.Trial>,java.util.function.Function<dsqlsim.kernel.Simulation$EventListener,dsqlsim.run.Trial>)
+supr java.lang.Object
+hfds difference,trial
+hcls Lockstep
+
+CLSS public final static dsqlsim.run.Verification$Difference
+ outer dsqlsim.run.Verification
+cons public init(long,dsqlsim.run.Verification$Difference$Occurred,dsqlsim.run.Verification$Difference$Occurred)
+innr public final static Occurred
+meth public dsqlsim.run.Verification$Difference$Occurred first()
+meth public dsqlsim.run.Verification$Difference$Occurred second()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public java.lang.String toString()
+meth public long number()
+supr java.lang.Record
+hfds first,number,second
+
+CLSS public final static dsqlsim.run.Verification$Difference$Occurred
+ outer dsqlsim.run.Verification$Difference
+cons public init(long,int,int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int kind()
+meth public int node()
+meth public java.lang.String toString()
+meth public long timeNanos()
+supr java.lang.Record
+hfds kind,node,timeNanos
+
+CLSS public abstract interface dsqlsim.run.Workers
+innr public abstract interface static RemoteTask
+meth public abstract <%0 extends java.io.Serializable> {%%0} answer(dsqlsim.run.Workers$RemoteTask<{%%0}>)
+meth public abstract int tasksAtOnce()
+
+CLSS public abstract interface static dsqlsim.run.Workers$RemoteTask<%0 extends java.io.Serializable>
+ outer dsqlsim.run.Workers
+intf java.io.Serializable
+meth public abstract {dsqlsim.run.Workers$RemoteTask%0} answer()
+
+CLSS abstract interface dsqlsim.run.package-info
+
+CLSS public final dsqlsim.scenario.FailureRate
+cons public init(java.lang.String,dsqlsim.fault.Action,double,dsqlsim.kernel.Distribution,int)
+meth public double perYear()
+meth public dsqlsim.fault.Action action()
+meth public dsqlsim.fault.Fault at(java.lang.String,long,long)
+meth public dsqlsim.kernel.Distribution lasts()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.String kind()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds LINK,OF_PLACES,REGION,ZONE,action,kind,lasts,line,perYear
+
+CLSS public final dsqlsim.scenario.InvalidScenario
+cons public init(java.util.List<dsqlsim.yaml.Problem>)
+meth public java.util.List<dsqlsim.yaml.Problem> problems()
+supr java.lang.Exception
+hfds problems,serialVersionUID
+
+CLSS public final dsqlsim.scenario.Library
+fld public final static java.util.List<dsqlsim.scenario.Library$Group> GROUPS
+fld public final static java.util.List<java.lang.String> NAMES
+innr public final static Group
+innr public final static Text
+meth public static dsqlsim.scenario.Library$Text open(java.lang.String) throws dsqlsim.scenario.InvalidScenario
+meth public static dsqlsim.scenario.Library$Text text(java.lang.String)
+meth public static dsqlsim.scenario.Scenario load(java.lang.String,java.util.List<java.lang.String>) throws dsqlsim.scenario.InvalidScenario
+meth public static java.lang.String bundled(java.lang.String)
+supr java.lang.Object
+
+CLSS public final static dsqlsim.scenario.Library$Group
+ outer dsqlsim.scenario.Library
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String title()
+meth public java.util.List<java.lang.String> names()
+supr java.lang.Record
+hfds names,title
+
+CLSS public final static dsqlsim.scenario.Library$Text
+ outer dsqlsim.scenario.Library
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String content()
+meth public java.lang.String path()
+supr java.lang.Record
+hfds content,path
+
+CLSS public final dsqlsim.scenario.Precision
+cons public init(java.util.Map<java.lang.String,java.lang.Double>,int,int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int least()
+meth public int most()
+meth public java.util.Map<java.lang.String,java.lang.Double> margins()
+supr java.lang.Record
+hfds LEAST,LIMIT,MOST,least,margins,most
+
+CLSS public final dsqlsim.scenario.Scenario
+cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source)
+fld public final static long UNBOUNDED = 2305843009213693951
+innr public final static !enum Isolation
+innr public final static ClockSpec
+innr public final static Expectation
+innr public final static LinkDelay
+innr public final static Objective
+innr public final static PointDesign
+innr public final static Source
+innr public final static Surroundings
+innr public final static SweepSpec
+meth public boolean follows(java.lang.String)
+meth public dsqlsim.architecture.Topology topology()
+meth public dsqlsim.ledger.Preset preset()
+meth public dsqlsim.ledger.Settings settings()
+meth public dsqlsim.scenario.Precision precision()
+meth public dsqlsim.scenario.Scenario answered(java.util.List<dsqlsim.surroundings.Order$ScheduledOrder>)
+meth public dsqlsim.scenario.Scenario assuming(java.lang.String,java.lang.String)
+meth public dsqlsim.scenario.Scenario facing(java.util.List<dsqlsim.fault.Fault>)
+meth public dsqlsim.scenario.Scenario forOneRun()
+meth public dsqlsim.scenario.Scenario lasting(long)
+meth public dsqlsim.scenario.Scenario on(dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,boolean)
+meth public dsqlsim.scenario.Scenario without(java.util.Collection<java.lang.String>)
+meth public dsqlsim.scenario.Scenario$Isolation isolation()
+meth public dsqlsim.scenario.Scenario$Source source()
+meth public dsqlsim.scenario.Scenario$Surroundings around()
+meth public dsqlsim.scenario.Scenario$SweepSpec sweep()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int format()
+meth public int repeat()
+meth public java.lang.String name()
+meth public java.lang.String question()
+meth public java.util.List<dsqlsim.fault.Fault> faults()
+meth public java.util.List<dsqlsim.scenario.FailureRate> failures()
+meth public java.util.List<dsqlsim.scenario.FailureRate> risk()
+meth public java.util.List<dsqlsim.scenario.Scenario$ClockSpec> clocks()
+meth public java.util.List<dsqlsim.scenario.Scenario$Expectation> expectations()
+meth public java.util.List<dsqlsim.scenario.Scenario$LinkDelay> network()
+meth public java.util.List<dsqlsim.scenario.Scenario$Objective> objectives()
+meth public java.util.List<dsqlsim.workload.WorkloadSpec> workloads()
+meth public java.util.List<java.lang.String> assumed()
+meth public java.util.List<java.lang.String> broken()
+meth public long durationNanos()
+meth public long seed()
+meth public long stopAttempts()
+meth public long warmupNanos()
+supr java.lang.Record
+hfds around,clocks,durationNanos,expectations,faults,format,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
+
+CLSS public final static dsqlsim.scenario.Scenario$ClockSpec
+ outer dsqlsim.scenario.Scenario
+cons public init(dsqlsim.fault.Target,java.lang.Long,dsqlsim.scenario.Scenario$ClockSpec$SawtoothBound,java.lang.Double)
+innr public final static SawtoothBound
+meth public dsqlsim.fault.Target nodes()
+meth public dsqlsim.scenario.Scenario$ClockSpec$SawtoothBound bound()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double driftPpm()
+meth public java.lang.Long offsetNanos()
+supr java.lang.Record
+hfds bound,driftPpm,nodes,offsetNanos
+
+CLSS public final static dsqlsim.scenario.Scenario$ClockSpec$SawtoothBound
+ outer dsqlsim.scenario.Scenario$ClockSpec
+cons public init(long,double,long)
+meth public double growthPpm()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long baseNanos()
+meth public long everyNanos()
+supr java.lang.Record
+hfds baseNanos,everyNanos,growthPpm
+
+CLSS public final static dsqlsim.scenario.Scenario$Expectation
+ outer dsqlsim.scenario.Scenario
+cons public init(java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.scenario.Scenario$Expectation$Comparator,double,java.lang.String,java.lang.String,int)
+fld public final static java.lang.String WHOLE = "whole"
+innr public final static !enum Comparator
+meth public double value()
+meth public dsqlsim.scenario.Scenario$Expectation$Comparator comparator()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.String metric()
+meth public java.lang.String phase()
+meth public java.lang.String text()
+meth public java.lang.String verdict()
+meth public java.util.List<java.lang.String> arguments()
+supr java.lang.Record
+hfds arguments,comparator,line,metric,phase,text,value,verdict
+
+CLSS public final static !enum dsqlsim.scenario.Scenario$Expectation$Comparator
+ outer dsqlsim.scenario.Scenario$Expectation
+fld public final static dsqlsim.scenario.Scenario$Expectation$Comparator AT_LEAST
+fld public final static dsqlsim.scenario.Scenario$Expectation$Comparator AT_MOST
+fld public final static dsqlsim.scenario.Scenario$Expectation$Comparator EQUAL
+fld public final static dsqlsim.scenario.Scenario$Expectation$Comparator LESS
+fld public final static dsqlsim.scenario.Scenario$Expectation$Comparator MORE
+fld public final static dsqlsim.scenario.Scenario$Expectation$Comparator NOT_EQUAL
+meth public boolean holds(double,double)
+meth public java.lang.String symbol()
+meth public java.lang.String toString()
+meth public static dsqlsim.scenario.Scenario$Expectation$Comparator valueOf(java.lang.String)
+meth public static dsqlsim.scenario.Scenario$Expectation$Comparator[] values()
+supr java.lang.Enum<dsqlsim.scenario.Scenario$Expectation$Comparator>
+hfds symbol
+
+CLSS public final static !enum dsqlsim.scenario.Scenario$Isolation
+ outer dsqlsim.scenario.Scenario
+fld public final static dsqlsim.scenario.Scenario$Isolation SERIALIZABLE
+fld public final static dsqlsim.scenario.Scenario$Isolation SNAPSHOT
+meth public java.lang.String label()
+meth public static dsqlsim.scenario.Scenario$Isolation valueOf(java.lang.String)
+meth public static dsqlsim.scenario.Scenario$Isolation[] values()
+supr java.lang.Enum<dsqlsim.scenario.Scenario$Isolation>
+
+CLSS public final static dsqlsim.scenario.Scenario$LinkDelay
+ outer dsqlsim.scenario.Scenario
+cons public init(dsqlsim.scenario.Scenario$LinkDelay$DelayKind,java.lang.String,java.lang.String,dsqlsim.kernel.Distribution)
+innr public final static !enum DelayKind
+meth public boolean joins(java.lang.String,java.lang.String)
+meth public dsqlsim.kernel.Distribution delay()
+meth public dsqlsim.scenario.Scenario$LinkDelay$DelayKind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String a()
+meth public java.lang.String b()
+supr java.lang.Record
+hfds a,b,delay,kind
+
+CLSS public final static !enum dsqlsim.scenario.Scenario$LinkDelay$DelayKind
+ outer dsqlsim.scenario.Scenario$LinkDelay
+fld public final static dsqlsim.scenario.Scenario$LinkDelay$DelayKind LOCAL
+fld public final static dsqlsim.scenario.Scenario$LinkDelay$DelayKind REGIONS
+fld public final static dsqlsim.scenario.Scenario$LinkDelay$DelayKind ROLES
+fld public final static dsqlsim.scenario.Scenario$LinkDelay$DelayKind ZONE
+fld public final static dsqlsim.scenario.Scenario$LinkDelay$DelayKind ZONES
+meth public static dsqlsim.scenario.Scenario$LinkDelay$DelayKind valueOf(java.lang.String)
+meth public static dsqlsim.scenario.Scenario$LinkDelay$DelayKind[] values()
+supr java.lang.Enum<dsqlsim.scenario.Scenario$LinkDelay$DelayKind>
+
+CLSS public final static dsqlsim.scenario.Scenario$Objective
+ outer dsqlsim.scenario.Scenario
+cons public init(dsqlsim.fault.Disruption,long,long,long)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long rpoNanos()
+meth public long rtoNanos()
+meth public long withinNanos()
+supr java.lang.Record
+hfds disruption,rpoNanos,rtoNanos,withinNanos
+
+CLSS public final static dsqlsim.scenario.Scenario$PointDesign
+ outer dsqlsim.scenario.Scenario
+cons public init(java.lang.String,int)
+fld public final static int MOST = 100000
+fld public final static java.util.List<java.lang.String> KINDS
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int samples()
+meth public java.lang.String kind()
+supr java.lang.Record
+hfds kind,samples
+
+CLSS public final static dsqlsim.scenario.Scenario$Source
+ outer dsqlsim.scenario.Scenario
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
+intf java.io.Serializable
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String path()
+meth public java.lang.String sha256()
+meth public java.lang.String text()
+meth public java.util.List<java.lang.String> overrides()
+supr java.lang.Record
+hfds overrides,path,sha256,text
+
+CLSS public final static dsqlsim.scenario.Scenario$Surroundings
+ outer dsqlsim.scenario.Scenario
+cons public init(java.util.List<dsqlsim.surroundings.Order$ScheduledOrder>,java.util.List<dsqlsim.surroundings.MonitorSpec>,dsqlsim.surroundings.Datastore$CacheSpec)
+fld public final static dsqlsim.scenario.Scenario$Surroundings NOTHING
+meth public dsqlsim.surroundings.Datastore$CacheSpec cache()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.surroundings.MonitorSpec> monitors()
+meth public java.util.List<dsqlsim.surroundings.Order$ScheduledOrder> operations()
+supr java.lang.Record
+hfds cache,monitors,operations
+
+CLSS public final static dsqlsim.scenario.Scenario$SweepSpec
+ outer dsqlsim.scenario.Scenario
+cons public init(java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.scenario.Scenario$PointDesign,int)
+meth public dsqlsim.scenario.Scenario$PointDesign design()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int repeat()
+meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
+supr java.lang.Record
+hfds design,repeat,vary
+
+CLSS public final dsqlsim.scenario.ScenarioReader
+meth public static dsqlsim.json.JsonObject schema()
+meth public static dsqlsim.scenario.Scenario read(java.lang.String,java.lang.String,java.util.List<java.lang.String>) throws dsqlsim.scenario.InvalidScenario
+meth public static dsqlsim.scenario.Scenario readPoint(java.lang.String,java.lang.String,java.util.List<java.lang.String>) throws dsqlsim.scenario.InvalidScenario
+meth public static java.util.List<java.lang.String> path(java.lang.String)
+supr java.lang.Object
+hfds FIELDS_AND_GROUPS,NETWORK_IDS,WHOLE_KEYS,overrides,path,text,trials
+
+CLSS abstract interface dsqlsim.scenario.package-info
+
+CLSS public final dsqlsim.study.StoredReplications
+intf dsqlsim.run.Repetition$JudgedReplications
+meth public dsqlsim.report.Replications distributions()
+meth public dsqlsim.report.SafetyResult evidence(int,int)
+meth public java.util.List<dsqlsim.report.ExpectationResult> expectation(int)
+meth public java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> objective(int)
+meth public java.util.List<dsqlsim.report.RunResult$RunVerdict> verdicts()
+meth public java.util.List<dsqlsim.report.SafetyResult> check(int)
+meth public long seed(int)
+meth public static dsqlsim.report.RunResult merged(dsqlsim.study.Study,dsqlsim.study.StudyStore,dsqlsim.report.RunResult) throws java.io.IOException
+meth public static java.util.OptionalInt failed(dsqlsim.study.Study,dsqlsim.study.StudyStore) throws java.io.IOException
+supr java.lang.Object
+hfds TOGETHER,first,held,names,runs,study
+
+CLSS public final dsqlsim.study.Study
+cons public init(dsqlsim.report.StudyPlan)
+meth public boolean isPrecise()
+meth public byte[] batch(int)
+meth public dsqlsim.report.StudyPlan plan()
+meth public dsqlsim.run.Trial trial(int,int,dsqlsim.run.Options)
+meth public dsqlsim.scenario.Scenario scenario(int)
+meth public dsqlsim.study.StudyRun run(int,int)
+meth public int batches()
+meth public int points()
+meth public int runs()
+meth public java.util.List<java.lang.Integer> due(dsqlsim.study.StudyStore) throws java.io.IOException
+meth public java.util.Map<java.lang.String,java.lang.String> values(int)
+meth public static dsqlsim.report.StudyPlan plan(dsqlsim.scenario.Scenario,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,long,boolean)
+meth public static dsqlsim.report.StudyPlan plan(dsqlsim.scenario.Scenario,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,int,long,boolean)
+meth public static dsqlsim.report.StudyPlan precisePlan(dsqlsim.scenario.Scenario,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,long,boolean)
+meth public static long points(java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign)
+meth public void check(int,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+supr java.lang.Object
+hfds BATCHES,CHECKED,GREATEST_BATCH,SCENARIOS_HELD,SMALLEST_BATCH,drawn,looks,plan,points,scenarios,vary
+
+CLSS public final dsqlsim.study.StudyAnswer
+meth public dsqlsim.report.SweepResult result()
+meth public int failed()
+meth public int violated()
+meth public static dsqlsim.study.StudyAnswer of(dsqlsim.study.Study,dsqlsim.study.StudyStore,dsqlsim.scenario.Scenario,java.util.List<java.lang.String>) throws java.io.IOException
+supr java.lang.Object
+hfds DISTRIBUTIONS_MAX,NAMED,base,byPoint,failed,first,result,runs,shown,study,violated,violatedPoints,warnings
+
+CLSS public final dsqlsim.study.StudyFolder
+fld public final static java.lang.String PLAN = "study.json"
+intf dsqlsim.study.StudyStore
+meth public boolean has(int)
+meth public byte[] read(int) throws java.io.IOException
+meth public dsqlsim.report.StudyPlan plan()
+meth public static boolean isBegun(java.nio.file.Path)
+meth public static dsqlsim.report.StudyPlan plan(java.lang.String) throws java.io.IOException
+meth public static dsqlsim.study.StudyFolder open(java.nio.file.Path,dsqlsim.report.StudyPlan) throws java.io.IOException
+meth public static java.lang.String name(int)
+meth public static java.lang.String text(dsqlsim.report.StudyPlan)
+meth public static java.util.Optional<java.lang.String> refusal(dsqlsim.report.StudyPlan,dsqlsim.report.StudyPlan)
+meth public static java.util.Optional<java.lang.String> refusal(java.nio.file.Path,dsqlsim.report.StudyPlan)
+meth public void write(int,byte[]) throws java.io.IOException
+supr java.lang.Object
+hfds ABANDONED_MILLIS,PART,RUNS,folder,plan
+
+CLSS public final dsqlsim.study.StudyRun
+cons public init(int,int,long,java.util.List<dsqlsim.study.StudyRun$RunFinding>)
+innr public final static RunFinding
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int point()
+meth public int replication()
+meth public java.util.List<dsqlsim.study.StudyRun$RunFinding> findings()
+meth public long seed()
+supr java.lang.Record
+hfds FAILED,OBJECTIVE,RPO,RTO,VERDICT,findings,point,replication,seed
+
+CLSS public final static dsqlsim.study.StudyRun$RunFinding
+ outer dsqlsim.study.StudyRun
+cons public init(java.lang.String,java.lang.Double,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double value()
+meth public java.lang.String found()
+meth public java.lang.String metric()
+meth public java.lang.String verdict()
+supr java.lang.Record
+hfds found,metric,value,verdict
+
+CLSS public abstract interface dsqlsim.study.StudyStore
+meth public abstract boolean has(int)
+meth public abstract byte[] read(int) throws java.io.IOException
+meth public abstract void write(int,byte[]) throws java.io.IOException
+meth public static dsqlsim.study.StudyStore inMemory()
+
+CLSS public final dsqlsim.study.StudyWork
+cons public init(dsqlsim.study.Study,dsqlsim.study.StudyStore,int,int,java.util.function.DoubleConsumer) throws java.io.IOException
+meth public int done()
+meth public int runs()
+meth public void run(dsqlsim.run.Workers) throws java.io.IOException,java.lang.InterruptedException
+meth public void run(int) throws java.io.IOException,java.lang.InterruptedException
+supr java.lang.Object
+hfds done,due,failed,needed,open,progress,runs,store,study,underWay
+hcls KeepingTask,OpenBatch
+
+CLSS abstract interface dsqlsim.study.package-info
+
+CLSS public final dsqlsim.surroundings.CacheGate
+cons public init(dsqlsim.world.World,dsqlsim.surroundings.Datastore,dsqlsim.architecture.Gateway)
+intf dsqlsim.architecture.Gateway
+intf dsqlsim.txn.Observer
+meth public void begin(dsqlsim.architecture.Connection)
+meth public void close(dsqlsim.architecture.Connection)
+meth public void commit(dsqlsim.architecture.Connection)
+meth public void connect(dsqlsim.architecture.Connection)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void rollback(dsqlsim.architecture.Connection)
+meth public void statement(dsqlsim.architecture.Connection,int)
+supr java.lang.Object
+hfds behind,datastore,newest,world
+hcls Lookup
+
+CLSS public final dsqlsim.surroundings.ClusterGate
+cons public init(dsqlsim.world.World,dsqlsim.surroundings.Clusters,dsqlsim.architecture.Gateway,long)
+intf dsqlsim.architecture.Gateway
+meth public void begin(dsqlsim.architecture.Connection)
+meth public void close(dsqlsim.architecture.Connection)
+meth public void commit(dsqlsim.architecture.Connection)
+meth public void connect(dsqlsim.architecture.Connection)
+meth public void rollback(dsqlsim.architecture.Connection)
+meth public void statement(dsqlsim.architecture.Connection,int)
+supr java.lang.Object
+hfds behind,clusters,refusal,waking,world
+
+CLSS public final dsqlsim.surroundings.Clusters
+cons public init(dsqlsim.world.World,dsqlsim.ledger.Settings,boolean[],boolean,java.util.function.BiConsumer<dsqlsim.surroundings.Order,java.lang.String>)
+fld public final static java.util.List<java.lang.String> ACTIONS
+innr public final static !enum ClusterState
+meth public dsqlsim.surroundings.Clusters$ClusterState state(int)
+meth public java.util.Optional<java.lang.String> operate(dsqlsim.surroundings.Order)
+supr java.lang.Object
+hfds all,draws,peered,refused,times,world
+hcls Cluster,LifecycleTimes,OperationKinds
+
+CLSS public final static !enum dsqlsim.surroundings.Clusters$ClusterState
+ outer dsqlsim.surroundings.Clusters
+fld public final static dsqlsim.surroundings.Clusters$ClusterState ABSENT
+fld public final static dsqlsim.surroundings.Clusters$ClusterState ACTIVE
+fld public final static dsqlsim.surroundings.Clusters$ClusterState CREATING
+fld public final static dsqlsim.surroundings.Clusters$ClusterState DELETED
+fld public final static dsqlsim.surroundings.Clusters$ClusterState DELETING
+fld public final static dsqlsim.surroundings.Clusters$ClusterState IDLE
+fld public final static dsqlsim.surroundings.Clusters$ClusterState INACTIVE
+fld public final static dsqlsim.surroundings.Clusters$ClusterState PENDING_DELETE
+fld public final static dsqlsim.surroundings.Clusters$ClusterState PENDING_SETUP
+fld public final static dsqlsim.surroundings.Clusters$ClusterState UPDATING
+meth public boolean serves()
+meth public java.lang.String label()
+meth public static dsqlsim.surroundings.Clusters$ClusterState valueOf(java.lang.String)
+meth public static dsqlsim.surroundings.Clusters$ClusterState[] values()
+supr java.lang.Enum<dsqlsim.surroundings.Clusters$ClusterState>
+hfds serves
+
+CLSS public final dsqlsim.surroundings.ControlApi
+cons public init(dsqlsim.world.World,int,java.util.function.IntPredicate)
+fld public final static java.lang.String ROLE = "control-api"
+meth protected void onCrash()
+meth protected void onRestart()
+supr dsqlsim.surroundings.Inquiry$Respondent
+hfds active
+
+CLSS public final dsqlsim.surroundings.Datastore
+cons public init(dsqlsim.world.World,dsqlsim.ledger.Settings,dsqlsim.surroundings.Datastore$CacheSpec)
+innr public final static CacheSpec
+meth public java.util.Optional<java.lang.String> promote(java.lang.String)
+supr java.lang.Object
+hfds clusters,draws,failover,key,lag,patience,primary,promotion,readTime,sites,ttl,world
+
+CLSS public final static dsqlsim.surroundings.Datastore$CacheSpec
+ outer dsqlsim.surroundings.Datastore
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+fld public final static int SECONDARIES_MAX = 2
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String primary()
+meth public java.util.List<java.lang.String> secondaries()
+supr java.lang.Record
+hfds primary,secondaries
+
+CLSS public final dsqlsim.surroundings.HealthPage
+cons public init(dsqlsim.world.World,int,dsqlsim.architecture.Gateway)
+fld public final static java.lang.String ROLE = "health-page"
+meth protected void onCrash()
+meth protected void onRestart()
+supr dsqlsim.surroundings.Inquiry$Respondent
+hfds ONE_READ,checks,gateway,open
+hcls Check
+
+CLSS public final dsqlsim.surroundings.Inquiry
+innr public abstract interface static ProbeListener
+innr public abstract static Respondent
+innr public final static Patience
+meth public static void ask(dsqlsim.world.World,dsqlsim.world.Node,dsqlsim.surroundings.Inquiry$Respondent,dsqlsim.surroundings.MonitorSpec$Probe,long,dsqlsim.surroundings.Inquiry$Patience,dsqlsim.surroundings.Inquiry$ProbeListener)
+supr java.lang.Object
+hfds answerWithin,asker,number,open,patience,probe,to,verdict,world
+hcls ProbeAnswer,ProbeKinds,ProbeRequest,TakenOn,Word
+
+CLSS public final static dsqlsim.surroundings.Inquiry$Patience
+ outer dsqlsim.surroundings.Inquiry
+cons public init(long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long answeredNanos()
+meth public long takenOnNanos()
+supr java.lang.Record
+hfds answeredNanos,takenOnNanos
+
+CLSS public abstract interface static dsqlsim.surroundings.Inquiry$ProbeListener
+ outer dsqlsim.surroundings.Inquiry
+meth public abstract void found(boolean)
+
+CLSS public abstract static dsqlsim.surroundings.Inquiry$Respondent
+ outer dsqlsim.surroundings.Inquiry
+cons protected init(dsqlsim.world.World,java.lang.String,int)
+supr dsqlsim.world.Node
+
+CLSS public final dsqlsim.surroundings.Monitor
+cons public init(dsqlsim.world.World,dsqlsim.surroundings.MonitorSpec,dsqlsim.surroundings.Inquiry$Respondent,java.util.function.Consumer<dsqlsim.surroundings.Order>,java.util.function.Supplier<java.lang.String>)
+fld public final static java.lang.String ROLE = "monitor"
+meth protected void onCrash()
+meth protected void onRestart()
+meth public void begin()
+supr dsqlsim.world.Node
+hfds alarm,evaluation,function,inquiries,metric,operator,running,runs,saidWithoutData,schedule,spec,state,watched
+hcls MonitorKinds
+
+CLSS public final dsqlsim.surroundings.MonitorSpec
+cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.surroundings.MonitorSpec$Probe,long,dsqlsim.kernel.Distribution,int,long,long,long,java.util.List<java.lang.String>,dsqlsim.surroundings.MonitorSpec$AlarmSpec,dsqlsim.kernel.Distribution,dsqlsim.kernel.Distribution,dsqlsim.surroundings.Order)
+innr public final static !enum Probe
+innr public final static AlarmSpec
+meth public boolean alarmSeesMetric()
+meth public dsqlsim.kernel.Distribution lateness()
+meth public dsqlsim.kernel.Distribution notification()
+meth public dsqlsim.kernel.Distribution reaction()
+meth public dsqlsim.surroundings.MonitorSpec$AlarmSpec alarm()
+meth public dsqlsim.surroundings.MonitorSpec$Probe probe()
+meth public dsqlsim.surroundings.Order order()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int tries()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.lang.String watches()
+meth public java.util.List<java.lang.String> defects()
+meth public java.util.List<java.lang.String> dimensions()
+meth public long backoffNanos()
+meth public long everyNanos()
+meth public long functionTimeoutNanos()
+meth public long probeTimeoutNanos()
+supr java.lang.Record
+hfds alarm,backoffNanos,dimensions,everyNanos,functionTimeoutNanos,lateness,name,notification,order,probe,probeTimeoutNanos,reaction,region,tries,watches
+
+CLSS public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec
+ outer dsqlsim.surroundings.MonitorSpec
+cons public init(long,int,int,dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing,dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic,java.util.List<java.lang.String>,long,long)
+innr public final static !enum Missing
+innr public final static !enum Statistic
+meth public dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing missing()
+meth public dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic statistic()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int breaching()
+meth public int of()
+meth public java.util.List<java.lang.String> dimensions()
+meth public long delayNanos()
+meth public long evaluationNanos()
+meth public long periodNanos()
+supr java.lang.Record
+hfds breaching,delayNanos,dimensions,evaluationNanos,missing,of,periodNanos,statistic
+
+CLSS public final static !enum dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing
+ outer dsqlsim.surroundings.MonitorSpec$AlarmSpec
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing BREACHING
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing IGNORE
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing MISSING
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing NOT_BREACHING
+meth public static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing valueOf(java.lang.String)
+meth public static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing[] values()
+supr java.lang.Enum<dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing>
+
+CLSS public final static !enum dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic
+ outer dsqlsim.surroundings.MonitorSpec$AlarmSpec
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic AVERAGE
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic MAXIMUM
+fld public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic MINIMUM
+meth public static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic valueOf(java.lang.String)
+meth public static dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic[] values()
+supr java.lang.Enum<dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic>
+
+CLSS public final static !enum dsqlsim.surroundings.MonitorSpec$Probe
+ outer dsqlsim.surroundings.MonitorSpec
+fld public final static dsqlsim.surroundings.MonitorSpec$Probe CONNECT
+fld public final static dsqlsim.surroundings.MonitorSpec$Probe CONTROL_PLANE
+fld public final static dsqlsim.surroundings.MonitorSpec$Probe READ
+meth public java.lang.String word()
+meth public static dsqlsim.surroundings.MonitorSpec$Probe of(java.lang.String)
+meth public static dsqlsim.surroundings.MonitorSpec$Probe valueOf(java.lang.String)
+meth public static dsqlsim.surroundings.MonitorSpec$Probe[] values()
+meth public static java.util.List<java.lang.String> words()
+supr java.lang.Enum<dsqlsim.surroundings.MonitorSpec$Probe>
+
+CLSS public final dsqlsim.surroundings.Order
+cons public init(java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
+fld public final static java.lang.String REGION = "region"
+innr public final static ScheduledOrder
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public java.lang.String action()
+meth public java.lang.String region()
+meth public java.lang.String toString()
+meth public java.util.Map<java.lang.String,java.lang.String> parameters()
+supr java.lang.Record
+hfds action,parameters
+
+CLSS public final static dsqlsim.surroundings.Order$ScheduledOrder
+ outer dsqlsim.surroundings.Order
+cons public init(long,dsqlsim.surroundings.Order,int)
+meth public dsqlsim.surroundings.Order order()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public long atNanos()
+supr java.lang.Record
+hfds atNanos,line,order
+
+CLSS public final dsqlsim.surroundings.Route53
+cons public init(dsqlsim.world.World,dsqlsim.ledger.Settings,dsqlsim.surroundings.Inquiry$Respondent[],boolean[])
+meth public int answer(int[])
+meth public int[] byLatency(int,int[])
+meth public java.lang.Runnable keepAnswers(boolean[])
+meth public java.lang.Runnable suspendChecks(boolean[])
+meth public static int[] failover(int,int[])
+meth public void begin()
+meth public void takeOut(int,boolean)
+supr java.lang.Object
+hfds MISSED_MAX,checked,checkers,healthyShare,interval,pages,patience,probe,propagation,propagationKey,servers,stale,suspended,takenOut,threshold,world
+hcls HealthChecker
+
+CLSS abstract interface dsqlsim.surroundings.package-info
+
+CLSS public final !enum dsqlsim.trace.Breakpoint
+fld public final static dsqlsim.trace.Breakpoint ABORT
+fld public final static dsqlsim.trace.Breakpoint EVICTION
+fld public final static dsqlsim.trace.Breakpoint FAILURE
+fld public final static dsqlsim.trace.Breakpoint FAULT
+fld public final static dsqlsim.trace.Breakpoint HEALED
+fld public final static dsqlsim.trace.Breakpoint LEADER
+fld public final static dsqlsim.trace.Breakpoint LOST_MESSAGE
+fld public final static dsqlsim.trace.Breakpoint WAIT
+fld public final static dsqlsim.trace.Breakpoint WRITE
+meth public boolean before()
+meth public java.lang.String label()
+meth public java.lang.String words()
+meth public static dsqlsim.trace.Breakpoint valueOf(java.lang.String)
+meth public static dsqlsim.trace.Breakpoint[] values()
+meth public static java.util.Optional<dsqlsim.trace.Breakpoint> find(java.lang.String)
+supr java.lang.Enum<dsqlsim.trace.Breakpoint>
+hfds before,words
+
+CLSS public final dsqlsim.trace.BreakpointSearch
+cons public init(dsqlsim.trace.Breakpoint,long,long)
+intf dsqlsim.trace.Tracer
+meth public boolean done()
+meth public long event()
+meth public long transaction()
+meth public void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels)
+meth public void delivered(dsqlsim.world.Message<?>)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void healed(int,long)
+meth public void held(dsqlsim.world.Message<?>)
+meth public void injected(int,long)
+meth public void leads(int,int,long,long)
+meth public void lost(dsqlsim.world.Message<?>)
+meth public void members(long,int,long,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void sent(dsqlsim.txn.Attempt)
+meth public void sent(dsqlsim.world.Message<?>,long)
+supr java.lang.Object
+hfds ARRIVALS_NANOS,LONG_NANOS,WATCHED_NANOS,after,at,event,leaders,notBefore,open,subject,suspects,transaction,wanted,world
+hcls Unfinished
+
+CLSS public final dsqlsim.trace.ChromeTrace
+meth public static void write(dsqlsim.trace.Recording,java.io.OutputStream) throws java.io.IOException
+supr java.lang.Object
+hfds FAULTS,SLICE_NANOS,WORKLOADS,json,recording
+hcls MessageEnd
+
+CLSS public final dsqlsim.trace.FollowedTransaction
+cons public init(long)
+innr public final static Flight
+innr public final static Happening
+intf dsqlsim.trace.Tracer
+meth public boolean begun()
+meth public boolean noted()
+meth public boolean over()
+meth public final void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels)
+meth public final void delivered(dsqlsim.world.Message<?>)
+meth public final void held(dsqlsim.world.Message<?>)
+meth public final void lost(dsqlsim.world.Message<?>)
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.trace.FollowedTransaction$Flight> flights()
+meth public java.util.List<dsqlsim.trace.FollowedTransaction$Happening> take()
+meth public java.util.List<java.lang.String> waits(java.util.function.BiFunction<dsqlsim.world.Node,dsqlsim.txn.Attempt,java.util.Optional<java.lang.String>>)
+meth public java.util.Map<java.lang.String,java.lang.Integer> traffic()
+meth public void appended(int,long,long,long,long,int[],long)
+meth public void delivered(int,int,long,long,long,int[],long)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void healed(int,long)
+meth public void injected(int,long)
+meth public void leads(int,int,long,long)
+meth public void members(long,int,long,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void sent(dsqlsim.world.Message<?>,long)
+meth public void started(dsqlsim.txn.Attempt)
+meth public void takeDownEverything(boolean)
+supr java.lang.Object
+hfds AFTER_NANOS,A_ROW,CHAIN_MAX,everything,finishedAt,flying,happened,open,plan,rival,title,tries,wanted
+
+CLSS public final static dsqlsim.trace.FollowedTransaction$Flight
+ outer dsqlsim.trace.FollowedTransaction
+cons public init(int,int,java.lang.String,double,boolean)
+meth public boolean held()
+meth public double sinceSeconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int from()
+meth public int to()
+meth public java.lang.String name()
+supr java.lang.Record
+hfds from,held,name,sinceSeconds,to
+
+CLSS public final static dsqlsim.trace.FollowedTransaction$Happening
+ outer dsqlsim.trace.FollowedTransaction
+cons public init(java.lang.String,int,int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int from()
+meth public int to()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds from,text,to
+
+CLSS public final dsqlsim.trace.Lens
+cons public init(long,int)
+intf dsqlsim.trace.Tracer
+meth public final void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels)
+meth public final void delivered(dsqlsim.world.Message<?>)
+meth public final void held(dsqlsim.world.Message<?>)
+meth public final void lost(dsqlsim.world.Message<?>)
+meth public java.util.List<dsqlsim.report.Exemplar> exemplars()
+meth public void appended(int,long,long,long,long,int[],long)
+meth public void commitWaited(int,long,long,long)
+meth public void delivered(int,int,long,long,long,int[],long)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void injected(int,long)
+meth public void leads(int,int,long,long)
+meth public void lockWaited(int,long,long)
+meth public void readWaited(int,long,long)
+meth public void sent(dsqlsim.world.Message<?>,long)
+meth public void started(dsqlsim.txn.Attempt)
+supr java.lang.Object
+hfds HOPS_MAX,choice,justWaited,leaders,open,waitedAt
+hcls Exemplars,OpenAttempts
+
+CLSS public final dsqlsim.trace.Recording
+cons public init(long,long)
+fld public final static int MESSAGES_MAX = 200000
+intf dsqlsim.trace.Tracer
+meth public boolean full()
+meth public double endSeconds()
+meth public final void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels)
+meth public final void delivered(dsqlsim.world.Message<?>)
+meth public final void held(dsqlsim.world.Message<?>)
+meth public final void lost(dsqlsim.world.Message<?>)
+meth public int messages()
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void happened(java.lang.String,int,int,long,long)
+meth public void healed(int,long)
+meth public void injected(int,long)
+meth public void sent(dsqlsim.world.Message<?>,long)
+supr java.lang.Object
+hfds about,attempts,faults,faulty,from,full,happenings,hops,lastAt,to
+hcls FaultPeriod,NodeEvent
+
+CLSS public final dsqlsim.trace.ShiVizLog
+fld public final static java.lang.String PATTERN = "(?<host>\u005cS+) (?<clock>{.*})\u005cn(?<event>.*)"
+meth public static void write(dsqlsim.trace.Recording,java.io.OutputStream) throws java.io.IOException
+supr java.lang.Object
+hfds carried,clocks
+hcls HopMoment
+
+CLSS public abstract interface dsqlsim.trace.Tracer
+innr public final static Labels
+innr public final static Tracers
+intf dsqlsim.txn.Observer
+intf dsqlsim.world.World$Traffic
+meth public abstract void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels)
+
+CLSS public final static dsqlsim.trace.Tracer$Labels
+ outer dsqlsim.trace.Tracer
+cons public init(java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.function.IntFunction<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> faults()
+meth public java.util.List<java.lang.String> workloads()
+meth public java.util.function.IntFunction<java.lang.String> rows()
+supr java.lang.Record
+hfds faults,rows,workloads
+
+CLSS public final static dsqlsim.trace.Tracer$Tracers
+ outer dsqlsim.trace.Tracer
+cons public init(java.util.List<dsqlsim.trace.Tracer>)
+intf dsqlsim.world.World$Traffic
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.trace.Tracer> all()
+meth public void delivered(dsqlsim.world.Message<?>)
+meth public void held(dsqlsim.world.Message<?>)
+meth public void lost(dsqlsim.world.Message<?>)
+meth public void sent(dsqlsim.world.Message<?>,long)
+supr java.lang.Record
+hfds all
+
+CLSS abstract interface dsqlsim.trace.package-info
+
+CLSS public final dsqlsim.txn.Attempt
+cons public init(long,dsqlsim.txn.Plan,int,int,long,long)
+fld public dsqlsim.txn.Outcome outcome
+fld public final dsqlsim.txn.Plan plan
+fld public final dsqlsim.txn.Version[] read
+fld public final int number
+fld public final int region
+fld public final long id
+fld public final long offeredAt
+fld public final long startedAt
+fld public int answered
+fld public int endpoint
+fld public int journal
+fld public long beganAt
+fld public long commit
+fld public long commitSentAt
+fld public long endedAt
+fld public long sequence
+fld public long start
+meth public boolean wasRead(int)
+supr java.lang.Object
+
+CLSS public final !enum dsqlsim.txn.Incident
+fld public final static dsqlsim.txn.Incident CACHE_LOST_UPDATES
+fld public final static dsqlsim.txn.Incident CACHE_STALE_READS
+fld public final static dsqlsim.txn.Incident CAUSAL_INVERSIONS
+fld public final static dsqlsim.txn.Incident CONFLICTS
+fld public final static dsqlsim.txn.Incident LOST_UPDATES
+fld public final static dsqlsim.txn.Incident UNNOTICED_CONFLICTS
+meth public java.lang.String label()
+meth public java.lang.String meaning()
+meth public static dsqlsim.txn.Incident valueOf(java.lang.String)
+meth public static dsqlsim.txn.Incident[] values()
+supr java.lang.Enum<dsqlsim.txn.Incident>
+hfds meaning
+
+CLSS public abstract interface dsqlsim.txn.Observer
+meth public void abandoned(long,int,long)
+meth public void acknowledged(int,long,long)
+meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
+meth public void appended(int,long,long,long,long,int[],long)
+meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
+meth public void broke(java.lang.String,java.lang.String,long,long,long)
+meth public void cacheRead(int,boolean,long)
+meth public void clockLied(int,long,long)
+meth public void commitWaited(int,long,long,long)
+meth public void connected(int,int,int,long,long,long,boolean)
+meth public void connecting(int,int,int,long,long)
+meth public void counted(dsqlsim.txn.Incident,int,long)
+meth public void delivered(int,int,long,long,long,int[],long)
+meth public void ended(dsqlsim.txn.Attempt)
+meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
+meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
+meth public void happened(java.lang.String,int,int,long,long)
+meth public void healed(int,long)
+meth public void inherited(int,long,long,long,long,int[],long)
+meth public void injected(int,long)
+meth public void journal(int,int,int)
+meth public void leads(int,int,long,long)
+meth public void lockWaited(int,long,long)
+meth public void lost(long)
+meth public void members(long,int,long,long)
+meth public void noted(java.lang.String,java.lang.String,java.lang.String,long)
+meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void promised(int,int,long,long)
+meth public void readWaited(int,long,long)
+meth public void refused(long,int,dsqlsim.txn.Outcome,long,long)
+meth public void released(int,long,long)
+meth public void replicated(int,long,long)
+meth public void restored(int,int,long,long)
+meth public void sent(dsqlsim.txn.Attempt)
+meth public void started(dsqlsim.txn.Attempt)
+meth public void stored(int,int,long,long,long)
+
+CLSS public final !enum dsqlsim.txn.Operation
+fld public final static dsqlsim.txn.Operation BEGIN
+fld public final static dsqlsim.txn.Operation COMMIT
+fld public final static dsqlsim.txn.Operation READ
+fld public final static dsqlsim.txn.Operation STATEMENT
+fld public final static dsqlsim.txn.Operation TRANSACTION
+meth public java.lang.String label()
+meth public static dsqlsim.txn.Operation valueOf(java.lang.String)
+meth public static dsqlsim.txn.Operation[] values()
+supr java.lang.Enum<dsqlsim.txn.Operation>
+
+CLSS public final !enum dsqlsim.txn.Outcome
+fld public final static dsqlsim.txn.Outcome ABORTED_DEADLOCK
+fld public final static dsqlsim.txn.Outcome ABORTED_LIMIT
+fld public final static dsqlsim.txn.Outcome ABORTED_OCC_CATALOG
+fld public final static dsqlsim.txn.Outcome ABORTED_OCC_DATA
+fld public final static dsqlsim.txn.Outcome ABORTED_SNAPSHOT_TOO_OLD
+fld public final static dsqlsim.txn.Outcome COMMITTED
+fld public final static dsqlsim.txn.Outcome FAILED_CONNECTION
+fld public final static dsqlsim.txn.Outcome FAILED_TIMEOUT
+fld public final static dsqlsim.txn.Outcome FAILED_UNAVAILABLE
+fld public final static dsqlsim.txn.Outcome UNKNOWN
+meth public boolean aborted()
+meth public boolean failed()
+meth public java.lang.String label()
+meth public static dsqlsim.txn.Outcome valueOf(java.lang.String)
+meth public static dsqlsim.txn.Outcome[] values()
+supr java.lang.Enum<dsqlsim.txn.Outcome>
+hfds aborted
+
+CLSS public final dsqlsim.txn.Plan
+cons public init(int,int,int[],int,int,boolean,int,long)
+fld public final boolean blind
+fld public final int forUpdate
+fld public final int kind
+fld public final int reads
+fld public final int statements
+fld public final int workload
+fld public final int[] rows
+fld public final long workNanos
+meth public boolean isRead(int)
+meth public boolean readOnly()
+meth public int from(int)
+meth public int to(int)
+meth public int writes()
+supr java.lang.Object
+
+CLSS public final dsqlsim.txn.RowVersions
+cons public init()
+meth public dsqlsim.txn.RowVersions copy()
+meth public dsqlsim.txn.Version asOf(int,long)
+meth public dsqlsim.txn.Version newest(int)
+meth public void add(int,dsqlsim.txn.Version,long)
+supr java.lang.Object
+hfds PAGE,PAGE_BITS,count,head,pages,replacing
+
+CLSS public abstract interface dsqlsim.txn.Survivors
+innr public abstract interface static Copy
+innr public abstract interface static CopyTable
+innr public final static !enum Found
+meth public abstract boolean retains(int,long)
+meth public abstract dsqlsim.txn.Survivors$Found find(long,int,long,long)
+meth public java.util.List<dsqlsim.txn.Survivors$Copy> copies()
+
+CLSS public abstract interface static dsqlsim.txn.Survivors$Copy
+ outer dsqlsim.txn.Survivors
+meth public abstract boolean has(int)
+meth public abstract boolean serves()
+meth public abstract dsqlsim.txn.Survivors$CopyTable table()
+meth public abstract dsqlsim.txn.Version asOf(int,long)
+meth public abstract int region()
+meth public abstract java.lang.String name()
+meth public abstract long watermark()
+
+CLSS public abstract interface static dsqlsim.txn.Survivors$CopyTable
+ outer dsqlsim.txn.Survivors
+meth public abstract boolean has(int)
+meth public abstract long lastCommitOf(int)
+meth public abstract long lastWriterOf(int)
+meth public abstract void forget(int)
+
+CLSS public final static !enum dsqlsim.txn.Survivors$Found
+ outer dsqlsim.txn.Survivors
+fld public final static dsqlsim.txn.Survivors$Found LOST
+fld public final static dsqlsim.txn.Survivors$Found PRESENT
+fld public final static dsqlsim.txn.Survivors$Found UNAVAILABLE
+meth public static dsqlsim.txn.Survivors$Found valueOf(java.lang.String)
+meth public static dsqlsim.txn.Survivors$Found[] values()
+supr java.lang.Enum<dsqlsim.txn.Survivors$Found>
+
+CLSS public final dsqlsim.txn.Version
+cons public init(long,long,dsqlsim.txn.Version)
+fld public dsqlsim.txn.Version previous
+fld public final long timestamp
+fld public final long writer
+supr java.lang.Object
+
+CLSS abstract interface dsqlsim.txn.package-info
+
+CLSS public final dsqlsim.validate.Campaign
+cons public init(boolean,long,int)
+meth public dsqlsim.validate.Case$CaseOutcome run(dsqlsim.validate.Case) throws java.lang.InterruptedException
+supr java.lang.Object
+hfds JSON,full,seed,threads
+
+CLSS public final dsqlsim.validate.Case
+cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.validate.Case$NumberOrigin,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,java.lang.String,java.util.Map<java.lang.String,java.lang.String>,long,dsqlsim.validate.Case$Small,java.util.List<dsqlsim.validate.Case$Measure>)
+innr public final static !enum NumberOrigin
+innr public final static CaseOutcome
+innr public final static Measure
+innr public final static Small
+meth public dsqlsim.validate.Case$NumberOrigin kind()
+meth public dsqlsim.validate.Case$Small small()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String bench()
+meth public java.lang.String id()
+meth public java.lang.String scenario()
+meth public java.lang.String source()
+meth public java.lang.String title()
+meth public java.util.List<dsqlsim.validate.Case$Measure> measures()
+meth public java.util.Map<java.lang.String,java.lang.String> with()
+meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> runs()
+meth public long n()
+meth public static java.util.List<dsqlsim.validate.Case> all()
+supr java.lang.Record
+hfds RESOURCE,bench,id,kind,measures,n,runs,scenario,small,source,title,with
+hcls Digits
+
+CLSS public final static dsqlsim.validate.Case$CaseOutcome
+ outer dsqlsim.validate.Case
+cons public init(dsqlsim.validate.Case,double,java.util.List<dsqlsim.validate.Case$CaseOutcome$MeasuredNumber>)
+innr public final static MeasuredNumber
+meth public boolean holds()
+meth public double shrink()
+meth public dsqlsim.validate.Case of()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.validate.Case$CaseOutcome$MeasuredNumber> found()
+supr java.lang.Record
+hfds found,of,shrink
+
+CLSS public final static dsqlsim.validate.Case$CaseOutcome$MeasuredNumber
+ outer dsqlsim.validate.Case$CaseOutcome
+cons public init(dsqlsim.validate.Case$Measure,java.lang.Double,boolean)
+meth public boolean holds()
+meth public dsqlsim.validate.Case$Measure measure()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double value()
+meth public java.lang.String shown()
+supr java.lang.Record
+hfds holds,measure,value
+
+CLSS public final static dsqlsim.validate.Case$Measure
+ outer dsqlsim.validate.Case
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.Double,double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.String)
+meth public double minus()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double above()
+meth public java.lang.Double exactly()
+meth public java.lang.Double expected()
+meth public java.lang.Double from()
+meth public java.lang.Double to()
+meth public java.lang.Double within()
+meth public java.lang.String allowance(double)
+meth public java.lang.String at()
+meth public java.lang.String expectation()
+meth public java.lang.String over()
+meth public java.lang.String overRun()
+meth public java.lang.String run()
+meth public java.lang.String shown()
+meth public java.lang.String unit()
+meth public java.lang.String what()
+supr java.lang.Record
+hfds above,at,exactly,expected,from,minus,over,overRun,run,shown,to,unit,what,within
+
+CLSS public final static !enum dsqlsim.validate.Case$NumberOrigin
+ outer dsqlsim.validate.Case
+fld public final static dsqlsim.validate.Case$NumberOrigin CALIBRATION
+fld public final static dsqlsim.validate.Case$NumberOrigin PREDICTION
+fld public final static dsqlsim.validate.Case$NumberOrigin PUBLICATION
+fld public final static dsqlsim.validate.Case$NumberOrigin THEORY
+meth public static dsqlsim.validate.Case$NumberOrigin valueOf(java.lang.String)
+meth public static dsqlsim.validate.Case$NumberOrigin[] values()
+supr java.lang.Enum<dsqlsim.validate.Case$NumberOrigin>
+
+CLSS public final static dsqlsim.validate.Case$Small
+ outer dsqlsim.validate.Case
+cons public init(double,java.util.List<java.lang.String>)
+meth public double shrink()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> set()
+supr java.lang.Record
+hfds set,shrink
+
+CLSS public final dsqlsim.validate.ValidationMarkdown
+meth public static java.lang.String render(dsqlsim.validate.ValidationRecord)
+supr java.lang.Object
+hfds NONE,of,page,seeds
+hcls Remains
+
+CLSS public final dsqlsim.validate.ValidationPage
+innr public final static ValidationTable
+meth public static java.lang.String render(dsqlsim.validate.ValidationPage$ValidationTable) throws java.lang.InterruptedException
+supr java.lang.Object
+
+CLSS public final static dsqlsim.validate.ValidationPage$ValidationTable
+ outer dsqlsim.validate.ValidationPage
+cons public init(java.util.List<dsqlsim.validate.Case$CaseOutcome>,boolean,long)
+meth public boolean full()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.ValidationReport$ValidationRow> rows()
+meth public java.util.List<dsqlsim.validate.Case$CaseOutcome> outcomes()
+meth public long seed()
+meth public static java.util.List<dsqlsim.report.ValidationReport$ValidationRow> rows(dsqlsim.validate.Case$CaseOutcome,boolean,long,java.lang.Double)
+supr java.lang.Record
+hfds full,outcomes,seed
+
+CLSS public final dsqlsim.validate.ValidationRecord
+cons public init(java.util.List<dsqlsim.validate.Case>)
+meth public java.lang.String text()
+meth public java.util.List<dsqlsim.report.ValidationReport$ValidationRow> rows()
+meth public void addAll(java.nio.file.Path) throws java.io.IOException
+meth public void addAll(java.util.List<dsqlsim.report.ValidationReport$ValidationRow>)
+supr java.lang.Object
+hfds JSON,numbers
+hcls Measured,ResultPath
+
+CLSS abstract interface dsqlsim.validate.package-info
+
+CLSS public abstract interface dsqlsim.workload.ArrivalsSpec
+innr public final static Closed
+innr public final static OpenLoop
+innr public final static Schedule
+innr public final static Scheduled
+
+CLSS public final static dsqlsim.workload.ArrivalsSpec$Closed
+ outer dsqlsim.workload.ArrivalsSpec
+cons public init(int,dsqlsim.kernel.Distribution)
+fld public final static int COUNT_MAX = 1000000
+intf dsqlsim.workload.ArrivalsSpec
+meth public dsqlsim.kernel.Distribution think()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int count()
+supr java.lang.Record
+hfds count,think
+
+CLSS public final static dsqlsim.workload.ArrivalsSpec$OpenLoop
+ outer dsqlsim.workload.ArrivalsSpec
+cons public init(double)
+intf dsqlsim.workload.ArrivalsSpec
+meth public double ratePerSecond()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds ratePerSecond
+
+CLSS public final static dsqlsim.workload.ArrivalsSpec$Schedule
+ outer dsqlsim.workload.ArrivalsSpec
+cons public init(java.util.List<dsqlsim.workload.ArrivalsSpec$Scheduled>)
+fld public final static int COUNT_MAX = 1000000
+intf dsqlsim.workload.ArrivalsSpec
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.workload.ArrivalsSpec$Scheduled> transactions()
+meth public java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec> specs()
+supr java.lang.Record
+hfds transactions
+
+CLSS public final static dsqlsim.workload.ArrivalsSpec$Scheduled
+ outer dsqlsim.workload.ArrivalsSpec
+cons public init(long,int,dsqlsim.workload.WorkloadSpec$TransactionSpec,java.util.List<java.lang.Integer>)
+fld public final static int BY_TIME = -1
+meth public dsqlsim.workload.WorkloadSpec$TransactionSpec what()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int number()
+meth public java.util.List<java.lang.Integer> rows()
+meth public long atNanos()
+supr java.lang.Record
+hfds atNanos,number,rows,what
+
+CLSS public final dsqlsim.workload.Backoff
+cons public init(dsqlsim.workload.RetrySpec$BackoffLaw)
+meth public long nanos(int,long,long)
+supr java.lang.Object
+hfds spec
+
+CLSS public final dsqlsim.workload.Clients
+innr public abstract interface static NameResolver
+meth public int connections(java.lang.String)
+meth public java.lang.Runnable hotKeys(java.lang.String,double,int)
+meth public java.lang.Runnable scaleLoad(java.lang.String,double)
+meth public java.util.List<java.lang.String> names()
+meth public long attempts()
+meth public long fingerprint()
+meth public long offered()
+meth public long open()
+meth public static dsqlsim.workload.Clients start(dsqlsim.kernel.Simulation,dsqlsim.architecture.Gateway,dsqlsim.txn.Observer,java.util.List<dsqlsim.workload.WorkloadSpec>,dsqlsim.workload.Keyspace,dsqlsim.world.Geography,java.util.function.IntUnaryOperator,java.util.function.IntFunction<dsqlsim.workload.Clients$NameResolver>,dsqlsim.ledger.PlantedBug)
+meth public void stopOffering()
+meth public void whenAttempts(long,long,java.lang.Runnable)
+supr java.lang.Object
+hfds attempts,attemptsCountFrom,attemptsWanted,names,simulation,whenAttemptsReached,workloads
+
+CLSS public abstract interface static dsqlsim.workload.Clients$NameResolver
+ outer dsqlsim.workload.Clients
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract int answer()
+
+CLSS public final dsqlsim.workload.Ids
+fld public final static int WORKLOADS_MAX = 4096
+meth public static int workloadOf(long)
+meth public static long serialOf(long)
+meth public static long transactionOf(long)
+supr java.lang.Object
+hfds SERIAL_BITS,TRY_BITS
+
+CLSS public final dsqlsim.workload.Keyspace
+innr public final static KeyTable
+meth public dsqlsim.workload.Keyspace$KeyTable table(java.lang.String)
+meth public int rows()
+meth public java.lang.String label(int)
+meth public java.util.List<dsqlsim.workload.Keyspace$KeyTable> tables()
+meth public static dsqlsim.workload.Keyspace of(java.util.List<dsqlsim.workload.WorkloadSpec>)
+supr java.lang.Object
+hfds rows,tables
+
+CLSS public final static dsqlsim.workload.Keyspace$KeyTable
+ outer dsqlsim.workload.Keyspace
+cons public init(java.lang.String,int,int)
+meth public boolean contains(int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int base()
+meth public int rows()
+meth public java.lang.String name()
+supr java.lang.Record
+hfds base,name,rows
+
+CLSS public final dsqlsim.workload.RetrySpec
+cons public init(int,dsqlsim.workload.RetrySpec$BackoffLaw,dsqlsim.workload.RetrySpec$RetryTokens,boolean)
+fld public final static dsqlsim.workload.RetrySpec DEFAULT
+fld public final static dsqlsim.workload.RetrySpec NEVER
+fld public final static int UNLIMITED = 65535
+innr public abstract interface static BackoffLaw
+innr public final static !enum Jitter
+innr public final static Delay
+innr public final static ExponentialBackoff
+innr public final static RetryTokens
+meth public boolean retryUnknown()
+meth public dsqlsim.workload.RetrySpec$BackoffLaw backoff()
+meth public dsqlsim.workload.RetrySpec$RetryTokens bucket()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int attempts()
+supr java.lang.Record
+hfds attempts,backoff,bucket,retryUnknown
+
+CLSS public abstract interface static dsqlsim.workload.RetrySpec$BackoffLaw
+ outer dsqlsim.workload.RetrySpec
+
+CLSS public final static dsqlsim.workload.RetrySpec$Delay
+ outer dsqlsim.workload.RetrySpec
+cons public init(dsqlsim.kernel.Distribution)
+intf dsqlsim.workload.RetrySpec$BackoffLaw
+meth public dsqlsim.kernel.Distribution delay()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds delay
+
+CLSS public final static dsqlsim.workload.RetrySpec$ExponentialBackoff
+ outer dsqlsim.workload.RetrySpec
+cons public init(long,long,dsqlsim.workload.RetrySpec$Jitter)
+intf dsqlsim.workload.RetrySpec$BackoffLaw
+meth public dsqlsim.workload.RetrySpec$Jitter jitter()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long baseNanos()
+meth public long capNanos()
+supr java.lang.Record
+hfds baseNanos,capNanos,jitter
+
+CLSS public final static !enum dsqlsim.workload.RetrySpec$Jitter
+ outer dsqlsim.workload.RetrySpec
+fld public final static dsqlsim.workload.RetrySpec$Jitter DECORRELATED
+fld public final static dsqlsim.workload.RetrySpec$Jitter EQUAL
+fld public final static dsqlsim.workload.RetrySpec$Jitter FULL
+fld public final static dsqlsim.workload.RetrySpec$Jitter NONE
+meth public static dsqlsim.workload.RetrySpec$Jitter valueOf(java.lang.String)
+meth public static dsqlsim.workload.RetrySpec$Jitter[] values()
+supr java.lang.Enum<dsqlsim.workload.RetrySpec$Jitter>
+
+CLSS public final static dsqlsim.workload.RetrySpec$RetryTokens
+ outer dsqlsim.workload.RetrySpec
+cons public init(double,double,double)
+meth public double capacity()
+meth public double refillPerSecond()
+meth public double refillPerSuccess()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds capacity,refillPerSecond,refillPerSuccess
+
+CLSS public final dsqlsim.workload.RoutingSpec
+cons public init(java.lang.String,java.util.List<java.lang.String>,dsqlsim.workload.RoutingSpec$By,dsqlsim.workload.RoutingSpec$Reads,int,long,dsqlsim.workload.RoutingSpec$Policy,long)
+fld public final static int DEFAULT_FAILURES = 3
+fld public final static long DEFAULT_DNS_TTL_NANOS = 60000000000
+fld public final static long DEFAULT_RETRY_HOME_AFTER_NANOS = 10000000000
+innr public final static !enum By
+innr public final static !enum Policy
+innr public final static !enum Reads
+meth public dsqlsim.workload.RoutingSpec toOnly(java.lang.String)
+meth public dsqlsim.workload.RoutingSpec$By by()
+meth public dsqlsim.workload.RoutingSpec$Policy policy()
+meth public dsqlsim.workload.RoutingSpec$Reads reads()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int failures()
+meth public java.lang.String home()
+meth public java.util.List<java.lang.String> failover()
+meth public long dnsTtlNanos()
+meth public long retryHomeAfterNanos()
+meth public static dsqlsim.workload.RoutingSpec only(java.lang.String)
+meth public static dsqlsim.workload.RoutingSpec to(java.lang.String,java.util.List<java.lang.String>,dsqlsim.workload.RoutingSpec$By)
+supr java.lang.Record
+hfds by,dnsTtlNanos,failover,failures,home,policy,reads,retryHomeAfterNanos
+
+CLSS public final static !enum dsqlsim.workload.RoutingSpec$By
+ outer dsqlsim.workload.RoutingSpec
+fld public final static dsqlsim.workload.RoutingSpec$By CLIENT
+fld public final static dsqlsim.workload.RoutingSpec$By DNS
+meth public static dsqlsim.workload.RoutingSpec$By valueOf(java.lang.String)
+meth public static dsqlsim.workload.RoutingSpec$By[] values()
+supr java.lang.Enum<dsqlsim.workload.RoutingSpec$By>
+
+CLSS public final static !enum dsqlsim.workload.RoutingSpec$Policy
+ outer dsqlsim.workload.RoutingSpec
+fld public final static dsqlsim.workload.RoutingSpec$Policy FAILOVER
+fld public final static dsqlsim.workload.RoutingSpec$Policy LATENCY
+meth public static dsqlsim.workload.RoutingSpec$Policy valueOf(java.lang.String)
+meth public static dsqlsim.workload.RoutingSpec$Policy[] values()
+supr java.lang.Enum<dsqlsim.workload.RoutingSpec$Policy>
+
+CLSS public final static !enum dsqlsim.workload.RoutingSpec$Reads
+ outer dsqlsim.workload.RoutingSpec
+fld public final static dsqlsim.workload.RoutingSpec$Reads READER
+fld public final static dsqlsim.workload.RoutingSpec$Reads WRITER
+meth public static dsqlsim.workload.RoutingSpec$Reads valueOf(java.lang.String)
+meth public static dsqlsim.workload.RoutingSpec$Reads[] values()
+supr java.lang.Enum<dsqlsim.workload.RoutingSpec$Reads>
+
+CLSS public final dsqlsim.workload.WorkloadSpec
+cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec)
+fld public final static long NONE = 9223372036854775807
+innr public final static ConnectionsSpec
+innr public final static KeysSpec
+innr public final static TransactionSpec
+meth public dsqlsim.workload.ArrivalsSpec arrivals()
+meth public dsqlsim.workload.RetrySpec retry()
+meth public dsqlsim.workload.RoutingSpec routing()
+meth public dsqlsim.workload.WorkloadSpec routed(dsqlsim.workload.RoutingSpec)
+meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec connections()
+meth public dsqlsim.workload.WorkloadSpec$KeysSpec keys()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int rowsMax()
+meth public java.lang.String name()
+meth public java.lang.String region()
+meth public java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec> transactions()
+meth public long deadlineNanos()
+meth public long timeoutNanos()
+supr java.lang.Record
+hfds arrivals,connections,deadlineNanos,keys,name,region,retry,routing,timeoutNanos,transactions
+
+CLSS public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec
+ outer dsqlsim.workload.WorkloadSpec
+cons public init(int,long,double,long,long)
+fld public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec DEFAULT
+fld public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec UNLIMITED
+fld public final static int POOL_MAX = 524288
+meth public double maxAgeJitter()
+meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec waitingFor(long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int pool()
+meth public long connectTimeoutNanos()
+meth public long maxAgeNanos()
+meth public long waitNanos()
+supr java.lang.Record
+hfds connectTimeoutNanos,maxAgeJitter,maxAgeNanos,pool,waitNanos
+
+CLSS public final static dsqlsim.workload.WorkloadSpec$KeysSpec
+ outer dsqlsim.workload.WorkloadSpec
+cons public init(java.lang.String,int,dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw,double,double,int)
+fld public final static double DEFAULT_HOT_FRACTION = 0.2
+fld public final static double DEFAULT_HOT_SHARE = 0.8
+fld public final static double DEFAULT_SKEW = 0.99
+fld public final static dsqlsim.workload.WorkloadSpec$KeysSpec DEFAULT
+innr public final static !enum KeyLaw
+meth public double hotShare()
+meth public double skew()
+meth public dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int hotKeys()
+meth public int space()
+meth public java.lang.String table()
+meth public static dsqlsim.workload.WorkloadSpec$KeysSpec hotspot(java.lang.String,int,double,int)
+meth public static dsqlsim.workload.WorkloadSpec$KeysSpec uniform(java.lang.String,int)
+meth public static dsqlsim.workload.WorkloadSpec$KeysSpec zipf(java.lang.String,int,double)
+supr java.lang.Record
+hfds hotKeys,hotShare,kind,skew,space,table
+
+CLSS public final static !enum dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw
+ outer dsqlsim.workload.WorkloadSpec$KeysSpec
+fld public final static dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw HOTSPOT
+fld public final static dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw UNIFORM
+fld public final static dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw ZIPF
+meth public static dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw valueOf(java.lang.String)
+meth public static dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw[] values()
+supr java.lang.Enum<dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw>
+
+CLSS public final static dsqlsim.workload.WorkloadSpec$TransactionSpec
+ outer dsqlsim.workload.WorkloadSpec
+cons public init(java.lang.String,double,int,int,int,boolean,dsqlsim.kernel.Distribution,int,int)
+meth public boolean blind()
+meth public double weight()
+meth public dsqlsim.kernel.Distribution work()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int forUpdate()
+meth public int reads()
+meth public int rows()
+meth public int shards()
+meth public int statements()
+meth public int writes()
+meth public java.lang.String name()
+meth public static dsqlsim.workload.WorkloadSpec$TransactionSpec of(java.lang.String,int,int)
+supr java.lang.Record
+hfds blind,forUpdate,name,reads,shards,statements,weight,work,writes
+
+CLSS abstract interface dsqlsim.workload.package-info
+
+CLSS public final dsqlsim.world.Clock
+cons public init(dsqlsim.world.Clock$ClockSetting,long)
+cons public init(dsqlsim.world.Clock$ClockSetting,long,long)
+fld public final static long APART_NANOS = 1000000000
+innr public final static !enum ClockStatus
+innr public final static ClockSetting
+meth public boolean usable()
+meth public dsqlsim.world.Clock$ClockStatus status()
+meth public long bound()
+meth public long earliest()
+meth public long error()
+meth public long latest()
+meth public long untilEarliestExceeds(long)
+meth public void attach(dsqlsim.kernel.Simulation)
+meth public void disrupt()
+meth public void drift(double)
+meth public void lie(long)
+meth public void loseSync()
+meth public void regainSync()
+meth public void step(long)
+meth public void undisrupt()
+supr java.lang.Object
+hfds bound,disruptHolds,disruption,extraDriftFrom,extraDriftOffset,extraDriftPpm,frozenSync,lie,lostHolds,offset,phase,readAt,setting,simulation,stepAt,stepOffset,synchronizedAt
+
+CLSS public final static dsqlsim.world.Clock$ClockSetting
+ outer dsqlsim.world.Clock
+cons public init(long,long,double,double,long,long,long,long,long)
+meth public double driftBoundPpm()
+meth public double driftPpm()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long bound()
+meth public long freeRunningAfter()
+meth public long offset()
+meth public long sawtoothEvery()
+meth public long sawtoothGrowthPerSecond()
+meth public long syncInterval()
+meth public long voidAfter()
+supr java.lang.Record
+hfds bound,driftBoundPpm,driftPpm,freeRunningAfter,offset,sawtoothEvery,sawtoothGrowthPerSecond,syncInterval,voidAfter
+
+CLSS public final static !enum dsqlsim.world.Clock$ClockStatus
+ outer dsqlsim.world.Clock
+fld public final static dsqlsim.world.Clock$ClockStatus DISRUPTED
+fld public final static dsqlsim.world.Clock$ClockStatus FREE_RUNNING
+fld public final static dsqlsim.world.Clock$ClockStatus SYNCHRONIZED
+fld public final static dsqlsim.world.Clock$ClockStatus UNKNOWN
+meth public static dsqlsim.world.Clock$ClockStatus valueOf(java.lang.String)
+meth public static dsqlsim.world.Clock$ClockStatus[] values()
+supr java.lang.Enum<dsqlsim.world.Clock$ClockStatus>
+
+CLSS public final dsqlsim.world.Geography
+cons public init(java.util.List<dsqlsim.world.Geography$Region>,int)
+innr public final static Region
+meth public boolean isFullRegion(java.lang.String)
+meth public boolean isZone(java.lang.String)
+meth public dsqlsim.world.Geography home()
+meth public dsqlsim.world.Geography withWitness(java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int fullRegions()
+meth public int regionIndex(java.lang.String)
+meth public int witness()
+meth public int zones(int)
+meth public java.lang.String regionName(int)
+meth public java.lang.String witnessName()
+meth public java.lang.String zoneName(int,int)
+meth public java.util.List<dsqlsim.world.Geography$Region> regions()
+meth public java.util.List<java.lang.String> failureDomains()
+meth public java.util.List<java.lang.String> fullRegionNames()
+meth public java.util.List<java.lang.String> placeNames()
+meth public java.util.List<java.lang.String> regionNames()
+meth public java.util.List<java.lang.String> zoneNames(java.lang.String)
+meth public java.util.Optional<java.lang.String> regionOf(java.lang.String)
+meth public static dsqlsim.world.Geography of(java.util.List<dsqlsim.world.Geography$Region>,java.lang.String)
+supr java.lang.Record
+hfds regions,witness
+
+CLSS public final static dsqlsim.world.Geography$Region
+ outer dsqlsim.world.Geography
+cons public init(java.lang.String,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> zones()
+meth public static dsqlsim.world.Geography$Region of(java.lang.String,int)
+supr java.lang.Record
+hfds name,zones
+
+CLSS public final dsqlsim.world.Join
+cons public init(dsqlsim.world.World)
+meth public void expect(int,long)
+meth public void schedule(dsqlsim.world.Message<?>,long)
+supr java.lang.Object
+hfds lastArrival,lastRank,missing,until,world
+
+CLSS public abstract interface dsqlsim.world.LinkRule
+meth public abstract boolean matches(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public boolean cuts()
+meth public boolean datagrams()
+meth public double duplicate()
+meth public double loss()
+meth public double share()
+meth public long addedDelay(long)
+meth public long endsAt()
+meth public long flowKey()
+
+CLSS public abstract dsqlsim.world.Message<%0 extends dsqlsim.world.Node>
+cons public init()
+fld protected {dsqlsim.world.Message%0} to
+meth protected abstract long identity()
+meth protected abstract void deliver()
+meth protected boolean ephemeral()
+meth protected boolean needsDisk()
+meth protected final boolean routine()
+meth protected final dsqlsim.world.Node from()
+meth protected final int node()
+meth protected final void fire()
+meth protected void brokeOff()
+meth protected void describe(dsqlsim.world.Subject)
+meth protected void schedule(dsqlsim.world.World,long)
+meth public final dsqlsim.world.Node receiver()
+meth public final dsqlsim.world.Node sender()
+meth public final void retain()
+supr dsqlsim.kernel.Event
+hfds departAt,fromDrops,link,recycler,toIncarnation
+hcls Duplicate
+
+CLSS public abstract interface dsqlsim.world.NetworkLatency
+meth public abstract dsqlsim.kernel.Distribution oneWay(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public abstract dsqlsim.kernel.Distribution tail()
+meth public abstract long connectionTimeout()
+meth public boolean heartbeatsApart()
+
+CLSS public abstract dsqlsim.world.Node
+cons protected init(dsqlsim.world.World,java.lang.String,java.lang.String,int,int,int)
+fld protected final dsqlsim.world.World world
+fld protected final long randomKey
+fld public final dsqlsim.world.Clock clock
+fld public final int id
+fld public final int region
+fld public final int shard
+fld public final int zone
+fld public final java.lang.String name
+fld public final java.lang.String role
+meth protected abstract void onCrash()
+meth protected abstract void onRestart()
+meth protected final long doneAt(dsqlsim.kernel.Station,long)
+meth protected final long slowed(long)
+meth protected final void dropUnsent()
+meth public boolean outside()
+meth public final boolean deferred(dsqlsim.kernel.Event)
+meth public final boolean deferredByDisk(dsqlsim.kernel.Event)
+meth public final boolean lostPower()
+meth public final boolean paused()
+meth public final boolean up()
+meth public final int incarnation()
+meth public final java.lang.String toString()
+meth public final long slowedOnDisk(long)
+supr java.lang.Object
+hfds backlog,diskBacklog,diskHolds,downHolds,droppedAt,drops,incarnation,links,lostPower,pauseHolds,pausedAt,slowdowns
+
+CLSS public final dsqlsim.world.Slowdown
+cons public init(double,boolean,long)
+meth public boolean diskOnly()
+meth public double factor()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long endsAt()
+supr java.lang.Record
+hfds diskOnly,endsAt,factor
+
+CLSS public final dsqlsim.world.Subject
+cons public init()
+meth public dsqlsim.world.Subject attempt(long)
+meth public dsqlsim.world.Subject called(java.lang.String)
+meth public dsqlsim.world.Subject entries(int,long,long)
+meth public dsqlsim.world.Subject says(java.lang.String)
+meth public int journal()
+meth public int size()
+meth public java.lang.String name()
+meth public java.lang.String words()
+meth public long attempt(int)
+meth public long firstEntry()
+meth public long lastEntry()
+meth public void read(dsqlsim.world.Message<?>)
+supr java.lang.Object
+hfds attempts,first,journal,last,name,size,words
+
+CLSS public final dsqlsim.world.Timer
+cons public init(dsqlsim.world.Node,int,java.lang.Runnable)
+meth protected boolean routine()
+meth protected int kind()
+meth protected int node()
+meth protected void fire()
+meth public boolean isSet()
+meth public static dsqlsim.world.Timer routine(dsqlsim.world.Node,int,java.lang.Runnable)
+meth public void cancel()
+meth public void ensure(long)
+meth public void set(long)
+supr dsqlsim.kernel.Event
+hfds action,incarnation,kind,node,routine,set
+
+CLSS public final dsqlsim.world.World
+cons public init(dsqlsim.kernel.Simulation,dsqlsim.world.Geography,dsqlsim.world.NetworkLatency,java.util.function.BiFunction<dsqlsim.world.Node,java.lang.Long,dsqlsim.world.Clock>,dsqlsim.txn.Observer)
+innr public abstract interface static Traffic
+meth public <%0 extends dsqlsim.world.Message<?>> {%%0} message(int,java.util.function.Supplier<{%%0}>)
+meth public <%0 extends dsqlsim.world.Node> void send(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>)
+meth public <%0 extends dsqlsim.world.Node> void send(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>,long)
+meth public <%0 extends dsqlsim.world.Node> void sendAlongside(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>)
+meth public <%0 extends dsqlsim.world.Node> void sendTogether(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>,int)
+meth public boolean impaired(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public boolean isCut(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public boolean reachable(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public dsqlsim.kernel.Distribution delayBetween(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public dsqlsim.kernel.Simulation simulation()
+meth public dsqlsim.txn.Observer observer()
+meth public dsqlsim.world.Geography geography()
+meth public dsqlsim.world.Node node(int)
+meth public java.util.List<dsqlsim.world.Node> nodes()
+meth public long connectionTimeout()
+meth public long idleUntil()
+meth public long messages()
+meth public long nominalDelay(dsqlsim.world.Node,dsqlsim.world.Node)
+meth public long now()
+meth public long quietUntil()
+meth public long seed()
+meth public void crash(dsqlsim.world.Node)
+meth public void cutPower(dsqlsim.world.Node)
+meth public void install(dsqlsim.world.LinkRule)
+meth public void noFaultBefore(long)
+meth public void pause(dsqlsim.world.Node)
+meth public void remove(dsqlsim.world.LinkRule)
+meth public void restart(dsqlsim.world.Node)
+meth public void resume(dsqlsim.world.Node)
+meth public void slow(dsqlsim.world.Node,dsqlsim.world.Slowdown)
+meth public void stallDisk(dsqlsim.world.Node)
+meth public void unslow(dsqlsim.world.Node,dsqlsim.world.Slowdown)
+meth public void unstallDisk(dsqlsim.world.Node)
+meth public void watch(dsqlsim.world.World$Traffic)
+supr java.lang.Object
+hfds alongside,bundles,clocks,delayedUntil,geography,holds,impairs,latency,messages,nextFault,nodes,observer,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,traffic
+
+CLSS public abstract interface static dsqlsim.world.World$Traffic
+ outer dsqlsim.world.World
+meth public abstract void delivered(dsqlsim.world.Message<?>)
+meth public abstract void held(dsqlsim.world.Message<?>)
+meth public abstract void lost(dsqlsim.world.Message<?>)
+meth public abstract void sent(dsqlsim.world.Message<?>,long)
+
+CLSS abstract interface dsqlsim.world.package-info
+
+CLSS public abstract dsqlsim.yaml.Cursor
+cons public init()
+innr public final static Alternative
+meth public <%0 extends java.lang.Object> {%%0} build(java.util.function.Supplier<{%%0}>,{%%0})
+meth public <%0 extends java.lang.Object> {%%0} or({%%0},dsqlsim.yaml.Shape<{%%0}>)
+meth public <%0 extends java.lang.Object> {%%0} or({%%0},java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public <%0 extends java.lang.Object> {%%0} record(java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public abstract <%0 extends java.lang.Object> java.util.List<{%%0}> entries(java.util.function.BiFunction<dsqlsim.yaml.Cursor,dsqlsim.yaml.Cursor,{%%0}>)
+meth public abstract <%0 extends java.lang.Object> java.util.List<{%%0}> list(java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public abstract <%0 extends java.lang.Object> {%%0} byForm(java.lang.String,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public abstract <%0 extends java.lang.Object> {%%0} exactlyOne(java.lang.String,java.util.Map<java.lang.String,dsqlsim.yaml.Cursor$Alternative<{%%0}>>)
+meth public abstract <%0 extends java.lang.Object> {%%0} record(java.lang.String,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public abstract <%0 extends java.lang.Object> {%%0} value(dsqlsim.yaml.Shape<{%%0}>)
+meth public abstract boolean present()
+meth public abstract dsqlsim.yaml.Cursor field(java.lang.String,java.lang.String)
+meth public abstract dsqlsim.yaml.Cursor optional(java.lang.String,java.lang.String)
+meth public abstract int line()
+meth public abstract void reject(java.lang.String)
+supr java.lang.Object
+
+CLSS public final static dsqlsim.yaml.Cursor$Alternative<%0 extends java.lang.Object>
+ outer dsqlsim.yaml.Cursor
+cons public init(java.lang.String,java.util.function.Function<dsqlsim.yaml.Cursor,{dsqlsim.yaml.Cursor$Alternative%0}>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String meaning()
+meth public java.util.function.Function<dsqlsim.yaml.Cursor,{dsqlsim.yaml.Cursor$Alternative%0}> parser()
+supr java.lang.Record
+hfds meaning,parser
+
+CLSS public final dsqlsim.yaml.Describing
+meth public <%0 extends java.lang.Object> java.util.List<{%%0}> entries(java.util.function.BiFunction<dsqlsim.yaml.Cursor,dsqlsim.yaml.Cursor,{%%0}>)
+meth public <%0 extends java.lang.Object> java.util.List<{%%0}> list(java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public <%0 extends java.lang.Object> {%%0} byForm(java.lang.String,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public <%0 extends java.lang.Object> {%%0} exactlyOne(java.lang.String,java.util.Map<java.lang.String,dsqlsim.yaml.Cursor$Alternative<{%%0}>>)
+meth public <%0 extends java.lang.Object> {%%0} record(java.lang.String,java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public <%0 extends java.lang.Object> {%%0} value(dsqlsim.yaml.Shape<{%%0}>)
+meth public boolean present()
+meth public dsqlsim.yaml.Cursor field(java.lang.String,java.lang.String)
+meth public dsqlsim.yaml.Cursor optional(java.lang.String,java.lang.String)
+meth public int line()
+meth public static dsqlsim.json.JsonObject schemaOf(java.util.function.Function<dsqlsim.yaml.Cursor,?>)
+meth public void reject(java.lang.String)
+supr dsqlsim.yaml.Cursor
+hfds schema
+
+CLSS public final dsqlsim.yaml.Document
+fld public final static int LENGTH_MAX = 1048576
+meth public <%0 extends java.lang.Object> {%%0} read(java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
+meth public boolean isReadable()
+meth public static dsqlsim.yaml.Document of(java.lang.String,java.lang.String,java.util.List<dsqlsim.yaml.Problem>)
+supr java.lang.Object
+hfds DEPTH_MAX,NODES_MAX,file,nodes,problems,root
+
+CLSS public final dsqlsim.yaml.FactFile
+innr public final NamedFact
+meth public java.util.Collection<dsqlsim.yaml.FactFile$NamedFact> entries()
+meth public static dsqlsim.yaml.FactFile of(java.lang.String,java.lang.String)
+meth public static dsqlsim.yaml.FactFile resource(java.lang.String)
+meth public void requireSound()
+supr java.lang.Object
+hfds INDENT,entries,file,problems
+hcls Field
+
+CLSS public final dsqlsim.yaml.FactFile$NamedFact
+ outer dsqlsim.yaml.FactFile
+meth public boolean has(java.lang.String)
+meth public java.lang.String name()
+meth public java.lang.String text(java.lang.String)
+meth public java.lang.String text(java.lang.String,java.lang.String)
+meth public java.util.Collection<java.lang.String> fields()
+meth public void reject(java.lang.String)
+meth public void reject(java.lang.String,java.lang.String)
+supr java.lang.Object
+hfds asked,fields,line,name
+
+CLSS public final dsqlsim.yaml.Overrides
+cons public init(dsqlsim.yaml.Document,java.lang.String,java.util.List<dsqlsim.yaml.Problem>)
+meth public void replace(java.util.List<java.lang.String>,java.lang.String)
+meth public void set(java.util.List<java.lang.String>,java.lang.String)
+supr java.lang.Object
+hfds DEEPEST,document,label,problems
+
+CLSS public final dsqlsim.yaml.Problem
+cons public init(java.lang.String,int,int,java.lang.String)
+intf java.lang.Comparable<dsqlsim.yaml.Problem>
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int column()
+meth public int compareTo(dsqlsim.yaml.Problem)
+meth public int line()
+meth public java.lang.String file()
+meth public java.lang.String message()
+meth public java.lang.String toString()
+supr java.lang.Record
+hfds ORDER,column,file,line,message
+
+CLSS public final dsqlsim.yaml.Quantity
+meth public static java.util.OptionalDouble factor(java.lang.String)
+meth public static java.util.OptionalDouble number(java.lang.String)
+meth public static java.util.OptionalDouble ppm(java.lang.String)
+meth public static java.util.OptionalDouble rate(java.lang.String)
+meth public static java.util.OptionalDouble share(java.lang.String)
+meth public static java.util.OptionalDouble size(java.lang.String)
+meth public static java.util.OptionalLong duration(java.lang.String)
+supr java.lang.Object
+hfds BYTES,DURATION,FACTOR,NANOS,NANOS_MAX,NUMBER,PLAIN,PPM,RATE,SHARE,SIZE,SLOPE,SPAN
+
+CLSS public final dsqlsim.yaml.Shape<%0 extends java.lang.Object>
+cons public init(java.lang.String,java.util.function.Function<java.lang.String,java.util.Optional<{dsqlsim.yaml.Shape%0}>>,{dsqlsim.yaml.Shape%0},dsqlsim.json.JsonObject)
+cons public init(java.lang.String,java.util.function.Function<java.lang.String,java.util.Optional<{dsqlsim.yaml.Shape%0}>>,{dsqlsim.yaml.Shape%0},dsqlsim.json.JsonObject,java.util.List<java.lang.String>)
+fld public final static dsqlsim.yaml.Shape<java.lang.Boolean> SWITCH
+fld public final static dsqlsim.yaml.Shape<java.lang.Double> FACTOR
+fld public final static dsqlsim.yaml.Shape<java.lang.Double> PPM
+fld public final static dsqlsim.yaml.Shape<java.lang.Double> RATE
+fld public final static dsqlsim.yaml.Shape<java.lang.Double> SHARE
+fld public final static dsqlsim.yaml.Shape<java.lang.Long> DURATION
+fld public final static dsqlsim.yaml.Shape<java.lang.Long> OFFSET
+fld public final static dsqlsim.yaml.Shape<java.lang.Long> TIME_SPAN
+fld public final static dsqlsim.yaml.Shape<java.lang.String> NAME
+fld public final static dsqlsim.yaml.Shape<java.lang.String> TEXT
+meth public dsqlsim.json.JsonObject schema()
+meth public dsqlsim.yaml.Shape<{dsqlsim.yaml.Shape%0}> otherwise({dsqlsim.yaml.Shape%0})
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String expected()
+meth public java.util.List<java.lang.String> words()
+meth public java.util.function.Function<java.lang.String,java.util.Optional<{dsqlsim.yaml.Shape%0}>> read()
+meth public static <%0 extends java.lang.Object> dsqlsim.yaml.Shape<{%%0}> of(java.lang.String,java.util.function.Function<java.lang.String,java.util.Optional<{%%0}>>,{%%0})
+meth public static dsqlsim.yaml.Shape<java.lang.Double> number(double,double)
+meth public static dsqlsim.yaml.Shape<java.lang.Long> integer(long,long)
+meth public static dsqlsim.yaml.Shape<java.lang.String> known(java.util.Collection<java.lang.String>)
+meth public static dsqlsim.yaml.Shape<java.lang.String> word(java.util.Collection<java.lang.String>)
+meth public {dsqlsim.yaml.Shape%0} fallback()
+supr java.lang.Record
+hfds DECIMAL,DURATION_PATTERN,SPAN,expected,fallback,read,schema,words
+
+CLSS public final dsqlsim.yaml.Suggestion
+meth public static java.lang.String of(java.lang.String,java.util.Collection<java.lang.String>)
+meth public static java.util.Optional<java.lang.String> nearest(java.lang.String,java.util.Collection<java.lang.String>)
+supr java.lang.Object
+hfds LENGTH_MAX
+
+CLSS abstract interface dsqlsim.yaml.package-info
+
+CLSS public java.io.IOException
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+supr java.lang.Exception
+hfds serialVersionUID
+
+CLSS public abstract interface java.io.Serializable
+
+CLSS public abstract interface java.lang.Cloneable
+
+CLSS public abstract interface java.lang.Comparable<%0 extends java.lang.Object>
+meth public abstract int compareTo({java.lang.Comparable%0})
+
+CLSS public abstract java.lang.Enum<%0 extends java.lang.Enum<{java.lang.Enum%0}>>
+cons protected init(java.lang.String,int)
+innr public final static EnumDesc
+intf java.io.Serializable
+intf java.lang.Comparable<{java.lang.Enum%0}>
+intf java.lang.constant.Constable
+meth protected final java.lang.Object clone() throws java.lang.CloneNotSupportedException
+meth protected final void finalize()
+meth public final boolean equals(java.lang.Object)
+meth public final int compareTo({java.lang.Enum%0})
+meth public final int hashCode()
+meth public final int ordinal()
+meth public final java.lang.Class<{java.lang.Enum%0}> getDeclaringClass()
+meth public final java.lang.String name()
+meth public final java.util.Optional<java.lang.Enum$EnumDesc<{java.lang.Enum%0}>> describeConstable()
+meth public java.lang.String toString()
+meth public static <%0 extends java.lang.Enum<{%%0}>> {%%0} valueOf(java.lang.Class<{%%0}>,java.lang.String)
+supr java.lang.Object
+hfds name,ordinal
+
+CLSS public java.lang.Exception
+cons protected init(java.lang.String,java.lang.Throwable,boolean,boolean)
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+supr java.lang.Throwable
+hfds serialVersionUID
+
+CLSS public abstract interface !annotation java.lang.FunctionalInterface
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[TYPE])
+intf java.lang.annotation.Annotation
+
+CLSS public java.lang.IllegalArgumentException
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+supr java.lang.RuntimeException
+hfds serialVersionUID
+
+CLSS public abstract interface java.lang.Iterable<%0 extends java.lang.Object>
+meth public abstract java.util.Iterator<{java.lang.Iterable%0}> iterator()
+meth public java.util.Spliterator<{java.lang.Iterable%0}> spliterator()
+meth public void forEach(java.util.function.Consumer<? super {java.lang.Iterable%0}>)
+
+CLSS public java.lang.Object
+cons public init()
+meth protected java.lang.Object clone() throws java.lang.CloneNotSupportedException
+meth protected void finalize() throws java.lang.Throwable
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="9")
+meth public boolean equals(java.lang.Object)
+meth public final java.lang.Class<?> getClass()
+meth public final void notify()
+meth public final void notifyAll()
+meth public final void wait() throws java.lang.InterruptedException
+meth public final void wait(long) throws java.lang.InterruptedException
+meth public final void wait(long,int) throws java.lang.InterruptedException
+meth public int hashCode()
+meth public java.lang.String toString()
+
+CLSS public abstract java.lang.Record
+cons protected init()
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract int hashCode()
+meth public abstract java.lang.String toString()
+supr java.lang.Object
+
+CLSS public java.lang.RuntimeException
+cons protected init(java.lang.String,java.lang.Throwable,boolean,boolean)
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+supr java.lang.Exception
+hfds serialVersionUID
+
+CLSS public java.lang.Throwable
+cons protected init(java.lang.String,java.lang.Throwable,boolean,boolean)
+cons public init()
+cons public init(java.lang.String)
+cons public init(java.lang.String,java.lang.Throwable)
+cons public init(java.lang.Throwable)
+intf java.io.Serializable
+meth public final java.lang.Throwable[] getSuppressed()
+meth public final void addSuppressed(java.lang.Throwable)
+meth public java.lang.StackTraceElement[] getStackTrace()
+meth public java.lang.String getLocalizedMessage()
+meth public java.lang.String getMessage()
+meth public java.lang.String toString()
+meth public java.lang.Throwable fillInStackTrace()
+meth public java.lang.Throwable getCause()
+meth public java.lang.Throwable initCause(java.lang.Throwable)
+meth public void printStackTrace()
+meth public void printStackTrace(java.io.PrintStream)
+meth public void printStackTrace(java.io.PrintWriter)
+meth public void setStackTrace(java.lang.StackTraceElement[])
+supr java.lang.Object
+hfds CAUSE_CAPTION,EMPTY_THROWABLE_ARRAY,NULL_CAUSE_MESSAGE,SELF_SUPPRESSION_MESSAGE,SUPPRESSED_CAPTION,SUPPRESSED_SENTINEL,UNASSIGNED_STACK,backtrace,cause,depth,detailMessage,serialVersionUID,stackTrace,suppressedExceptions
+hcls PrintStreamOrWriter,SentinelHolder,WrappedPrintStream,WrappedPrintWriter
+
+CLSS public abstract interface java.lang.annotation.Annotation
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract int hashCode()
+meth public abstract java.lang.Class<? extends java.lang.annotation.Annotation> annotationType()
+meth public abstract java.lang.String toString()
+
+CLSS public abstract interface !annotation java.lang.annotation.Documented
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+
+CLSS public abstract interface !annotation java.lang.annotation.Retention
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+meth public abstract java.lang.annotation.RetentionPolicy value()
+
+CLSS public abstract interface !annotation java.lang.annotation.Target
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[ANNOTATION_TYPE])
+intf java.lang.annotation.Annotation
+meth public abstract java.lang.annotation.ElementType[] value()
+
+CLSS public abstract interface java.lang.constant.Constable
+meth public abstract java.util.Optional<? extends java.lang.constant.ConstantDesc> describeConstable()
+
+CLSS public abstract java.util.AbstractCollection<%0 extends java.lang.Object>
+cons protected init()
+intf java.util.Collection<{java.util.AbstractCollection%0}>
+meth public <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public abstract int size()
+meth public abstract java.util.Iterator<{java.util.AbstractCollection%0}> iterator()
+meth public boolean add({java.util.AbstractCollection%0})
+meth public boolean addAll(java.util.Collection<? extends {java.util.AbstractCollection%0}>)
+meth public boolean contains(java.lang.Object)
+meth public boolean containsAll(java.util.Collection<?>)
+meth public boolean isEmpty()
+meth public boolean remove(java.lang.Object)
+meth public boolean removeAll(java.util.Collection<?>)
+meth public boolean retainAll(java.util.Collection<?>)
+meth public java.lang.Object[] toArray()
+meth public java.lang.String toString()
+meth public void clear()
+supr java.lang.Object
+
+CLSS public abstract java.util.AbstractList<%0 extends java.lang.Object>
+cons protected init()
+fld protected int modCount
+intf java.util.List<{java.util.AbstractList%0}>
+meth protected void removeRange(int,int)
+meth public abstract {java.util.AbstractList%0} get(int)
+meth public boolean add({java.util.AbstractList%0})
+meth public boolean addAll(int,java.util.Collection<? extends {java.util.AbstractList%0}>)
+meth public boolean equals(java.lang.Object)
+meth public int hashCode()
+meth public int indexOf(java.lang.Object)
+meth public int lastIndexOf(java.lang.Object)
+meth public java.util.Iterator<{java.util.AbstractList%0}> iterator()
+meth public java.util.List<{java.util.AbstractList%0}> subList(int,int)
+meth public java.util.ListIterator<{java.util.AbstractList%0}> listIterator()
+meth public java.util.ListIterator<{java.util.AbstractList%0}> listIterator(int)
+meth public void add(int,{java.util.AbstractList%0})
+meth public void clear()
+meth public {java.util.AbstractList%0} remove(int)
+meth public {java.util.AbstractList%0} set(int,{java.util.AbstractList%0})
+supr java.util.AbstractCollection<{java.util.AbstractList%0}>
+hcls Itr,ListItr,RandomAccessSpliterator,RandomAccessSubList,SubList
+
+CLSS public abstract java.util.AbstractMap<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons protected init()
+innr public static SimpleEntry
+innr public static SimpleImmutableEntry
+intf java.util.Map<{java.util.AbstractMap%0},{java.util.AbstractMap%1}>
+meth protected java.lang.Object clone() throws java.lang.CloneNotSupportedException
+meth public abstract java.util.Set<java.util.Map$Entry<{java.util.AbstractMap%0},{java.util.AbstractMap%1}>> entrySet()
+meth public boolean containsKey(java.lang.Object)
+meth public boolean containsValue(java.lang.Object)
+meth public boolean equals(java.lang.Object)
+meth public boolean isEmpty()
+meth public int hashCode()
+meth public int size()
+meth public java.lang.String toString()
+meth public java.util.Collection<{java.util.AbstractMap%1}> values()
+meth public java.util.Set<{java.util.AbstractMap%0}> keySet()
+meth public void clear()
+meth public void putAll(java.util.Map<? extends {java.util.AbstractMap%0},? extends {java.util.AbstractMap%1}>)
+meth public {java.util.AbstractMap%1} get(java.lang.Object)
+meth public {java.util.AbstractMap%1} put({java.util.AbstractMap%0},{java.util.AbstractMap%1})
+meth public {java.util.AbstractMap%1} remove(java.lang.Object)
+supr java.lang.Object
+hfds keySet,values
+
+CLSS public java.util.ArrayList<%0 extends java.lang.Object>
+cons public init()
+cons public init(int)
+cons public init(java.util.Collection<? extends {java.util.ArrayList%0}>)
+intf java.io.Serializable
+intf java.lang.Cloneable
+intf java.util.List<{java.util.ArrayList%0}>
+intf java.util.RandomAccess
+meth protected void removeRange(int,int)
+meth public <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public boolean add({java.util.ArrayList%0})
+meth public boolean addAll(int,java.util.Collection<? extends {java.util.ArrayList%0}>)
+meth public boolean addAll(java.util.Collection<? extends {java.util.ArrayList%0}>)
+meth public boolean contains(java.lang.Object)
+meth public boolean equals(java.lang.Object)
+meth public boolean isEmpty()
+meth public boolean remove(java.lang.Object)
+meth public boolean removeAll(java.util.Collection<?>)
+meth public boolean removeIf(java.util.function.Predicate<? super {java.util.ArrayList%0}>)
+meth public boolean retainAll(java.util.Collection<?>)
+meth public int hashCode()
+meth public int indexOf(java.lang.Object)
+meth public int lastIndexOf(java.lang.Object)
+meth public int size()
+meth public java.lang.Object clone()
+meth public java.lang.Object[] toArray()
+meth public java.util.Iterator<{java.util.ArrayList%0}> iterator()
+meth public java.util.List<{java.util.ArrayList%0}> subList(int,int)
+meth public java.util.ListIterator<{java.util.ArrayList%0}> listIterator()
+meth public java.util.ListIterator<{java.util.ArrayList%0}> listIterator(int)
+meth public java.util.Spliterator<{java.util.ArrayList%0}> spliterator()
+meth public void add(int,{java.util.ArrayList%0})
+meth public void clear()
+meth public void ensureCapacity(int)
+meth public void forEach(java.util.function.Consumer<? super {java.util.ArrayList%0}>)
+meth public void replaceAll(java.util.function.UnaryOperator<{java.util.ArrayList%0}>)
+meth public void sort(java.util.Comparator<? super {java.util.ArrayList%0}>)
+meth public void trimToSize()
+meth public {java.util.ArrayList%0} get(int)
+meth public {java.util.ArrayList%0} remove(int)
+meth public {java.util.ArrayList%0} set(int,{java.util.ArrayList%0})
+supr java.util.AbstractList<{java.util.ArrayList%0}>
+hfds DEFAULTCAPACITY_EMPTY_ELEMENTDATA,DEFAULT_CAPACITY,EMPTY_ELEMENTDATA,elementData,serialVersionUID,size
+hcls ArrayListSpliterator,Itr,ListItr,SubList
+
+CLSS public abstract interface java.util.Collection<%0 extends java.lang.Object>
+intf java.lang.Iterable<{java.util.Collection%0}>
+meth public <%0 extends java.lang.Object> {%%0}[] toArray(java.util.function.IntFunction<{%%0}[]>)
+meth public abstract <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public abstract boolean add({java.util.Collection%0})
+meth public abstract boolean addAll(java.util.Collection<? extends {java.util.Collection%0}>)
+meth public abstract boolean contains(java.lang.Object)
+meth public abstract boolean containsAll(java.util.Collection<?>)
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract boolean isEmpty()
+meth public abstract boolean remove(java.lang.Object)
+meth public abstract boolean removeAll(java.util.Collection<?>)
+meth public abstract boolean retainAll(java.util.Collection<?>)
+meth public abstract int hashCode()
+meth public abstract int size()
+meth public abstract java.lang.Object[] toArray()
+meth public abstract java.util.Iterator<{java.util.Collection%0}> iterator()
+meth public abstract void clear()
+meth public boolean removeIf(java.util.function.Predicate<? super {java.util.Collection%0}>)
+meth public java.util.Spliterator<{java.util.Collection%0}> spliterator()
+meth public java.util.stream.Stream<{java.util.Collection%0}> parallelStream()
+meth public java.util.stream.Stream<{java.util.Collection%0}> stream()
+
+CLSS public java.util.HashMap<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons public init()
+cons public init(int)
+cons public init(int,float)
+cons public init(java.util.Map<? extends {java.util.HashMap%0},? extends {java.util.HashMap%1}>)
+intf java.io.Serializable
+intf java.lang.Cloneable
+intf java.util.Map<{java.util.HashMap%0},{java.util.HashMap%1}>
+meth public boolean containsKey(java.lang.Object)
+meth public boolean containsValue(java.lang.Object)
+meth public boolean isEmpty()
+meth public boolean remove(java.lang.Object,java.lang.Object)
+meth public boolean replace({java.util.HashMap%0},{java.util.HashMap%1},{java.util.HashMap%1})
+meth public int size()
+meth public java.lang.Object clone()
+meth public java.util.Collection<{java.util.HashMap%1}> values()
+meth public java.util.Set<java.util.Map$Entry<{java.util.HashMap%0},{java.util.HashMap%1}>> entrySet()
+meth public java.util.Set<{java.util.HashMap%0}> keySet()
+meth public void clear()
+meth public void forEach(java.util.function.BiConsumer<? super {java.util.HashMap%0},? super {java.util.HashMap%1}>)
+meth public void putAll(java.util.Map<? extends {java.util.HashMap%0},? extends {java.util.HashMap%1}>)
+meth public void replaceAll(java.util.function.BiFunction<? super {java.util.HashMap%0},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} compute({java.util.HashMap%0},java.util.function.BiFunction<? super {java.util.HashMap%0},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} computeIfAbsent({java.util.HashMap%0},java.util.function.Function<? super {java.util.HashMap%0},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} computeIfPresent({java.util.HashMap%0},java.util.function.BiFunction<? super {java.util.HashMap%0},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} get(java.lang.Object)
+meth public {java.util.HashMap%1} getOrDefault(java.lang.Object,{java.util.HashMap%1})
+meth public {java.util.HashMap%1} merge({java.util.HashMap%0},{java.util.HashMap%1},java.util.function.BiFunction<? super {java.util.HashMap%1},? super {java.util.HashMap%1},? extends {java.util.HashMap%1}>)
+meth public {java.util.HashMap%1} put({java.util.HashMap%0},{java.util.HashMap%1})
+meth public {java.util.HashMap%1} putIfAbsent({java.util.HashMap%0},{java.util.HashMap%1})
+meth public {java.util.HashMap%1} remove(java.lang.Object)
+meth public {java.util.HashMap%1} replace({java.util.HashMap%0},{java.util.HashMap%1})
+supr java.util.AbstractMap<{java.util.HashMap%0},{java.util.HashMap%1}>
+hfds DEFAULT_INITIAL_CAPACITY,DEFAULT_LOAD_FACTOR,MAXIMUM_CAPACITY,MIN_TREEIFY_CAPACITY,TREEIFY_THRESHOLD,UNTREEIFY_THRESHOLD,entrySet,loadFactor,modCount,serialVersionUID,size,table,threshold
+hcls EntryIterator,EntrySet,EntrySpliterator,HashIterator,HashMapSpliterator,KeyIterator,KeySet,KeySpliterator,Node,TreeNode,UnsafeHolder,ValueIterator,ValueSpliterator,Values
+
+CLSS public java.util.LinkedHashMap<%0 extends java.lang.Object, %1 extends java.lang.Object>
+cons public init()
+cons public init(int)
+cons public init(int,float)
+cons public init(int,float,boolean)
+cons public init(java.util.Map<? extends {java.util.LinkedHashMap%0},? extends {java.util.LinkedHashMap%1}>)
+intf java.util.Map<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>
+meth protected boolean removeEldestEntry(java.util.Map$Entry<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>)
+meth public boolean containsValue(java.lang.Object)
+meth public java.util.Collection<{java.util.LinkedHashMap%1}> values()
+meth public java.util.Set<java.util.Map$Entry<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>> entrySet()
+meth public java.util.Set<{java.util.LinkedHashMap%0}> keySet()
+meth public void clear()
+meth public void forEach(java.util.function.BiConsumer<? super {java.util.LinkedHashMap%0},? super {java.util.LinkedHashMap%1}>)
+meth public void replaceAll(java.util.function.BiFunction<? super {java.util.LinkedHashMap%0},? super {java.util.LinkedHashMap%1},? extends {java.util.LinkedHashMap%1}>)
+meth public {java.util.LinkedHashMap%1} get(java.lang.Object)
+meth public {java.util.LinkedHashMap%1} getOrDefault(java.lang.Object,{java.util.LinkedHashMap%1})
+supr java.util.HashMap<{java.util.LinkedHashMap%0},{java.util.LinkedHashMap%1}>
+hfds accessOrder,head,serialVersionUID,tail
+hcls Entry,LinkedEntryIterator,LinkedEntrySet,LinkedHashIterator,LinkedKeyIterator,LinkedKeySet,LinkedValueIterator,LinkedValues
+
+CLSS public abstract interface java.util.List<%0 extends java.lang.Object>
+intf java.util.Collection<{java.util.List%0}>
+meth public !varargs static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0}[])
+ anno 0 java.lang.SafeVarargs()
+meth public abstract <%0 extends java.lang.Object> {%%0}[] toArray({%%0}[])
+meth public abstract boolean add({java.util.List%0})
+meth public abstract boolean addAll(int,java.util.Collection<? extends {java.util.List%0}>)
+meth public abstract boolean addAll(java.util.Collection<? extends {java.util.List%0}>)
+meth public abstract boolean contains(java.lang.Object)
+meth public abstract boolean containsAll(java.util.Collection<?>)
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract boolean isEmpty()
+meth public abstract boolean remove(java.lang.Object)
+meth public abstract boolean removeAll(java.util.Collection<?>)
+meth public abstract boolean retainAll(java.util.Collection<?>)
+meth public abstract int hashCode()
+meth public abstract int indexOf(java.lang.Object)
+meth public abstract int lastIndexOf(java.lang.Object)
+meth public abstract int size()
+meth public abstract java.lang.Object[] toArray()
+meth public abstract java.util.Iterator<{java.util.List%0}> iterator()
+meth public abstract java.util.List<{java.util.List%0}> subList(int,int)
+meth public abstract java.util.ListIterator<{java.util.List%0}> listIterator()
+meth public abstract java.util.ListIterator<{java.util.List%0}> listIterator(int)
+meth public abstract void add(int,{java.util.List%0})
+meth public abstract void clear()
+meth public abstract {java.util.List%0} get(int)
+meth public abstract {java.util.List%0} remove(int)
+meth public abstract {java.util.List%0} set(int,{java.util.List%0})
+meth public java.util.Spliterator<{java.util.List%0}> spliterator()
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> copyOf(java.util.Collection<? extends {%%0}>)
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of()
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> of({%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0},{%%0})
+meth public void replaceAll(java.util.function.UnaryOperator<{java.util.List%0}>)
+meth public void sort(java.util.Comparator<? super {java.util.List%0}>)
+
+CLSS public abstract interface java.util.Map<%0 extends java.lang.Object, %1 extends java.lang.Object>
+innr public abstract interface static Entry
+meth public !varargs static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> ofEntries(java.util.Map$Entry<? extends {%%0},? extends {%%1}>[])
+ anno 0 java.lang.SafeVarargs()
+meth public abstract boolean containsKey(java.lang.Object)
+meth public abstract boolean containsValue(java.lang.Object)
+meth public abstract boolean equals(java.lang.Object)
+meth public abstract boolean isEmpty()
+meth public abstract int hashCode()
+meth public abstract int size()
+meth public abstract java.util.Collection<{java.util.Map%1}> values()
+meth public abstract java.util.Set<java.util.Map$Entry<{java.util.Map%0},{java.util.Map%1}>> entrySet()
+meth public abstract java.util.Set<{java.util.Map%0}> keySet()
+meth public abstract void clear()
+meth public abstract void putAll(java.util.Map<? extends {java.util.Map%0},? extends {java.util.Map%1}>)
+meth public abstract {java.util.Map%1} get(java.lang.Object)
+meth public abstract {java.util.Map%1} put({java.util.Map%0},{java.util.Map%1})
+meth public abstract {java.util.Map%1} remove(java.lang.Object)
+meth public boolean remove(java.lang.Object,java.lang.Object)
+meth public boolean replace({java.util.Map%0},{java.util.Map%1},{java.util.Map%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map$Entry<{%%0},{%%1}> entry({%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> copyOf(java.util.Map<? extends {%%0},? extends {%%1}>)
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of()
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public static <%0 extends java.lang.Object, %1 extends java.lang.Object> java.util.Map<{%%0},{%%1}> of({%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1},{%%0},{%%1})
+meth public void forEach(java.util.function.BiConsumer<? super {java.util.Map%0},? super {java.util.Map%1}>)
+meth public void replaceAll(java.util.function.BiFunction<? super {java.util.Map%0},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} compute({java.util.Map%0},java.util.function.BiFunction<? super {java.util.Map%0},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} computeIfAbsent({java.util.Map%0},java.util.function.Function<? super {java.util.Map%0},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} computeIfPresent({java.util.Map%0},java.util.function.BiFunction<? super {java.util.Map%0},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} getOrDefault(java.lang.Object,{java.util.Map%1})
+meth public {java.util.Map%1} merge({java.util.Map%0},{java.util.Map%1},java.util.function.BiFunction<? super {java.util.Map%1},? super {java.util.Map%1},? extends {java.util.Map%1}>)
+meth public {java.util.Map%1} putIfAbsent({java.util.Map%0},{java.util.Map%1})
+meth public {java.util.Map%1} replace({java.util.Map%0},{java.util.Map%1})
+
+CLSS public abstract interface java.util.RandomAccess
+
+CLSS public abstract interface java.util.concurrent.Callable<%0 extends java.lang.Object>
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract {java.util.concurrent.Callable%0} call() throws java.lang.Exception
+
+CLSS public picocli.CommandLine
+cons public init(java.lang.Object)
+cons public init(java.lang.Object,picocli.CommandLine$IFactory)
+fld public final static java.lang.String VERSION = "4.7.7"
+innr public abstract interface static !annotation ArgGroup
+innr public abstract interface static !annotation Command
+innr public abstract interface static !annotation Mixin
+innr public abstract interface static !annotation Option
+innr public abstract interface static !annotation Parameters
+innr public abstract interface static !annotation ParentCommand
+innr public abstract interface static !annotation Spec
+innr public abstract interface static !annotation Unmatched
+innr public abstract interface static IDefaultValueProvider
+innr public abstract interface static IExceptionHandler
+innr public abstract interface static IExceptionHandler2
+innr public abstract interface static IExecutionExceptionHandler
+innr public abstract interface static IExecutionStrategy
+innr public abstract interface static IExitCodeExceptionMapper
+innr public abstract interface static IExitCodeGenerator
+innr public abstract interface static IFactory
+innr public abstract interface static IHelpCommandInitializable
+innr public abstract interface static IHelpCommandInitializable2
+innr public abstract interface static IHelpFactory
+innr public abstract interface static IHelpSectionRenderer
+innr public abstract interface static IModelTransformer
+innr public abstract interface static INegatableOptionTransformer
+innr public abstract interface static IParameterConsumer
+innr public abstract interface static IParameterExceptionHandler
+innr public abstract interface static IParameterPreprocessor
+innr public abstract interface static IParseResultHandler
+innr public abstract interface static IParseResultHandler2
+innr public abstract interface static ITypeConverter
+innr public abstract interface static IVersionProvider
+innr public abstract static AbstractHandler
+innr public abstract static AbstractParseResultHandler
+innr public final static !enum ScopeType
+innr public final static !enum TraceLevel
+innr public final static ExitCode
+innr public final static HelpCommand
+innr public final static Model
+innr public final static Tracer
+innr public final static UseDefaultConverter
+innr public static DefaultExceptionHandler
+innr public static DuplicateNameException
+innr public static DuplicateOptionAnnotationsException
+innr public static ExecutionException
+innr public static Help
+innr public static InitializationException
+innr public static MaxValuesExceededException
+innr public static MissingParameterException
+innr public static MissingTypeConverterException
+innr public static MutuallyExclusiveArgsException
+innr public static OverwrittenOptionException
+innr public static ParameterException
+innr public static ParameterIndexGapException
+innr public static ParseResult
+innr public static PicocliException
+innr public static PropertiesDefaultProvider
+innr public static Range
+innr public static RegexTransformer
+innr public static RunAll
+innr public static RunFirst
+innr public static RunLast
+innr public static TypeConversionException
+innr public static UnmatchedArgumentException
+meth public !varargs <%0 extends java.lang.Object> {%%0} parseWithHandlers(picocli.CommandLine$IParseResultHandler2<{%%0}>,picocli.CommandLine$IExceptionHandler2<{%%0}>,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs int execute(java.lang.String[])
+meth public !varargs java.util.List<java.lang.Object> parseWithHandler(picocli.CommandLine$IParseResultHandler,java.io.PrintStream,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs java.util.List<java.lang.Object> parseWithHandlers(picocli.CommandLine$IParseResultHandler,java.io.PrintStream,picocli.CommandLine$Help$Ansi,picocli.CommandLine$IExceptionHandler,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs java.util.List<picocli.CommandLine> parse(java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs picocli.CommandLine addSubcommand(java.lang.String,java.lang.Object,java.lang.String[])
+meth public !varargs picocli.CommandLine$ParseResult parseArgs(java.lang.String[])
+meth public !varargs static <%0 extends java.lang.Object> {%%0} populateCommand({%%0},java.lang.String[])
+meth public !varargs static <%0 extends java.lang.Object> {%%0} populateSpec(java.lang.Class<{%%0}>,java.lang.String[])
+meth public !varargs static <%0 extends java.lang.Runnable> void run(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.io.PrintStream,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run({%%0},java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run({%%0},java.io.PrintStream,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run({%%0},java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.lang.Runnable> void run({%%0},java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.io.PrintStream,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call(java.lang.Class<{%%0}>,picocli.CommandLine$IFactory,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call({%%0},java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call({%%0},java.io.PrintStream,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call({%%0},java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static <%0 extends java.util.concurrent.Callable<{%%1}>, %1 extends java.lang.Object> {%%1} call({%%0},java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static java.lang.Object invoke(java.lang.String,java.lang.Class<?>,java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static java.lang.Object invoke(java.lang.String,java.lang.Class<?>,java.io.PrintStream,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static java.lang.Object invoke(java.lang.String,java.lang.Class<?>,java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs static java.lang.Object invoke(java.lang.String,java.lang.Class<?>,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public !varargs void printVersionHelp(java.io.PrintStream,picocli.CommandLine$Help$Ansi,java.lang.Object[])
+meth public !varargs void printVersionHelp(java.io.PrintWriter,picocli.CommandLine$Help$Ansi,java.lang.Object[])
+meth public <%0 extends java.lang.Object> picocli.CommandLine registerConverter(java.lang.Class<{%%0}>,picocli.CommandLine$ITypeConverter<{%%0}>)
+meth public <%0 extends java.lang.Object> {%%0} getCommand()
+meth public <%0 extends java.lang.Object> {%%0} getExecutionResult()
+meth public <%0 extends java.lang.Object> {%%0} parseWithHandler(picocli.CommandLine$IParseResultHandler2<{%%0}>,java.lang.String[])
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public boolean isAbbreviatedOptionsAllowed()
+meth public boolean isAbbreviatedSubcommandsAllowed()
+meth public boolean isAdjustLineBreaksForWideCJKCharacters()
+meth public boolean isAllowOptionsAsOptionParameters()
+meth public boolean isAllowSubcommandsAsOptionParameters()
+meth public boolean isCaseInsensitiveEnumValuesAllowed()
+meth public boolean isExpandAtFiles()
+meth public boolean isInterpolateVariables()
+meth public boolean isOptionsCaseInsensitive()
+meth public boolean isOverwrittenOptionsAllowed()
+meth public boolean isPosixClusteredShortOptionsAllowed()
+meth public boolean isSplitQuotedStrings()
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public boolean isStopAtPositional()
+meth public boolean isStopAtUnmatched()
+meth public boolean isSubcommandsCaseInsensitive()
+meth public boolean isToggleBooleanFlags()
+meth public boolean isTrimQuotes()
+meth public boolean isUnmatchedArgumentsAllowed()
+meth public boolean isUnmatchedOptionsAllowedAsOptionParameters()
+meth public boolean isUnmatchedOptionsArePositionalParams()
+meth public boolean isUsageHelpAutoWidth()
+meth public boolean isUsageHelpRequested()
+meth public boolean isUseSimplifiedAtFiles()
+meth public boolean isVersionHelpRequested()
+meth public int getUsageHelpLongOptionsMaxWidth()
+meth public int getUsageHelpWidth()
+meth public java.io.PrintWriter getErr()
+meth public java.io.PrintWriter getOut()
+meth public java.lang.Character getAtFileCommentChar()
+meth public java.lang.String getCommandName()
+meth public java.lang.String getEndOfOptionsDelimiter()
+meth public java.lang.String getSeparator()
+meth public java.lang.String getUsageMessage()
+meth public java.lang.String getUsageMessage(picocli.CommandLine$Help$Ansi)
+meth public java.lang.String getUsageMessage(picocli.CommandLine$Help$ColorScheme)
+meth public java.util.List<java.lang.String> getHelpSectionKeys()
+meth public java.util.List<java.lang.String> getUnmatchedArguments()
+meth public java.util.Map<java.lang.String,java.lang.Object> getMixins()
+meth public java.util.Map<java.lang.String,picocli.CommandLine$IHelpSectionRenderer> getHelpSectionMap()
+meth public java.util.Map<java.lang.String,picocli.CommandLine> getSubcommands()
+meth public java.util.ResourceBundle getResourceBundle()
+meth public picocli.CommandLine addMixin(java.lang.String,java.lang.Object)
+meth public picocli.CommandLine addSubcommand(java.lang.Object)
+meth public picocli.CommandLine addSubcommand(java.lang.String,java.lang.Object)
+meth public picocli.CommandLine getParent()
+meth public picocli.CommandLine setAbbreviatedOptionsAllowed(boolean)
+meth public picocli.CommandLine setAbbreviatedSubcommandsAllowed(boolean)
+meth public picocli.CommandLine setAdjustLineBreaksForWideCJKCharacters(boolean)
+meth public picocli.CommandLine setAllowOptionsAsOptionParameters(boolean)
+meth public picocli.CommandLine setAllowSubcommandsAsOptionParameters(boolean)
+meth public picocli.CommandLine setAtFileCommentChar(java.lang.Character)
+meth public picocli.CommandLine setCaseInsensitiveEnumValuesAllowed(boolean)
+meth public picocli.CommandLine setColorScheme(picocli.CommandLine$Help$ColorScheme)
+meth public picocli.CommandLine setCommandName(java.lang.String)
+meth public picocli.CommandLine setDefaultValueProvider(picocli.CommandLine$IDefaultValueProvider)
+meth public picocli.CommandLine setEndOfOptionsDelimiter(java.lang.String)
+meth public picocli.CommandLine setErr(java.io.PrintWriter)
+meth public picocli.CommandLine setExecutionExceptionHandler(picocli.CommandLine$IExecutionExceptionHandler)
+meth public picocli.CommandLine setExecutionStrategy(picocli.CommandLine$IExecutionStrategy)
+meth public picocli.CommandLine setExitCodeExceptionMapper(picocli.CommandLine$IExitCodeExceptionMapper)
+meth public picocli.CommandLine setExpandAtFiles(boolean)
+meth public picocli.CommandLine setHelpFactory(picocli.CommandLine$IHelpFactory)
+meth public picocli.CommandLine setHelpSectionKeys(java.util.List<java.lang.String>)
+meth public picocli.CommandLine setHelpSectionMap(java.util.Map<java.lang.String,picocli.CommandLine$IHelpSectionRenderer>)
+meth public picocli.CommandLine setInterpolateVariables(boolean)
+meth public picocli.CommandLine setNegatableOptionTransformer(picocli.CommandLine$INegatableOptionTransformer)
+meth public picocli.CommandLine setOptionsCaseInsensitive(boolean)
+meth public picocli.CommandLine setOut(java.io.PrintWriter)
+meth public picocli.CommandLine setOverwrittenOptionsAllowed(boolean)
+meth public picocli.CommandLine setParameterExceptionHandler(picocli.CommandLine$IParameterExceptionHandler)
+meth public picocli.CommandLine setPosixClusteredShortOptionsAllowed(boolean)
+meth public picocli.CommandLine setResourceBundle(java.util.ResourceBundle)
+meth public picocli.CommandLine setSeparator(java.lang.String)
+meth public picocli.CommandLine setSplitQuotedStrings(boolean)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public picocli.CommandLine setStopAtPositional(boolean)
+meth public picocli.CommandLine setStopAtUnmatched(boolean)
+meth public picocli.CommandLine setSubcommandsCaseInsensitive(boolean)
+meth public picocli.CommandLine setToggleBooleanFlags(boolean)
+meth public picocli.CommandLine setTrimQuotes(boolean)
+meth public picocli.CommandLine setUnmatchedArgumentsAllowed(boolean)
+meth public picocli.CommandLine setUnmatchedOptionsAllowedAsOptionParameters(boolean)
+meth public picocli.CommandLine setUnmatchedOptionsArePositionalParams(boolean)
+meth public picocli.CommandLine setUsageHelpAutoWidth(boolean)
+meth public picocli.CommandLine setUsageHelpLongOptionsMaxWidth(int)
+meth public picocli.CommandLine setUsageHelpWidth(int)
+meth public picocli.CommandLine setUseSimplifiedAtFiles(boolean)
+meth public picocli.CommandLine$Help getHelp()
+meth public picocli.CommandLine$Help$ColorScheme getColorScheme()
+meth public picocli.CommandLine$IDefaultValueProvider getDefaultValueProvider()
+meth public picocli.CommandLine$IExecutionExceptionHandler getExecutionExceptionHandler()
+meth public picocli.CommandLine$IExecutionStrategy getExecutionStrategy()
+meth public picocli.CommandLine$IExitCodeExceptionMapper getExitCodeExceptionMapper()
+meth public picocli.CommandLine$IFactory getFactory()
+meth public picocli.CommandLine$IHelpFactory getHelpFactory()
+meth public picocli.CommandLine$INegatableOptionTransformer getNegatableOptionTransformer()
+meth public picocli.CommandLine$IParameterExceptionHandler getParameterExceptionHandler()
+meth public picocli.CommandLine$Model$CommandSpec getCommandSpec()
+meth public picocli.CommandLine$ParseResult getParseResult()
+meth public static boolean printHelpIfRequested(java.util.List<picocli.CommandLine>,java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$Ansi)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public static boolean printHelpIfRequested(java.util.List<picocli.CommandLine>,java.io.PrintStream,java.io.PrintStream,picocli.CommandLine$Help$ColorScheme)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public static boolean printHelpIfRequested(java.util.List<picocli.CommandLine>,java.io.PrintStream,picocli.CommandLine$Help$Ansi)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public static boolean printHelpIfRequested(picocli.CommandLine$ParseResult)
+meth public static java.lang.Integer executeHelpRequest(picocli.CommandLine$ParseResult)
+meth public static java.util.List<java.lang.reflect.Method> getCommandMethods(java.lang.Class<?>,java.lang.String)
+meth public static picocli.CommandLine$DefaultExceptionHandler<java.util.List<java.lang.Object>> defaultExceptionHandler()
+meth public static picocli.CommandLine$IFactory defaultFactory()
+meth public static picocli.CommandLine$Tracer tracer()
+meth public static void usage(java.lang.Object,java.io.PrintStream)
+meth public static void usage(java.lang.Object,java.io.PrintStream,picocli.CommandLine$Help$Ansi)
+meth public static void usage(java.lang.Object,java.io.PrintStream,picocli.CommandLine$Help$ColorScheme)
+meth public void clearExecutionResults()
+meth public void printVersionHelp(java.io.PrintStream)
+meth public void printVersionHelp(java.io.PrintStream,picocli.CommandLine$Help$Ansi)
+meth public void printVersionHelp(java.io.PrintWriter)
+meth public void setExecutionResult(java.lang.Object)
+meth public void usage(java.io.PrintStream)
+meth public void usage(java.io.PrintStream,picocli.CommandLine$Help$Ansi)
+meth public void usage(java.io.PrintStream,picocli.CommandLine$Help$ColorScheme)
+meth public void usage(java.io.PrintWriter)
+meth public void usage(java.io.PrintWriter,picocli.CommandLine$Help$Ansi)
+meth public void usage(java.io.PrintWriter,picocli.CommandLine$Help$ColorScheme)
+supr java.lang.Object
+hfds TRACER,colorScheme,commandSpec,err,executionExceptionHandler,executionResult,executionStrategy,exitCodeExceptionMapper,factory,interpreter,out,parameterExceptionHandler
+hcls AbbreviationMatcher,Assert,AutoHelpMixin,BuiltIn,ColoredStackTraceWriter,CosineSimilarity,DefaultFactory,DefaultHelpFactory,Interpreter,LookBehind,NoCompletionCandidates,NoDefaultProvider,NoOpModelTransformer,NoOpParameterPreprocessor,NoVersionProvider,NullParameterConsumer,PositionalParametersSorter
+
+CLSS public abstract interface static !annotation picocli.CommandLine$Command
+ outer picocli.CommandLine
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[TYPE, LOCAL_VARIABLE, FIELD, PACKAGE, METHOD])
+intf java.lang.annotation.Annotation
+meth public abstract !hasdefault boolean abbreviateSynopsis()
+meth public abstract !hasdefault boolean addMethodSubcommands()
+meth public abstract !hasdefault boolean helpCommand()
+meth public abstract !hasdefault boolean hidden()
+meth public abstract !hasdefault boolean mixinStandardHelpOptions()
+meth public abstract !hasdefault boolean showAtFileInUsageHelp()
+meth public abstract !hasdefault boolean showDefaultValues()
+meth public abstract !hasdefault boolean showEndOfOptionsDelimiterInUsageHelp()
+meth public abstract !hasdefault boolean sortOptions()
+meth public abstract !hasdefault boolean sortSynopsis()
+meth public abstract !hasdefault boolean subcommandsRepeatable()
+meth public abstract !hasdefault boolean usageHelpAutoWidth()
+meth public abstract !hasdefault char requiredOptionMarker()
+meth public abstract !hasdefault int exitCodeOnExecutionException()
+meth public abstract !hasdefault int exitCodeOnInvalidInput()
+meth public abstract !hasdefault int exitCodeOnSuccess()
+meth public abstract !hasdefault int exitCodeOnUsageHelp()
+meth public abstract !hasdefault int exitCodeOnVersionHelp()
+meth public abstract !hasdefault int usageHelpWidth()
+meth public abstract !hasdefault java.lang.Class<? extends picocli.CommandLine$IDefaultValueProvider> defaultValueProvider()
+meth public abstract !hasdefault java.lang.Class<? extends picocli.CommandLine$IModelTransformer> modelTransformer()
+meth public abstract !hasdefault java.lang.Class<? extends picocli.CommandLine$IParameterPreprocessor> preprocessor()
+meth public abstract !hasdefault java.lang.Class<? extends picocli.CommandLine$IVersionProvider> versionProvider()
+meth public abstract !hasdefault java.lang.Class<?>[] subcommands()
+meth public abstract !hasdefault java.lang.String commandListHeading()
+meth public abstract !hasdefault java.lang.String descriptionHeading()
+meth public abstract !hasdefault java.lang.String exitCodeListHeading()
+meth public abstract !hasdefault java.lang.String footerHeading()
+meth public abstract !hasdefault java.lang.String headerHeading()
+meth public abstract !hasdefault java.lang.String name()
+meth public abstract !hasdefault java.lang.String optionListHeading()
+meth public abstract !hasdefault java.lang.String parameterListHeading()
+meth public abstract !hasdefault java.lang.String resourceBundle()
+meth public abstract !hasdefault java.lang.String separator()
+meth public abstract !hasdefault java.lang.String synopsisHeading()
+meth public abstract !hasdefault java.lang.String synopsisSubcommandLabel()
+meth public abstract !hasdefault java.lang.String[] aliases()
+meth public abstract !hasdefault java.lang.String[] customSynopsis()
+meth public abstract !hasdefault java.lang.String[] description()
+meth public abstract !hasdefault java.lang.String[] exitCodeList()
+meth public abstract !hasdefault java.lang.String[] footer()
+meth public abstract !hasdefault java.lang.String[] header()
+meth public abstract !hasdefault java.lang.String[] version()
+meth public abstract !hasdefault picocli.CommandLine$ScopeType scope()
+

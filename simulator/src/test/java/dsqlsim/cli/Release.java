@@ -1,0 +1,58 @@
+package dsqlsim.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * The files that a released commit wrote, unpacked into a folder, with a process that runs today's commands there. The archives in
+ * {@code dsqlsim/released} are frozen: add one for each release, and never change an existing one.
+ */
+final class Release implements AutoCloseable {
+    static final String FIRST = "f6b5b68";
+    static final String LATEST = "9ae73756";
+
+    private final String commit;
+    private final Path folder;
+    private final CommandSession session;
+
+    Release(String commit, Path parent) throws IOException {
+        this.commit = commit;
+        folder = Files.createDirectory(parent.resolve(commit));
+        try (ZipInputStream zip =
+                new ZipInputStream(Release.class.getResourceAsStream("/dsqlsim/released/" + commit + ".zip"))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = folder.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(zip, file);
+            }
+        }
+        session = new CommandSession(folder);
+    }
+
+    Path file(String name) {
+        return folder.resolve(name);
+    }
+
+    List<String> lines(String name) throws IOException {
+        return Files.readAllLines(file(name));
+    }
+
+    /** Runs a command line whose arguments are separated by single spaces. */
+    CommandSession.Outcome run(String line) throws IOException {
+        return session.run(List.of(line.split(" ")));
+    }
+
+    @Override
+    public void close() throws IOException {
+        session.close();
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
+}
