@@ -121,7 +121,12 @@ public final class ClientMessages {
     public abstract static class Question<N extends Node, S extends ServerEnd> extends Exchange<N, S> {
         protected ClientRequest what;
 
-        /** One that is {@linkplain #set set} later. */
+        /**
+         * Creates a pooled message, to be filled by {@code set}.
+         *
+         * @deprecated Use the constructor that takes the content.
+         */
+        @Deprecated
         protected Question() {}
 
         protected Question(S session, Attempt attempt, ClientRequest what, int statement) {
@@ -174,7 +179,12 @@ public final class ClientMessages {
         public long sequence = -1;
         public Outcome outcome;
 
-        /** One that is {@linkplain #set set} later. */
+        /**
+         * Creates a pooled message, to be filled by {@code set}.
+         *
+         * @deprecated Use the constructor that takes the content.
+         */
+        @Deprecated
         protected Answer() {}
 
         protected Answer(S session, Attempt attempt, int what, int statement) {

@@ -64,7 +64,10 @@ public abstract class Message<N extends Node> extends Event {
 
     /**
      * Keeps a {@linkplain World#message pooled} message from being reused after delivery.
+     *
+     * @deprecated Immutable messages need no pool.
      */
+    @Deprecated
     public final void retain() {
         recycler = null;
     }

@@ -130,7 +130,10 @@ public final class World {
     /**
      * Returns a pooled message, whose fields the caller must all set. It returns to the pool after delivery unless it is
      * {@linkplain Message#retain retained}. Tracing disables the pool.
+     *
+     * @deprecated Create immutable messages with their constructors.
      */
+    @Deprecated
     @SuppressWarnings("unchecked") // A kind is one class.
     public <M extends Message<?>> M message(int kind, Supplier<M> maker) {
         if (recyclers[kind] == null) {

@@ -35,16 +35,16 @@ class RunCostTest {
         cost(10_000); // Classes are loaded, and tables of distributions made.
         Cost cost = cost(10_000);
         assertThat(cost.events).isLessThan(51);
-        assertThat(cost.bytes).isLessThan(1_200);
-        assertThat(cost.bytesWithSetUp).isLessThan(1_550);
+        assertThat(cost.bytes).isLessThan(5_900);
+        assertThat(cost.bytesWithSetUp).isLessThan(6_200);
     }
 
     @Test
     void rowsThatNobodyTouchesCostNothing() throws InvalidScenario {
         cost(10_000);
         Cost cost = cost(100_000_000);
-        assertThat(cost.bytes).isLessThan(1_200);
-        assertThat(cost.bytesWithSetUp).isLessThan(1_850);
+        assertThat(cost.bytes).isLessThan(5_900);
+        assertThat(cost.bytesWithSetUp).isLessThan(6_350);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
-import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
+import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
@@ -96,7 +96,7 @@ final class Acknowledgements {
         boolean past = pending.entry.timestamp < world.now();
         self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
         noteFirst();
-        world.send(self, request.session.host, CommitVerdict.of(request, self.shard, leader.epoch(), pending.entry));
+        leader.certifier().reply(request, new Committed(pending.entry.timestamp, pending.entry.sequence));
     }
 
     private void noteFirst() {

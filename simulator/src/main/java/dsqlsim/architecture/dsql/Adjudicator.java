@@ -2,6 +2,7 @@ package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
+import dsqlsim.architecture.dsql.CommitOutcome.Redirected;
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
 import dsqlsim.architecture.dsql.ElectionMessages.LeaderHeard;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
@@ -9,7 +10,6 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.LongObjectMap;
 import dsqlsim.kernel.Randomness;
-import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -43,8 +43,6 @@ final class Adjudicator extends DsqlNode implements Subscriber {
 
     /** How many decisions are scheduled. */
     private int due;
-
-    private final Recycler<Decide> decisions = new Recycler<>(() -> new Decide(this));
 
     /** Last commits of this shard's rows, from all journals; only a leader needs it, and makes it from {@link #followed}. */
     ConflictTable table;
@@ -187,7 +185,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     void tellStandbys(long epoch, long lease) {
         for (Adjudicator each : layout.adjudicators[shard]) {
             if (each != this && !membership.silentTowards(each.region)) {
-                world.sendAlongside(this, each, LeaderHeard.of(this, epoch, lease, world.now()));
+                world.sendAlongside(this, each, new LeaderHeard(this, epoch, lease, world.now()));
             }
         }
     }
@@ -348,35 +346,35 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     // ---- commits
 
     void onCertify(Certify m) {
-        if (config.eviction && !membership.counts(m.session.host.region) && !config.bug(PlantedBug.TWO_WRITERS)) {
+        if (config.eviction && !membership.counts(m.request.host().region) && !config.bug(PlantedBug.TWO_WRITERS)) {
             return; // A region that was voted out commits nothing, even if its own parts have not heard of that yet.
         }
-        rule(!config.eviction || membership.counts(m.session.host.region), "decides-for-members");
-        Certify same = underCheck.get(m.attempt);
+        rule(!config.eviction || membership.counts(m.request.host().region), "decides-for-members");
+        Certify same = underCheck.get(m.attempt());
         if (same != null) {
             if (m.tryNumber > same.tryNumber) {
-                underCheck.put(m.attempt, m); // Nobody counts votes on an abandoned try: this one takes its turn.
+                underCheck.put(m.attempt(), m); // Nobody counts votes on an abandoned try: this one takes its turn.
             }
             return;
         }
-        long check = config.checkTime.sample(draw(2, m.attempt));
+        long check = config.checkTime.sample(draw(2, m.attempt()));
         long at = check == 0 ? world.now() : doneAt(station, check);
-        at += config.voteTime.sample(draw(3, Randomness.key(m.attempt, m.round)));
+        at += config.voteTime.sample(draw(3, Randomness.key(m.attempt(), m.round)));
         if (at == world.now()) {
             decide(m);
         } else {
-            underCheck.put(m.attempt, m);
+            underCheck.put(m.attempt(), m);
             due++;
-            world.simulation().at(at, Decide.of(this, m));
+            world.simulation().at(at, new Decide(this, m));
         }
     }
 
     void decide(Certify m) {
-        Certify newest = underCheck.get(m.attempt);
+        Certify newest = underCheck.get(m.attempt());
         if (newest == null) {
             newest = m;
         } else {
-            underCheck.remove(m.attempt);
+            underCheck.remove(m.attempt());
         }
         if (leader == null) {
             tellLeader(newest);
@@ -385,9 +383,11 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         }
     }
 
-    /** It does not lead: who does, as far as it knows. */
+    /** Redirects a commit to the leader that this adjudicator last heard of. */
     void tellLeader(Certify m) {
-        send(m.session.host, CommitVerdict.of(m, shard, election.knownEpoch(), election.knownLeader()));
+        send(
+                m.request.host(),
+                new CommitVerdict(m, shard, election.knownEpoch(), new Redirected(election.knownLeader())));
     }
 
     @Override
@@ -433,26 +433,20 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     /** A decision that is due when the adjudicator has worked its way to it. */
     static final class Decide extends Event {
         private final Adjudicator adjudicator;
-        private int incarnation;
-        private Certify request;
+        private final int incarnation;
+        private final Certify certify;
 
-        private Decide(Adjudicator adjudicator) {
+        Decide(Adjudicator adjudicator, Certify certify) {
             this.adjudicator = adjudicator;
-        }
-
-        static Decide of(Adjudicator adjudicator, Certify request) {
-            Decide decide = adjudicator.decisions.take();
-            decide.incarnation = adjudicator.incarnation();
-            decide.request = request;
-            return decide;
+            this.incarnation = adjudicator.incarnation();
+            this.certify = certify;
         }
 
         @Override
         protected void fire() {
             if (adjudicator.incarnation() == incarnation && !adjudicator.deferred(this)) {
                 adjudicator.due--;
-                adjudicator.decide(request);
-                adjudicator.decisions.giveBack(this);
+                adjudicator.decide(certify);
             }
         }
 

@@ -5,6 +5,10 @@ import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.architecture.dsql.CommitMessages.GoAhead;
 import dsqlsim.architecture.dsql.CommitMessages.ReleaseReservation;
 import dsqlsim.architecture.dsql.CommitMessages.Vote;
+import dsqlsim.architecture.dsql.CommitOutcome.Abandoned;
+import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
+import dsqlsim.architecture.dsql.CommitOutcome.InDoubt;
+import dsqlsim.architecture.dsql.CommitOutcome.Redirected;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Outcome;
 import dsqlsim.world.World;
@@ -12,10 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The decisions of one leader's term: conflict or commit, alone or by vote with other shards, and the commit timestamp.
+ * Certifies commits during one leader's term. It checks for conflicts, chooses the commit timestamp, and votes on transactions that
+ * span several shards.
  *
- * <p>A transaction that can't be decided yet waits aside: its start passes the lease or the first floor, or it conflicts with an append
- * that is not decided itself.
+ * <p>A request is deferred while its timestamp would exceed the lease, while the replay of earlier terms is incomplete, or while it
+ * conflicts with an append that is not yet durable.
  */
 final class Certifier {
     private static final long REMEMBER_AT_LEAST = 60_000_000_000L;
@@ -32,13 +37,13 @@ final class Certifier {
     private final ConflictCheck conflicts;
     private final Coordination coordination;
     private final GivenVerdicts verdicts;
-    private List<Certify> aside = new ArrayList<>();
+    private List<Certify> deferred = new ArrayList<>();
     private List<Certify> retrying = new ArrayList<>();
 
-    /** By shard: the newest epoch of its leaders that this one has heard of, as coordinators. */
+    /** The highest epoch seen from each shard's leader acting as a coordinator. */
     private final long[] coordinatorEpochs;
 
-    /** Commits up to this timestamp had been dropped from the log that it took over, and their ids with them. */
+    /** The adopted log no longer holds commits up to this timestamp, so their attempt ids are unknown. */
     private long forgotten = -1;
 
     private boolean inRetry;
@@ -59,7 +64,7 @@ final class Certifier {
         verdicts = new GivenVerdicts(span);
     }
 
-    /** Knows the transactions of an adopted log again. */
+    /** Records the commits of an adopted log, so that resent requests are recognized. */
     void remember(Log log) {
         forgotten = log.droppedThrough();
         for (long sequence = log.first(); sequence <= log.last(); sequence++) {
@@ -67,7 +72,7 @@ final class Certifier {
         }
     }
 
-    /** What decides transactions of several shards that this one coordinates. */
+    /** The coordinator of this leader's multi-shard transactions. */
     Coordination coordination() {
         return coordination;
     }
@@ -104,11 +109,11 @@ final class Certifier {
 
     void certify(Certify m) {
         if (!leader.serving()) {
-            aside.add(m);
+            deferred.add(m);
             return;
         }
         if (!leader.deciding()) {
-            world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), (Adjudicator) null));
+            reply(m, new Redirected(null));
             return;
         }
         if (!self.clock.usable()) {
@@ -116,35 +121,38 @@ final class Certifier {
             return;
         }
         long earliest = self.clock.earliest();
-        if (m.coordinator == shard
+        if (m.request.coordinator() == shard
                 && m.coordinatorEpoch != leader.epoch()
                 && !config.bug(PlantedBug.ANSWER_THE_UNAWARE)) {
             tellEpoch(m);
             return;
         }
-        if (m.coordinator == shard && answeredBefore(m)) {
+        if (m.request.coordinator() == shard && answeredBefore(m)) {
             return;
         }
-        self.rule(m.coordinator != shard || m.coordinatorEpoch == leader.epoch(), "decides-for-who-knows-its-epoch");
+        self.rule(
+                m.request.coordinator() != shard || m.coordinatorEpoch == leader.epoch(),
+                "decides-for-who-knows-its-epoch");
         noteLie();
-        if (earliest > m.validUntil) {
+        if (earliest > m.request.validUntil()) {
             return;
         }
-        if (config.exceedsLimits(m.rows.length, earliest - m.start)) {
+        if (config.exceedsLimits(m.request.rows().length, earliest - m.start())) {
             refuse(m, Outcome.ABORTED_LIMIT);
             return;
         }
-        if (m.start < earliest - config.conflictWindow || m.start < Math.max(self.horizon(), self.unknownThrough())) {
+        if (m.start() < earliest - config.conflictWindow
+                || m.start() < Math.max(self.horizon(), self.unknownThrough())) {
             refuse(m, Outcome.ABORTED_SNAPSHOT_TOO_OLD);
             return;
         }
-        if (m.start < leader.firstFloor() && !replayed()) {
+        if (m.start() < leader.firstFloor() && !replayed()) {
             await(m, leader.firstFloor());
             return;
         }
-        switch (conflicts.look(m)) {
+        switch (conflicts.look(m.request)) {
             case CONFLICT -> {
-                self.rule(conflicts.isDecided(m), "refuses-for-what-is-decided");
+                self.rule(conflicts.isDecided(m.request), "refuses-for-what-is-decided");
                 refuse(m, Outcome.ABORTED_OCC_DATA);
             }
             case UNDECIDED -> await(m, conflicts.decidedAfter());
@@ -154,15 +162,15 @@ final class Certifier {
     }
 
     /**
-     * The query processor asked somebody else, or this leader before its last election: it would believe another's answer, too. It
-     * learns the epoch first and asks again. A leader that is asked under a later epoch has been superseded.
+     * Handles a request with another epoch. A query processor with an older epoch would still accept an old leader's verdict, so it
+     * must learn this epoch and resend. A newer epoch means that this leader has been superseded.
      */
     private void tellEpoch(Certify m) {
         if (m.coordinatorEpoch > leader.epoch()) {
             self.stepDown("a query processor knows a later leader");
             self.tellLeader(m);
         } else {
-            world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), self));
+            reply(m, new Redirected(self));
         }
     }
 
@@ -181,48 +189,49 @@ final class Certifier {
     }
 
     private boolean answeredBefore(Certify m) {
-        Entry entry = verdicts.committed(m.attempt);
+        Entry entry = verdicts.committed(m.attempt());
         if (entry != null && !config.bug(PlantedBug.RETRY_APPLIED_TWICE)) {
             leader.acknowledgements().later(m, entry);
             return true;
         }
-        Outcome earlier = verdicts.refused(m.attempt);
+        Outcome earlier = verdicts.refused(m.attempt());
         if (earlier != null) {
             answer(m, earlier);
             return true;
         }
-        if (m.round > 1 && m.start < forgotten && !config.bug(PlantedBug.REFUSES_WHAT_IT_FORGOT)) {
+        if (m.round > 1 && m.start() < forgotten && !config.bug(PlantedBug.REFUSES_WHAT_IT_FORGOT)) {
             // A predecessor may have committed it: neither a refusal nor a second commit would be right.
-            world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), Outcome.UNKNOWN));
+            reply(m, new InDoubt());
             return true;
         }
         return false;
     }
 
-    /** Waits until all journals have passed a time, or with -1 for this one; continuous promises come when somebody waits for one. */
+    /** Defers a request until all journals have passed a time, or with -1 until this journal advances. */
     private void await(Certify m, long passed) {
-        aside.add(m);
+        deferred.add(m);
         if (passed >= 0 && config.continuousPromises()) {
             layout.known.promiseReaching(passed);
         }
     }
 
     private void admit(Certify m, long earliest) {
-        long own = m.single() || !config.bug(PlantedBug.NO_FLOOR_IN_VOTE) ? leader.floor() + 1 : 0;
-        long candidate = Math.max(Math.max(earliest + leader.lead(), own), m.start + 1);
+        long own = m.request.singleShard() || !config.bug(PlantedBug.NO_FLOOR_IN_VOTE) ? leader.floor() + 1 : 0;
+        long candidate = Math.max(Math.max(earliest + leader.lead(), own), m.start() + 1);
         boolean pastLease = candidate > leader.lease();
-        if (pastLease && (m.single() || !config.bug(PlantedBug.VOTE_PAST_LEASE))) {
-            aside.add(m);
+        if (pastLease && (m.request.singleShard() || !config.bug(PlantedBug.VOTE_PAST_LEASE))) {
+            deferred.add(m);
             return;
         }
-        self.rule(m.start >= leader.firstFloor() || self.complete() >= leader.firstFloor(), "decides-after-the-replay");
-        self.atLeast(m.start, Math.max(self.horizon(), self.unknownThrough()), "decides-within-its-memory");
-        self.atLeast(m.start, self.table.forgottenThrough(), "decides-by-what-it-has-not-forgotten");
-        self.rule(conflicts.isComplete(m), "knows-the-last-commit-of-each-row");
-        self.rule(conflicts.isNewest(m), "decides-over-nothing-newer");
-        self.rule(conflicts.isFree(m), "decides-over-no-reservation");
-        self.atLeast(m.start, earliest - config.conflictWindow, "decides-within-the-conflict-window");
-        if (m.single()) {
+        self.rule(
+                m.start() >= leader.firstFloor() || self.complete() >= leader.firstFloor(), "decides-after-the-replay");
+        self.atLeast(m.start(), Math.max(self.horizon(), self.unknownThrough()), "decides-within-its-memory");
+        self.atLeast(m.start(), self.table.forgottenThrough(), "decides-by-what-it-has-not-forgotten");
+        self.rule(conflicts.isComplete(m.request), "knows-the-last-commit-of-each-row");
+        self.rule(conflicts.isNewest(m.request), "decides-over-nothing-newer");
+        self.rule(conflicts.isFree(m.request), "decides-over-no-reservation");
+        self.atLeast(m.start(), earliest - config.conflictWindow, "decides-within-the-conflict-window");
+        if (m.request.singleShard()) {
             Entry entry = leader.append(m, candidate);
             noteCommitted(entry);
         } else {
@@ -231,9 +240,9 @@ final class Certifier {
     }
 
     private void refuse(Certify m, Outcome why) {
-        self.rule(verdicts.committed(m.attempt) == null, "refuses-nothing-committed");
+        self.rule(verdicts.committed(m.attempt()) == null, "refuses-nothing-committed");
         Vote no = new Vote(m, shard, leader.epoch(), 0, 0, false, why);
-        if (m.single()) {
+        if (m.request.singleShard()) {
             noteRefused(no);
             answer(m, why);
         } else {
@@ -242,34 +251,38 @@ final class Certifier {
     }
 
     void answer(Certify m, Outcome why) {
-        world.observer().refused(m.attempt, shard, why, m.start, world.now());
-        world.send(self, m.session.host, CommitVerdict.of(m, shard, leader.epoch(), why));
+        world.observer().refused(m.attempt(), shard, why, m.start(), world.now());
+        reply(m, new Aborted(why));
     }
 
-    /** A reservation for another transaction is no conflict: this one tries again, or waits if it is the lower one. */
+    void reply(Certify m, CommitOutcome outcome) {
+        world.send(self, m.request.host(), new CommitVerdict(m, shard, leader.epoch(), outcome));
+    }
+
+    /** Handles a row that another transaction has reserved. An older multi-shard request waits; any other is retried. */
     private void busy(Certify m) {
-        if (m.single()) {
+        if (m.request.singleShard()) {
             abandoned(m);
-        } else if (conflicts.blocker().lowerThan(m.start, m.attempt)) {
+        } else if (conflicts.blocker().lowerThan(m.start(), m.attempt())) {
             tell(m, new Vote(m, shard, leader.epoch(), 0, 0, true, null));
         } else {
-            aside.add(m);
+            deferred.add(m);
         }
     }
 
     void abandoned(Certify m) {
-        world.send(self, m.session.host, CommitVerdict.abandoned(m, shard, leader.epoch()));
+        reply(m, new Abandoned());
     }
 
     // ---- voting
 
     private void vote(Certify m, long candidate) {
-        Reservation earlier = reservations.of(m.attempt);
+        Reservation earlier = reservations.of(m.attempt());
         if (earlier != null && earlier.tryNumber > m.tryNumber) {
             return;
         }
         if (earlier != null && earlier.committedAt >= 0) {
-            aside.add(m);
+            deferred.add(m);
             return;
         }
         if (earlier != null && earlier.tryNumber < m.tryNumber) {
@@ -280,32 +293,32 @@ final class Certifier {
             long tauMax = reservationTime.until(m, candidate, leader.lease());
             self.atLeast(leader.lease(), tauMax, "votes-within-the-lease");
             self.atLeast(candidate, leader.floor() + 1, "votes-above-its-floor");
-            self.atLeast(candidate, m.start + 1, "votes-after-the-start");
+            self.atLeast(candidate, m.start() + 1, "votes-after-the-start");
             self.rule(tauMax >= candidate, "reserves-for-some-time");
             earlier = new Reservation(
-                    m.attempt,
+                    m.attempt(),
                     m.tryNumber,
-                    m.start,
-                    m.writtenOn(shard, layout),
-                    m.readOn(shard, layout),
+                    m.start(),
+                    m.request.writtenOn(shard, layout),
+                    m.request.readOn(shard, layout),
                     candidate,
                     tauMax,
                     m.coordinatorEpoch);
-            if (m.coordinator != shard || !config.bug(PlantedBug.NO_RECHECK)) {
+            if (m.request.coordinator() != shard || !config.bug(PlantedBug.NO_RECHECK)) {
                 self.rule(reservations.free(earlier), "a-row-is-reserved-once");
                 reservations.add(earlier);
             }
             leader.noteTauMax(tauMax);
         }
         earlier.coordinatorEpoch = Math.max(earlier.coordinatorEpoch, m.coordinatorEpoch);
-        isNewest(m.coordinator, m.coordinatorEpoch);
+        isNewest(m.request.coordinator(), m.coordinatorEpoch);
         self.rule(earlier.tryNumber == m.tryNumber, "votes-on-the-try-it-reserves-for");
         self.atLeast(earlier.coordinatorEpoch, m.coordinatorEpoch, "reserves-for-the-newest-coordinator");
         tell(m, new Vote(m, shard, leader.epoch(), earlier.candidate, earlier.tauMax, false, null));
     }
 
     private void tell(Certify m, Vote vote) {
-        if (m.coordinator == shard) {
+        if (m.request.coordinator() == shard) {
             coordination.onOwnVote(m, vote);
         } else if (m.coordinatorLeader != null) {
             world.send(self, m.coordinatorLeader, vote);
@@ -356,18 +369,18 @@ final class Certifier {
         }
     }
 
-    /** Leaders whose leads differ much would abandon every try: the next one starts where this one should have ended. */
+    /** Raises the floor to a missed commit timestamp. Otherwise leaders with very different clock leads would abandon every try. */
     void reach(long missed) {
         if (leader.deciding()) {
             leader.raiseFloor(Math.min(missed, leader.lease()));
         }
     }
 
-    // ---- what waits aside
+    // ---- deferred requests
 
     /** Whether a transaction waits, or rows are reserved, until more of the merged stream is known. */
     boolean awaitsStream() {
-        return !aside.isEmpty() || reservations.any();
+        return !deferred.isEmpty() || reservations.any();
     }
 
     void onStream() {
@@ -376,12 +389,12 @@ final class Certifier {
         if (config.bug(PlantedBug.FORGET_PROMISE)) {
             settled |= reservations.settle(self.clock.earliest());
         }
-        if (settled || !aside.isEmpty()) {
+        if (settled || !deferred.isEmpty()) {
             retry();
         }
     }
 
-    /** Looks again at everything that waits aside. */
+    /** Certifies all deferred requests again. */
     void retry() {
         if (inRetry) {
             retryAgain = true;
@@ -396,11 +409,11 @@ final class Certifier {
     }
 
     private void retryOnce() {
-        if (aside.isEmpty() || !leader.serving()) {
+        if (deferred.isEmpty() || !leader.serving()) {
             return;
         }
-        List<Certify> due = aside;
-        aside = retrying;
+        List<Certify> due = deferred;
+        deferred = retrying;
         retrying = due;
         for (int i = 0; i < due.size(); i++) {
             certify(due.get(i));

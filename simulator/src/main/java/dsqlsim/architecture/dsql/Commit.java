@@ -2,18 +2,21 @@ package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
+import dsqlsim.architecture.dsql.CommitOutcome.Abandoned;
+import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
+import dsqlsim.architecture.dsql.CommitOutcome.Committed;
+import dsqlsim.architecture.dsql.CommitOutcome.Redirected;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Attempt;
-import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.world.World;
 import java.util.Arrays;
 
 /**
- * A query processor's commit of one transaction: sent to the leader of every shard involved, again and again under the same id until
- * there is a definite answer or the time for it is over. Then the outcome is unknown.
+ * A query processor's side of a commit. It sends the request to the leader of every shard involved, and resends it under the same id
+ * until a final outcome arrives. If the request expires first, the outcome is unknown.
  */
 final class Commit {
     private static final int[] NONE = {};
@@ -26,15 +29,11 @@ final class Commit {
     private final Again again = new Again(this);
 
     private boolean running;
-    private long begunFor = -1;
-    private int[] rows;
-    private int[] locks;
-    private int[] reads;
-    private long shards;
-    private int coordinator;
+    /** The running or most recent commit, or null before the first. */
+    private CommitRequest request;
+
     private int tryNumber;
     private int round;
-    private long validUntil;
     private long highestEpoch;
     private int asked;
 
@@ -45,23 +44,37 @@ final class Commit {
     }
 
     void begin() {
-        Plan plan = session.plan();
-        rows = Arrays.copyOfRange(plan.rows, plan.reads, plan.rows.length);
-        locks = plan.forUpdate == 0 ? NONE : Arrays.copyOf(plan.rows, plan.forUpdate);
-        reads = config.serializable ? Arrays.copyOfRange(plan.rows, plan.forUpdate, plan.reads) : NONE;
-        long written = shardsOf(rows);
-        shards = written | shardsOf(locks) | shardsOf(reads);
-        coordinator = Long.numberOfTrailingZeros(written == 0 ? shards : written);
+        request = newRequest();
         tryNumber = 1;
         round = 0;
         asked = 0;
         highestEpoch = 0;
-        long now = session.host.clock.earliest();
-        validUntil =
-                now > 0 && config.commitRetryFor > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + config.commitRetryFor;
         running = true;
-        begunFor = session.attempt().id;
         send();
+    }
+
+    private CommitRequest newRequest() {
+        Plan plan = session.plan();
+        int[] rows = Arrays.copyOfRange(plan.rows, plan.reads, plan.rows.length);
+        int[] locks = plan.forUpdate == 0 ? NONE : Arrays.copyOf(plan.rows, plan.forUpdate);
+        int[] reads = config.serializable ? Arrays.copyOfRange(plan.rows, plan.forUpdate, plan.reads) : NONE;
+        long written = shardsOf(rows);
+        long shards = written | shardsOf(locks) | shardsOf(reads);
+        int coordinator = Long.numberOfTrailingZeros(written == 0 ? shards : written);
+        long now = session.host.clock.earliest();
+        long validUntil =
+                now > 0 && config.commitRetryFor > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + config.commitRetryFor;
+        return new CommitRequest(
+                session,
+                session.serial(),
+                session.attempt().id,
+                session.start(),
+                rows,
+                locks,
+                reads,
+                shards,
+                coordinator,
+                validUntil);
     }
 
     private long shardsOf(int[] some) {
@@ -77,7 +90,7 @@ final class Commit {
     }
 
     boolean wasBegunFor(Attempt attempt) {
-        return begunFor == attempt.id;
+        return request != null && request.attempt() == attempt.id;
     }
 
     void stop() {
@@ -88,38 +101,19 @@ final class Commit {
 
     private void send() {
         round++;
-        Adjudicator leader = session.host.leaderOf(coordinator);
-        long epoch = session.host.leaderEpoch(coordinator);
+        Adjudicator leader = session.host.leaderOf(request.coordinator());
+        long epoch = session.host.leaderEpoch(request.coordinator());
         highestEpoch = Math.max(highestEpoch, epoch);
         session.host.atLeast(highestEpoch, epoch, "remembers-whom-it-asked");
-        for (int shard = Long.numberOfTrailingZeros(shards); shard < 64 - Long.numberOfLeadingZeros(shards); shard++) {
-            if ((shards >>> shard & 1) != 0) {
-                Adjudicator to = target(shard);
-                world.send(
-                        session.host,
-                        to,
-                        new Certify(
-                                session,
-                                session.serial(),
-                                session.attempt().id,
-                                tryNumber,
-                                round,
-                                session.start(),
-                                rows,
-                                locks,
-                                reads,
-                                shards,
-                                coordinator,
-                                leader,
-                                epoch,
-                                validUntil));
-            }
+        for (long left = request.shards(); left != 0; left &= left - 1) {
+            Adjudicator to = target(Long.numberOfTrailingZeros(left));
+            world.send(session.host, to, new Certify(request, tryNumber, round, leader, epoch));
         }
         world.simulation().cancel(resend);
         session.host.commitLane.start(resend);
     }
 
-    /** The leader that the partition map names; after a silence each standby in turn, for it may know or be the new one. */
+    /** Picks the leader in the partition map. After a timeout it alternates with the standbys, which may know or be the new leader. */
     private Adjudicator target(int shard) {
         if (asked == 0) {
             return session.host.leaderOf(shard);
@@ -129,7 +123,7 @@ final class Commit {
     }
 
     void onNewLeader(int shard) {
-        if (running && (shards >>> shard & 1) != 0) {
+        if (running && request.involves(shard)) {
             asked = 0;
             send();
         }
@@ -139,35 +133,43 @@ final class Commit {
         if (!running) {
             return;
         }
-        if (m.commit >= 0 || m.refusal != null) {
-            if (m.epoch < highestEpoch && !config.bug(PlantedBug.BELIEVE_OLD_ABORT)) {
-                return;
+        if (m.outcome instanceof Redirected redirect) {
+            if (redirect.leader() != null) {
+                session.host.onLeaderNews(redirect.leader(), m.epoch);
             }
-            running = false;
-            session.host.rule(m.attempt == session.attempt().id, "takes-answers-to-its-own-questions");
-            session.host.atLeast(m.epoch, highestEpoch, "believes-the-newest-leader");
-            session.host.rule(m.shard == coordinator, "only-the-coordinator-answers");
-            session.host.rule(m.commit < 0 || m.commit > session.start(), "is-committed-after-its-start");
-            if (m.commit >= 0) {
-                session.committed(m);
-            } else if (m.refusal == Outcome.UNKNOWN) {
-                session.unknown();
-            } else {
-                session.reject(m.refusal);
-            }
-        } else if (m.abandoned) {
+        } else if (m.outcome instanceof Abandoned) {
             if (m.tryNumber == tryNumber && m.epoch >= highestEpoch) {
-                tryNumber++;
-                world.observer().abandoned(session.attempt().id, session.plan().workload, world.now());
-                world.simulation().cancel(again);
-                world.simulation().after(pause(), again);
+                tryAgain();
             }
-        } else if (m.leader != null) {
-            session.host.onLeaderNews(m.leader, m.epoch);
+        } else if (m.epoch >= highestEpoch || config.bug(PlantedBug.BELIEVE_OLD_ABORT)) {
+            finish(m);
         }
     }
 
-    /** The busy wait; it doubles when try after try is abandoned: then something stands in the way that takes longer. */
+    private void tryAgain() {
+        tryNumber++;
+        world.observer().abandoned(session.attempt().id, session.plan().workload, world.now());
+        world.simulation().cancel(again);
+        world.simulation().after(pause(), again);
+    }
+
+    /** Passes a final outcome on to the client. */
+    private void finish(CommitVerdict m) {
+        running = false;
+        session.host.rule(m.attempt == session.attempt().id, "takes-answers-to-its-own-questions");
+        session.host.atLeast(m.epoch, highestEpoch, "believes-the-newest-leader");
+        session.host.rule(m.shard == request.coordinator(), "only-the-coordinator-answers");
+        if (m.outcome instanceof Committed committed) {
+            session.host.rule(committed.commit() > session.start(), "is-committed-after-its-start");
+            session.committed(m.shard, committed);
+        } else if (m.outcome instanceof Aborted aborted) {
+            session.reject(aborted.refusal());
+        } else {
+            session.unknown();
+        }
+    }
+
+    /** The backoff before the next try. It doubles after many abandoned tries, because the obstacle is then long-lived. */
     private long pause() {
         long bits = Randomness.key(Randomness.key(world.seed(), session.attempt().id), tryNumber);
         long wait = config.busyWait.sample(bits);
@@ -181,7 +183,7 @@ final class Commit {
         if (!running) {
             return;
         }
-        if (session.host.clock.earliest() > validUntil) {
+        if (session.host.clock.earliest() > request.validUntil()) {
             session.waitedInVain();
             session.unknown();
             return;
@@ -194,7 +196,7 @@ final class Commit {
         session.host.rule(!running || resend.pending(), "sends-until-it-is-answered");
     }
 
-    /** No answer within the commit timeout. */
+    /** Fires when no verdict arrived within the commit timeout. */
     private static final class Resend extends Event {
         private final Commit commit;
 
@@ -220,7 +222,7 @@ final class Commit {
         }
     }
 
-    /** The busy wait is over: the next try. */
+    /** Starts the next try after the backoff. */
     private static final class Again extends Event {
         private final Commit commit;
 

@@ -4,102 +4,37 @@ import dsqlsim.kernel.Randomness;
 import dsqlsim.txn.Outcome;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
-import java.util.Arrays;
 
 /** Messages of a commit, in their order: the request, votes and what follows them, the answer. */
 final class CommitMessages {
     private CommitMessages() {}
 
-    /** May this transaction commit, given that it read as of {@code start}? Sent to every shard involved. */
+    /** Asks a shard's leader to certify one try of a commit. It is sent to every shard involved. */
     static final class Certify extends Message<Adjudicator> {
-        final Session session;
-        final long serial;
-        final long attempt;
         final int tryNumber;
-        /** How often it was sent within all tries. */
+        /** Number of times that the request has been sent, over all tries. */
         final int round;
 
-        final long start;
-        /** The rows written. */
-        final int[] rows;
-        /** Those read FOR UPDATE, which count as written. */
-        final int[] locks;
-        /** The others that it read, if the isolation is serializable: nobody may have written them since. */
-        final int[] reads;
-        /** Which shards are involved, one bit each. */
-        final long shards;
-
-        /** The lowest of the shards written; where rows are only locked, of those. It alone answers. */
-        final int coordinator;
-        /** Whom the query processor holds to lead the coordinator's shard, and under which epoch. */
+        final CommitRequest request;
+        /** The leader of the coordinating shard and its epoch, as far as the query processor knows. */
         final Adjudicator coordinatorLeader;
 
         final long coordinatorEpoch;
-        final long validUntil;
 
-        Certify(
-                Session session,
-                long serial,
-                long attempt,
-                int tryNumber,
-                int round,
-                long start,
-                int[] rows,
-                int[] locks,
-                int[] reads,
-                long shards,
-                int coordinator,
-                Adjudicator coordinatorLeader,
-                long coordinatorEpoch,
-                long validUntil) {
-            this.session = session;
-            this.serial = serial;
-            this.attempt = attempt;
+        Certify(CommitRequest request, int tryNumber, int round, Adjudicator coordinatorLeader, long coordinatorEpoch) {
+            this.request = request;
             this.tryNumber = tryNumber;
             this.round = round;
-            this.start = start;
-            this.rows = rows;
-            this.locks = locks;
-            this.reads = reads;
-            this.shards = shards;
-            this.coordinator = coordinator;
             this.coordinatorLeader = coordinatorLeader;
             this.coordinatorEpoch = coordinatorEpoch;
-            this.validUntil = validUntil;
         }
 
-        boolean single() {
-            return (shards & (shards - 1)) == 0;
+        long attempt() {
+            return request.attempt();
         }
 
-        /** The rows of a shard that are written or locked. */
-        int[] writtenOn(int shard, Layout layout) {
-            if (locks.length == 0) {
-                return on(shard, rows, layout);
-            }
-            int[] written = Arrays.copyOf(rows, rows.length + locks.length);
-            System.arraycopy(locks, 0, written, rows.length, locks.length);
-            return on(shard, written, layout);
-        }
-
-        /** The rows of a shard that are only read. */
-        int[] readOn(int shard, Layout layout) {
-            return reads.length == 0 ? reads : on(shard, reads, layout);
-        }
-
-        private static int[] on(int shard, int[] rows, Layout layout) {
-            int count = 0;
-            for (int row : rows) {
-                count += layout.shardOf(row) == shard ? 1 : 0;
-            }
-            int[] own = new int[count];
-            count = 0;
-            for (int row : rows) {
-                if (layout.shardOf(row) == shard) {
-                    own[count++] = row;
-                }
-            }
-            return own;
+        long start() {
+            return request.start();
         }
 
         @Override
@@ -109,13 +44,16 @@ final class CommitMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(attempt)
-                    .says(single() ? "asks whether it may commit" : "asks for this shard's part of the commit");
+            subject.attempt(attempt())
+                    .says(
+                            request.singleShard()
+                                    ? "asks whether it may commit"
+                                    : "asks for this shard's part of the commit");
         }
 
         @Override
         protected long identity() {
-            return Randomness.key(attempt, round);
+            return Randomness.key(attempt(), round);
         }
 
         @Override
@@ -124,7 +62,7 @@ final class CommitMessages {
         }
     }
 
-    /** A voter's word to the coordinator: yes with a candidate and how long the reservation holds, or why not. */
+    /** A shard's vote: yes with a candidate timestamp and the end of its reservation, or the reason for no. */
     static final class Vote extends Message<Adjudicator> {
         final long attempt;
         final int tryNumber;
@@ -137,7 +75,7 @@ final class CommitMessages {
         final int round;
 
         Vote(Certify m, int shard, long epoch, long candidate, long tauMax, boolean busy, Outcome refusal) {
-            this.attempt = m.attempt;
+            this.attempt = m.attempt();
             this.tryNumber = m.tryNumber;
             this.round = m.round;
             this.shard = shard;
@@ -148,7 +86,7 @@ final class CommitMessages {
             this.refusal = refusal;
         }
 
-        /** Who cast it; null when it is the coordinator's own. */
+        /** The adjudicator that voted, or null for the coordinator's own vote. */
         Adjudicator voter() {
             return to == null ? null : (Adjudicator) from();
         }
@@ -188,18 +126,16 @@ final class CommitMessages {
 
     /** The coordinator appended the transaction: the reservation becomes a commit at {@code timestamp}. */
     static final class GoAhead extends Message<Adjudicator> {
-        long attempt;
-        int tryNumber;
-        long timestamp;
-        long coordinatorEpoch;
+        final long attempt;
+        final int tryNumber;
+        final long timestamp;
+        final long coordinatorEpoch;
 
-        static GoAhead of(Adjudicator by, long attempt, int tryNumber, long timestamp, long coordinatorEpoch) {
-            GoAhead message = by.world().message(Kinds.GO_AHEAD, GoAhead::new);
-            message.attempt = attempt;
-            message.tryNumber = tryNumber;
-            message.timestamp = timestamp;
-            message.coordinatorEpoch = coordinatorEpoch;
-            return message;
+        GoAhead(long attempt, int tryNumber, long timestamp, long coordinatorEpoch) {
+            this.attempt = attempt;
+            this.tryNumber = tryNumber;
+            this.timestamp = timestamp;
+            this.coordinatorEpoch = coordinatorEpoch;
         }
 
         /** The shard that coordinates the transaction. */
@@ -230,21 +166,19 @@ final class CommitMessages {
         }
     }
 
-    /** The coordinator abandoned a try: its reservations may go. */
+    /** Releases the reservation of a try that the coordinator abandoned. */
     static final class ReleaseReservation extends Message<Adjudicator> {
-        long attempt;
-        int tryNumber;
-        long coordinatorEpoch;
-        /** The commit timestamp that some vote did not reach to: candidates of a later try start above it; -1 if that was not why. */
-        long missed;
+        final long attempt;
+        final int tryNumber;
+        final long coordinatorEpoch;
+        /** The commit timestamp that lay after the end of a reservation, or -1. Candidates of later tries start above it. */
+        final long missed;
 
-        static ReleaseReservation of(Adjudicator by, long attempt, int tryNumber, long coordinatorEpoch, long missed) {
-            ReleaseReservation message = by.world().message(Kinds.RELEASE_PROMISE, ReleaseReservation::new);
-            message.attempt = attempt;
-            message.tryNumber = tryNumber;
-            message.coordinatorEpoch = coordinatorEpoch;
-            message.missed = missed;
-            return message;
+        ReleaseReservation(long attempt, int tryNumber, long coordinatorEpoch, long missed) {
+            this.attempt = attempt;
+            this.tryNumber = tryNumber;
+            this.coordinatorEpoch = coordinatorEpoch;
+            this.missed = missed;
         }
 
         /** The shard that coordinates the transaction. */
@@ -275,63 +209,24 @@ final class CommitMessages {
         }
     }
 
-    /** An adjudicator's answer to a commit. */
+    /** Carries the outcome of one try from an adjudicator to the query processor. */
     static final class CommitVerdict extends Message<QueryProcessor> {
-        Session session;
-        long serial;
-        long attempt;
-        int tryNumber;
-        int shard;
-        long epoch;
-        /** Committed: timestamp and place; -1 otherwise. */
-        long commit;
+        private final Session session;
+        final long serial;
+        final long attempt;
+        final int tryNumber;
+        final int shard;
+        final long epoch;
+        final CommitOutcome outcome;
 
-        long sequence;
-        /** Refused for good: why, or that nobody can tell any more what became of it; null otherwise. */
-        Outcome refusal;
-        /** This try is over, without effect; another may follow. */
-        boolean abandoned;
-        /** The one asked does not lead; who does, if it knows. */
-        Adjudicator leader;
-
-        private static CommitVerdict of(
-                Certify m,
-                int shard,
-                long epoch,
-                long commit,
-                long sequence,
-                Outcome refusal,
-                boolean abandoned,
-                Adjudicator leader) {
-            CommitVerdict message = m.session.host.world().message(Kinds.VERDICT, CommitVerdict::new);
-            message.session = m.session;
-            message.serial = m.serial;
-            message.attempt = m.attempt;
-            message.tryNumber = m.tryNumber;
-            message.shard = shard;
-            message.epoch = epoch;
-            message.commit = commit;
-            message.sequence = sequence;
-            message.refusal = refusal;
-            message.abandoned = abandoned;
-            message.leader = leader;
-            return message;
-        }
-
-        static CommitVerdict of(Certify m, int shard, long epoch, Entry entry) {
-            return of(m, shard, epoch, entry.timestamp, entry.sequence, null, false, null);
-        }
-
-        static CommitVerdict of(Certify m, int shard, long epoch, Outcome refusal) {
-            return of(m, shard, epoch, -1, -1, refusal, false, null);
-        }
-
-        static CommitVerdict of(Certify m, int shard, long epoch, Adjudicator leader) {
-            return of(m, shard, epoch, -1, -1, null, false, leader);
-        }
-
-        static CommitVerdict abandoned(Certify m, int shard, long epoch) {
-            return CommitVerdict.of(m, shard, epoch, -1, -1, null, true, null);
+        CommitVerdict(Certify m, int shard, long epoch, CommitOutcome outcome) {
+            this.session = m.request.session();
+            this.serial = m.request.serial();
+            this.attempt = m.attempt();
+            this.tryNumber = m.tryNumber;
+            this.shard = shard;
+            this.epoch = epoch;
+            this.outcome = outcome;
         }
 
         @Override
@@ -341,15 +236,7 @@ final class CommitMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(attempt)
-                    .says(
-                            commit >= 0
-                                    ? "says: committed"
-                                    : refusal != null
-                                            ? "refuses: " + refusal.label()
-                                            : abandoned
-                                                    ? "abandons this try; another may follow"
-                                                    : "does not lead, and says who may");
+            subject.attempt(attempt).says(outcome.description());
         }
 
         @Override

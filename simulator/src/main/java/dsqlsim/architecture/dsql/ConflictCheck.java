@@ -1,7 +1,6 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.Acknowledgements.Pending;
-import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.ledger.PlantedBug;
 
 /** A leader's look at the rows that a transaction writes, locks or checks. */
@@ -48,29 +47,29 @@ final class ConflictCheck {
     }
 
     /** Looks at the rows of this shard: committed since the start, being decided, or reserved for another. */
-    Look look(Certify m) {
+    Look look(CommitRequest request) {
         found = Look.FREE;
         decidedAfter = -1;
-        look(m, m.rows, true);
-        look(m, m.locks, true);
-        look(m, m.reads, false);
+        look(request, request.rows(), true);
+        look(request, request.locks(), true);
+        look(request, request.reads(), false);
         return found;
     }
 
     /** Readers are in the way of who writes a row, and not of each other. */
-    private void look(Certify m, int[] rows, boolean writes) {
+    private void look(CommitRequest request, int[] rows, boolean writes) {
         for (int i = 0; i < rows.length && found != Look.CONFLICT; i++) {
             int row = rows[i];
             if (layout.shardOf(row) != shard || config.bug(PlantedBug.NO_CONFLICT_CHECK) && row % 8 == 0) {
                 continue;
             }
             long last = lastCommitOf(row);
-            if (last > m.start) {
+            if (last > request.start()) {
                 found = undecided(last) ? Look.UNDECIDED : Look.CONFLICT;
             }
-            lookAtReservation(m, reservations.on(row));
+            lookAtReservation(request, reservations.on(row));
             if (writes) {
-                lookAtReservation(m, reservations.readerOf(row, m.attempt));
+                lookAtReservation(request, reservations.readerOf(row, request.attempt()));
             }
         }
     }
@@ -82,8 +81,8 @@ final class ConflictCheck {
                 : last;
     }
 
-    private void lookAtReservation(Certify m, Reservation reservation) {
-        if (reservation == null || reservation.attempt == m.attempt || found == Look.CONFLICT) {
+    private void lookAtReservation(CommitRequest request, Reservation reservation) {
+        if (reservation == null || reservation.attempt == request.attempt() || found == Look.CONFLICT) {
             return;
         }
         if (reservation.committedAt >= 0) {
@@ -96,8 +95,10 @@ final class ConflictCheck {
     }
 
     /** Whether no row of this shard that a transaction writes, locks or checks has a commit after its start. */
-    boolean isNewest(Certify m) {
-        return isNewest(m.rows, m.start) && isNewest(m.locks, m.start) && isNewest(m.reads, m.start);
+    boolean isNewest(CommitRequest request) {
+        return isNewest(request.rows(), request.start())
+                && isNewest(request.locks(), request.start())
+                && isNewest(request.reads(), request.start());
     }
 
     private boolean isNewest(int[] rows, long start) {
@@ -113,8 +114,8 @@ final class ConflictCheck {
      * Whether the conflict table has the last commit of each row that a transaction asks for, as far as the merged stream has come here and
      * from when on this leader remembers it.
      */
-    boolean isComplete(Certify m) {
-        return isComplete(m.rows) && isComplete(m.locks) && isComplete(m.reads);
+    boolean isComplete(CommitRequest request) {
+        return isComplete(request.rows()) && isComplete(request.locks()) && isComplete(request.reads());
     }
 
     private boolean isComplete(int[] rows) {
@@ -131,16 +132,18 @@ final class ConflictCheck {
     }
 
     /** Whether nobody else has reserved a row of this shard that a transaction writes or locks, or writes one that it reads. */
-    boolean isFree(Certify m) {
-        return isFree(m, m.rows, true) && isFree(m, m.locks, true) && isFree(m, m.reads, false);
+    boolean isFree(CommitRequest request) {
+        return isFree(request, request.rows(), true)
+                && isFree(request, request.locks(), true)
+                && isFree(request, request.reads(), false);
     }
 
-    private boolean isFree(Certify m, int[] rows, boolean writes) {
+    private boolean isFree(CommitRequest request, int[] rows, boolean writes) {
         for (int row : rows) {
             if (layout.shardOf(row) == shard) {
                 Reservation on = reservations.on(row);
-                boolean read = writes && reservations.readerOf(row, m.attempt) != null;
-                if (on != null && on.attempt != m.attempt || read) {
+                boolean read = writes && reservations.readerOf(row, request.attempt()) != null;
+                if (on != null && on.attempt != request.attempt() || read) {
                     return false;
                 }
             }
@@ -149,15 +152,17 @@ final class ConflictCheck {
     }
 
     /** Whether a commit after the start of a transaction stands on one of its rows that nothing can undo any more. */
-    boolean isDecided(Certify m) {
-        return isDecided(m, m.rows) || isDecided(m, m.locks) || isDecided(m, m.reads);
+    boolean isDecided(CommitRequest request) {
+        return isDecided(request, request.rows())
+                || isDecided(request, request.locks())
+                || isDecided(request, request.reads());
     }
 
-    private boolean isDecided(Certify m, int[] rows) {
+    private boolean isDecided(CommitRequest request, int[] rows) {
         for (int row : rows) {
             if (layout.shardOf(row) == shard) {
                 long last = lastCommitOf(row);
-                if (last > m.start && (last <= self.complete() || last <= leader.decidedThrough())) {
+                if (last > request.start() && (last <= self.complete() || last <= leader.decidedThrough())) {
                     return true;
                 }
             }

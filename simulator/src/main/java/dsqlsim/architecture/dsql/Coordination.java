@@ -41,11 +41,11 @@ final class Coordination {
 
     /** The leader's vote on what it coordinates itself. */
     void onOwnVote(Certify m, Vote vote) {
-        Ballot ballot = ballot(m.attempt, m.tryNumber);
+        Ballot ballot = ballot(m.attempt(), m.tryNumber);
         if (ballot != null && ballot.closed) {
             certifier.abandoned(m);
         } else if (ballot != null) {
-            ballot.request = m;
+            ballot.certify = m;
             ballot.count(vote);
             decide(ballot);
         }
@@ -89,7 +89,7 @@ final class Coordination {
     }
 
     private void decide(Ballot ballot) {
-        if (ballot.request == null) {
+        if (ballot.certify == null) {
             return;
         }
         if (ballot.no != null) {
@@ -100,13 +100,13 @@ final class Coordination {
     }
 
     private void commit(Ballot ballot) {
-        Certify m = ballot.request;
+        Certify m = ballot.certify;
         long above = config.bug(PlantedBug.NO_FLOOR_IN_VOTE) ? 0 : leader.floor() + 1;
         long timestamp = Math.max(ballot.candidate, above);
         boolean expired = timestamp > ballot.tauMax && !config.bug(PlantedBug.NO_TAU_MAX);
-        boolean late = self.clock.earliest() > m.validUntil;
+        boolean late = self.clock.earliest() > m.request.validUntil();
         boolean overtaken =
-                !config.bug(PlantedBug.NO_RECHECK) && !certifier.conflicts().isNewest(m);
+                !config.bug(PlantedBug.NO_RECHECK) && !certifier.conflicts().isNewest(m.request);
         boolean pastLease = timestamp > leader.lease() && !config.bug(PlantedBug.VOTE_PAST_LEASE);
         if (expired) {
             world.observer().happened(EventTypes.PROMISE_EXPIRED, self.id, shard, leader.epoch(), world.now());
@@ -117,33 +117,33 @@ final class Coordination {
             return;
         }
         self.rule(timestamp >= ballot.candidate && timestamp <= ballot.tauMax, "commits-within-the-votes");
-        self.rule(ballot.yes == m.shards, "commits-with-every-vote");
+        self.rule(ballot.yes == m.request.shards(), "commits-with-every-vote");
         Evidence evidence = self.layout().evidence;
         boolean superseded = evidence.superseded(shard, leader.epoch()); // Then no quorum takes what it appends.
         for (Adjudicator voter : ballot.voters) {
             self.rule(superseded || evidence.reserves(voter, m, timestamp), "commits-what-every-voter-reserves");
         }
-        Reservation own = reservations.of(m.attempt);
+        Reservation own = reservations.of(m.attempt());
         if (own != null) {
             reservations.remove(own);
         }
-        ballots.remove(m.attempt);
+        ballots.remove(m.attempt());
         Entry entry = leader.append(m, timestamp);
         certifier.noteCommitted(entry);
         for (Adjudicator voter : ballot.voters) {
-            goAhead(voter, m.attempt, m.tryNumber, timestamp);
+            goAhead(voter, m.attempt(), m.tryNumber, timestamp);
         }
     }
 
     private void giveUp(Ballot ballot) {
-        Certify m = ballot.request;
+        Certify m = ballot.certify;
         ballot.closed = true;
-        Reservation own = reservations.of(m.attempt);
+        Reservation own = reservations.of(m.attempt());
         if (own != null && own.tryNumber == m.tryNumber && own.committedAt < 0) {
             reservations.remove(own);
         }
         for (Adjudicator voter : ballot.voters) {
-            release(voter, m.attempt, m.tryNumber, ballot.missed);
+            release(voter, m.attempt(), m.tryNumber, ballot.missed);
         }
         certifier.reach(ballot.missed);
         if (ballot.no != null && ballot.no.refusal != null) {
@@ -156,11 +156,11 @@ final class Coordination {
     }
 
     private void goAhead(Adjudicator voter, long attempt, int tryNumber, long timestamp) {
-        world.send(self, voter, GoAhead.of(self, attempt, tryNumber, timestamp, leader.epoch()));
+        world.send(self, voter, new GoAhead(attempt, tryNumber, timestamp, leader.epoch()));
     }
 
     private void release(Adjudicator voter, long attempt, int tryNumber, long missed) {
-        world.send(self, voter, ReleaseReservation.of(self, attempt, tryNumber, leader.epoch(), missed));
+        world.send(self, voter, new ReleaseReservation(attempt, tryNumber, leader.epoch(), missed));
     }
 
     /** Forgets ballots of which nothing can come any more: until then a try that was abandoned stays abandoned. */
@@ -179,7 +179,7 @@ final class Coordination {
         final long attempt;
         final int tryNumber;
         /** The request at the coordinator itself; null while only votes have come. */
-        Certify request;
+        Certify certify;
 
         /** Which shards said yes, one bit each. */
         long yes;
@@ -220,7 +220,7 @@ final class Coordination {
         }
 
         boolean complete() {
-            return request != null && yes == request.shards;
+            return certify != null && yes == certify.request.shards();
         }
     }
 }

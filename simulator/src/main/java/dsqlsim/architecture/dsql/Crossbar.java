@@ -10,7 +10,6 @@ import dsqlsim.architecture.dsql.StreamMessages.Report;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
-import dsqlsim.kernel.Recycler;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
@@ -47,7 +46,6 @@ final class Crossbar extends DsqlNode {
     private long lastArrival;
     private long fetches;
     private Entry[] batch = new Entry[64];
-    final Recycler<Release> releases = new Recycler<>(() -> new Release(this));
     private final Timer flushTimer = Timer.routine(this, Kinds.TIMER, this::merge);
     private final Timer fetchTimer = new Timer(this, Kinds.TIMER, this::fetchMissing);
 
@@ -245,7 +243,7 @@ final class Crossbar extends DsqlNode {
             delay += config.applyTime.sample(Randomness.mix(draw + 2));
         }
         lastArrival = Math.max(lastArrival, world.now() + delay);
-        world.simulation().at(lastArrival, Release.of(this, after, upTo, entries));
+        world.simulation().at(lastArrival, new Release(this, after, upTo, entries));
     }
 
     void arrive(Release m) {

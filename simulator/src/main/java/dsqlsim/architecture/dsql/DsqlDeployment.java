@@ -265,7 +265,7 @@ final class DsqlDeployment implements Deployment, Survivors {
                 if (what == ClientRequest.BEGIN) {
                     prefetch(connection.attempt.plan, session.host);
                 }
-                world.send(site(connection), session.host, Ask.of(session, connection.attempt, what, statement));
+                world.send(site(connection), session.host, new Ask(session, connection.attempt, what, statement));
             }
         }
 

@@ -249,18 +249,16 @@ final class ElectionMessages {
 
     /** The leader tells a standby that it is there. */
     static final class LeaderHeard extends Message<Adjudicator> {
-        private Adjudicator leader;
-        private long epoch;
-        private long lease;
-        private long sentAt;
+        private final Adjudicator leader;
+        private final long epoch;
+        private final long lease;
+        private final long sentAt;
 
-        static LeaderHeard of(Adjudicator leader, long epoch, long lease, long sentAt) {
-            LeaderHeard message = leader.world().message(Kinds.LEADER_HEARD, LeaderHeard::new);
-            message.leader = leader;
-            message.epoch = epoch;
-            message.lease = lease;
-            message.sentAt = sentAt;
-            return message;
+        LeaderHeard(Adjudicator leader, long epoch, long lease, long sentAt) {
+            this.leader = leader;
+            this.epoch = epoch;
+            this.lease = lease;
+            this.sentAt = sentAt;
         }
 
         @Override

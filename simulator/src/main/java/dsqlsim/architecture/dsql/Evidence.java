@@ -111,11 +111,11 @@ final class Evidence {
     }
 
     /** Whether who voted for a try of a transaction reserves its rows for it. In a later term it commits nothing up to where it voted. */
-    boolean reserves(Adjudicator voter, Certify request, long timestamp) {
+    boolean reserves(Adjudicator voter, Certify m, long timestamp) {
         Leader leader = voter.leader();
         return leader == null
                 || leader.firstFloor() >= timestamp
-                || leader.certifier().reserves(request.attempt, request.tryNumber);
+                || leader.certifier().reserves(m.attempt(), m.tryNumber);
     }
 
     // ---- the merged stream

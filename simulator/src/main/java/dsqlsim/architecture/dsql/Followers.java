@@ -4,162 +4,124 @@ import dsqlsim.architecture.dsql.ElectionMessages.Detour;
 import dsqlsim.architecture.dsql.JournalMessages.Append;
 import dsqlsim.architecture.dsql.JournalMessages.KeepAliveDone;
 import dsqlsim.world.World;
-import java.util.Arrays;
+import java.util.function.ToLongFunction;
 
-/** A leader's knowledge of its journal's replicas, by member, and the answers of quorums of them. */
+/** A leader's {@link FollowerProgress} for each replica of its journal, the quorums over them, and replication to them. */
 final class Followers {
     private final Adjudicator self;
     private final World world;
     private final Config config;
     private final Journal[] members;
 
-    /** Whether it has taken the leader's log over, and holds it still. */
-    final boolean[] adopted;
+    /** Indexed by member number. */
+    private final FollowerProgress[] progress;
 
-    /** The number of the loss after which it learns, once it has been handed the log; else 0. */
-    final int[] learning;
-
-    /** When the leader heard of that loss: only what others answer to later questions is surely said after it. */
-    private final long[] heardOfLossAt;
-
-    /** How far it has the log on disk. */
-    final long[] acknowledged;
-
-    /** Up to when it lets the leader promise. */
-    final long[] granted;
-
-    private final long[] answeredAt;
-    /** The same as one who may vote, and not as a learner. */
-    private final long[] reachedAt;
-    /** When a detour first reached it after that. */
-    private final long[] detourSince;
-    /** And when last. */
-    private final long[] detourAt;
-    /** When the keep-alive was sent that was answered last. */
-    final long[] answeredTo;
-    /** The same of those that it answered as one who counts. */
-    private final long[] confirmedAt;
-
-    final long[] adoptSentAt;
-    final long[] lastSeen;
-    /** The membership epoch that it knew when it answered last. */
-    private final long[] knows;
-
-    /** The membership epoch under which all who count followed this leader at one time; -1 before. */
+    /** Membership epoch in which all counting replicas followed this leader at the same time, or -1. */
     private long followedTogether = -1;
 
     private final long[] scratch;
 
-    /** {@code answerIn}: how long its election took, and so the first answers may take. */
+    /** {@code answerIn} is the duration of the election. The first replies may take as long. */
     Followers(Adjudicator self, Journal[] members, long answerIn) {
         this.self = self;
         this.world = self.world();
         this.config = self.config();
         this.members = members;
-        int n = members.length;
-        adopted = new boolean[n];
-        learning = new int[n];
-        heardOfLossAt = new long[n];
-        acknowledged = new long[n];
-        granted = new long[n];
-        answeredAt = new long[n];
-        reachedAt = new long[n];
-        detourSince = new long[n];
-        detourAt = new long[n];
-        answeredTo = new long[n];
-        confirmedAt = new long[n];
-        adoptSentAt = new long[n];
-        lastSeen = new long[n];
-        knows = new long[n];
-        scratch = new long[n];
-        Arrays.fill(answeredAt, world.now() + answerIn);
-        Arrays.fill(reachedAt, world.now() + answerIn);
-        Arrays.fill(answeredTo, Long.MIN_VALUE / 2);
-        Arrays.fill(adoptSentAt, Long.MIN_VALUE / 2);
+        progress = new FollowerProgress[members.length];
+        for (int i = 0; i < members.length; i++) {
+            progress[i] = new FollowerProgress(members[i], world.now() + answerIn);
+        }
+        scratch = new long[members.length];
     }
 
-    /** What a quorum of those that adopted the log has reached, of acknowledgements or grants; 0 without one. */
-    long heldByQuorum(long[] values) {
+    FollowerProgress of(int member) {
+        return progress[member];
+    }
+
+    /** The journal was founded with this leader and a first lease. */
+    void found(long firstLeaseEnd) {
+        for (FollowerProgress each : progress) {
+            each.found(firstLeaseEnd);
+        }
+    }
+
+    /** Starts a new term, which no replica follows yet. */
+    void beginTerm(long answerIn) {
+        for (FollowerProgress each : progress) {
+            each.beginTerm(world.now() + answerIn);
+        }
+        followedTogether = -1;
+    }
+
+    // ---- quorums
+
+    /** Returns true if the replica's region is a member, so that the replica may count towards a quorum. */
+    private boolean counts(FollowerProgress follower) {
+        return self.counts(follower.replica.member);
+    }
+
+    /** The highest value that a quorum of the replicas with this term's log has reached, or 0 without a quorum. */
+    long heldByQuorum(ToLongFunction<FollowerProgress> value) {
         int count = 0;
-        for (int i = 0; i < members.length; i++) {
-            if (adopted[i] && self.counts(i)) {
-                scratch[count++] = values[i];
+        for (FollowerProgress each : progress) {
+            if (each.adopted() && counts(each)) {
+                scratch[count++] = value.applyAsLong(each);
             }
         }
         return JournalFeed.kthLargest(scratch, count, config.quorum, 0);
     }
 
-    /** How many members that adopted the log have it on disk up to a sequence number. */
+    /** Number of members that have persisted this term's log up to a sequence number. */
     int holding(long sequence) {
         int count = 0;
-        for (Journal each : members) {
-            boolean holds = adopted[each.member] && acknowledged[each.member] >= sequence;
-            count += holds && (self.membership().counts(each.region) || !config.eviction) ? 1 : 0;
+        for (FollowerProgress each : progress) {
+            boolean holds = each.adopted() && each.acknowledged() >= sequence;
+            count += holds && (self.membership().counts(each.replica.region) || !config.eviction) ? 1 : 0;
         }
         return count;
     }
 
-    /** How many members grant the leader a lease up to a time. */
+    /** Number of replicas that grant the leader a lease up to a time. */
     int granting(long until) {
         int count = 0;
-        for (Journal each : members) {
-            count += adopted[each.member] && granted[each.member] >= until ? 1 : 0;
+        for (FollowerProgress each : progress) {
+            count += each.adopted() && each.leaseEnd() >= until ? 1 : 0;
         }
         return count;
     }
 
+    /** Number of members that have adopted this term's log. */
     int adoptions() {
         int count = 0;
-        for (int i = 0; i < members.length; i++) {
-            if (adopted[i] && self.counts(i)) {
-                count++;
-            }
+        for (FollowerProgress each : progress) {
+            count += each.adopted() && counts(each) ? 1 : 0;
         }
         return count;
     }
 
-    /** A replica says after which loss it learns. */
-    void learns(int member, int loss) {
-        if (learning[member] != loss) {
-            learning[member] = loss;
-            heardOfLossAt[member] = world.now();
-        }
-    }
-
-    /** Whether a replica has answered, since a time, what it was asked since. */
+    /** Returns true if a replica has answered a keep-alive that was sent at or after a time. */
     boolean hears(Journal member, long since) {
-        return answeredTo[member.member] >= since;
+        return progress[member.member].answeredKeepAliveAt() >= since;
     }
 
-    /** A new term begins: nobody follows it yet. */
-    void beginAnew(long answerIn) {
-        for (int i = 0; i < answeredAt.length; i++) {
-            answeredAt[i] = Math.max(answeredAt[i], world.now() + answerIn);
-        }
-        Arrays.fill(adopted, false);
-        Arrays.fill(acknowledged, 0);
-        followedTogether = -1;
-    }
-
-    /** A replica that follows this leader answers a keep-alive, and says which membership it knows. */
-    void answered(KeepAliveDone m) {
-        answeredAt[m.member] = world.now();
-        if (!m.learner) {
-            reachedAt[m.member] = world.now();
-            confirmedAt[m.member] = Math.max(confirmedAt[m.member], m.sentAt);
-        }
-        answeredTo[m.member] = Math.max(answeredTo[m.member], m.sentAt);
-        knows[m.member] = m.membershipEpoch;
+    /** Handles the keep-alive reply of a replica that holds this term's log. A learner must adopt the log again to count. */
+    void onKeepAliveDone(KeepAliveDone m) {
+        FollowerProgress follower = progress[m.member];
+        follower.onKeepAliveDone(m, world.now());
         if (followedTogether != self.membership().epoch() && followTogether()) {
             boolean all = self.layout().evidence.followTogether(self.shard, m.epoch, self.membership());
             self.rule(all, "followed-by-all-who-count");
             followedTogether = self.membership().epoch();
         }
+        if (m.learner) {
+            follower.requireAdoption();
+        }
     }
 
     private boolean followTogether() {
-        for (int i = 0; i < members.length; i++) {
-            if (self.counts(i) && (!adopted[i] || knows[i] < self.membership().epoch())) {
+        long epoch = self.membership().epoch();
+        for (FollowerProgress each : progress) {
+            if (counts(each) && (!each.adopted() || each.membershipEpoch() < epoch)) {
                 return false;
             }
         }
@@ -167,8 +129,9 @@ final class Followers {
     }
 
     /**
-     * How many must answer so that the others are no quorum, and nobody else can have been elected or have committed without one of these. With
-     * a region voted out that holds once all who are left have followed this leader: before, one of them may have sided with the region.
+     * Number of replicas that intersects every quorum: while that many reply, no other leader can be elected or commit. After an
+     * eviction the smaller number applies only once all remaining replicas have followed this leader. Until then, one of them may have
+     * sided with the evicted region.
      */
     private int enough() {
         boolean settled = self.membership().evicted() < 0
@@ -176,120 +139,119 @@ final class Followers {
         return settled ? self.layout().inEveryQuorum(self.membership()) : config.quorum;
     }
 
-    /** Whether enough others have answered under this epoch since one member lost its grants, and was handed the log. */
-    boolean confirmedWithout(int member) {
+    /** Returns true if enough other replicas have confirmed this leader since it learned of a learner's disk loss. */
+    boolean confirmedWithout(FollowerProgress learner) {
         int all = 0;
         int counting = 0;
-        for (int i = 0; i < members.length; i++) {
-            if (i != member && adopted[i] && confirmedAt[i] > heardOfLossAt[member]) {
+        for (FollowerProgress each : progress) {
+            if (each.confirmedAfterLossOf(learner)) {
                 all++;
-                counting += self.counts(i) ? 1 : 0;
+                counting += counts(each) ? 1 : 0;
             }
         }
-        // With one that was voted out they are in every quorum of every membership.
+        // Including evicted replicas, the second condition intersects every quorum of every membership.
         return counting >= enough() || all > members.length - config.quorum;
     }
 
-    /** When enough of them have answered last. */
+    /** The latest time by which enough replicas had replied to rule out another leader. */
     long enoughAnsweredAt() {
         return answeredBy(enough());
     }
 
     private long answeredBy(int many) {
         int count = 0;
-        for (int i = 0; i < members.length; i++) {
-            if (self.counts(i)) {
-                scratch[count++] = answeredAt[i];
+        for (FollowerProgress each : progress) {
+            if (counts(each)) {
+                scratch[count++] = each.repliedAt();
             }
         }
-        return JournalFeed.kthLargest(scratch, count, many, Long.MIN_VALUE / 2);
+        return JournalFeed.kthLargest(scratch, count, many, FollowerProgress.LONG_AGO);
     }
 
-    /** A replica answers as one who may vote. */
-    void heard(int member) {
-        answeredAt[member] = world.now();
-        reachedAt[member] = world.now();
+    /** Returns true if a quorum replies, counting learners that will vote again. */
+    boolean quorumAnswers() {
+        return !isLongAgo(answeredBy(config.quorum));
     }
 
-    /** How many more voters would have to answer for a quorum. */
+    // ---- detours
+
+    /** Number of additional voters that must reply to form a quorum. */
     private int missing() {
         int missing = config.quorum;
-        for (int i = 0; i < members.length; i++) {
-            missing -= self.counts(i) && !isAway(i) ? 1 : 0;
+        for (FollowerProgress each : progress) {
+            missing -= counts(each) && !isUnreachable(each) ? 1 : 0;
         }
         return missing;
     }
 
-    private boolean isAway(int member) {
-        return isLongAgo(reachedAt[member]);
+    private boolean isUnreachable(FollowerProgress follower) {
+        return isLongAgo(follower.voterRepliedAt());
     }
 
     private boolean isLongAgo(long time) {
         return (world.now() - time) / 2 > config.electionMax;
     }
 
-    /** Whether a quorum answers, or will be one when its learners have been taught. */
-    boolean quorumAnswers() {
-        return !isLongAgo(answeredBy(config.quorum));
-    }
-
     /**
-     * Those who answer may be too few to commit, and enough to keep all others from leading. The leader must stay if it is the only one who can teach a
-     * learner, and make way if a standby has a way to the voters that are missing: it finds out by asking through each.
+     * Probes the unreachable voters through each standby. The replicas that reply may be too few to commit, yet enough to block every
+     * election. The leader must stay if only it can restore a learner, and step down if a standby reaches the missing voters.
      */
     void tryDetours() {
         if (missing() <= 0 || missing() == config.quorum) {
             return;
         }
         Journal near = null;
-        for (Journal each : members) {
-            near = self.counts(each.member) && !isAway(each.member) ? each : near;
+        for (FollowerProgress each : progress) {
+            near = counts(each) && !isUnreachable(each) ? each.replica : near;
         }
-        for (Journal replica : members) {
+        for (FollowerProgress each : progress) {
             for (Adjudicator standby : self.layout().adjudicators[self.shard]) {
-                if (standby != self
-                        && self.counts(standby.journal.member)
-                        && self.counts(replica.member)
-                        && isAway(replica.member)) {
-                    DsqlNode[] route = {near, standby, replica, standby, near, self};
+                if (standby != self && self.counts(standby.journal.member) && counts(each) && isUnreachable(each)) {
+                    DsqlNode[] route = {near, standby, each.replica, standby, near, self};
                     self.send(near, new Detour(route, 0, world.now()));
                 }
             }
         }
     }
 
-    /** A standby has a way to a voter. One that has just come back is given time to answer directly. */
+    /** A standby reached a voter. A voter that has just recovered gets time to reply directly. */
     void onDetour(int member) {
-        detourAt[member] = world.now();
-        if (detourSince[member] <= reachedAt[member]) {
-            detourSince[member] = world.now();
-        }
+        progress[member].onDetour(world.now());
         int reached = 0;
-        for (int i = 0; i < members.length; i++) {
-            reached += detourSince[i] > reachedAt[i] && isLongAgo(detourSince[i]) && !isLongAgo(detourAt[i]) ? 1 : 0;
+        for (FollowerProgress each : progress) {
+            reached += each.reachedOnlyByDetour(this::isLongAgo) ? 1 : 0;
         }
         if (missing() > 0 && reached >= missing()) {
             self.stepDown("a standby has a way to a quorum");
         }
     }
 
+    // ---- leadership transfer
+
+    void awaitLoweredLeases() {
+        for (FollowerProgress each : progress) {
+            each.awaitLoweredLease();
+        }
+    }
+
+    /** Returns true if a quorum has lowered its leases to a limit. */
     boolean loweredTo(long limit) {
         int count = 0;
-        for (int i = 0; i < members.length; i++) {
-            if (self.counts(i) && granted[i] <= limit) {
-                count++;
-            }
+        for (FollowerProgress each : progress) {
+            count += counts(each) && each.leaseEnd() <= limit ? 1 : 0;
         }
         return count >= config.quorum;
     }
 
-    /** The nearest replica of another place, that has answered lately; null when there is none, and the leader replicates by itself. */
+    // ---- replication
+
+    /** The nearest replica in another region or zone, optionally only among those that reply. Null if there is none. */
     Journal head(boolean answering) {
         Journal head = null;
         for (Journal each : members) {
             if (elsewhere(each)
                     && self.counts(each.member)
-                    && (!answering || answers(each))
+                    && (!answering || answers(progress[each.member]))
                     && (head == null || world.nominalDelay(self, each) < world.nominalDelay(self, head))) {
                 head = each;
             }
@@ -297,16 +259,16 @@ final class Followers {
         return head;
     }
 
-    private boolean answers(Journal member) {
-        long within = config.electionMin + 2 * world.nominalDelay(self, member);
-        return adopted[member.member] && world.now() - answeredAt[member.member] < within;
+    private boolean answers(FollowerProgress follower) {
+        long within = config.electionMin + 2 * world.nominalDelay(self, follower.replica);
+        return follower.adopted() && world.now() - follower.repliedAt() < within;
     }
 
     private boolean elsewhere(Journal member) {
         return config.multiRegion ? member.region != self.region : member.zone != self.zone;
     }
 
-    /** The append-to-quorum time without jitter: to the nearest replicas that make a quorum, and their disks. */
+    /** The time from append to quorum without jitter: the round trip to the nearest quorum plus a disk write. */
     long nominalQuorum() {
         Journal head = config.remoteHead ? head(false) : null;
         long[] times = new long[members.length];
@@ -327,28 +289,28 @@ final class Followers {
         return farthest;
     }
 
-    /** Sends an entry to every replica, or to the journal's head that does. */
+    /** Sends an entry to every replica, or to the journal's head, which forwards it. */
     void replicate(Leader leader, Entry entry) {
         Journal head = config.remoteHead ? head(true) : null;
         if (head != null) {
-            world.send(self, head, Append.of(self, leader.epoch(), leader.durable(), entry, null, head));
+            world.send(self, head, new Append(self, leader.epoch(), leader.durable(), entry, null, head));
             return;
         }
         for (Journal each : members) {
             if (reaches(each)) {
-                world.send(self, each, Append.of(self, leader.epoch(), leader.durable(), entry, null, null));
+                world.send(self, each, new Append(self, leader.epoch(), leader.durable(), entry, null, null));
             }
         }
     }
 
-    /** Sends a replica what it lacks after a sequence number. */
+    /** Resends the entries after a sequence number. */
     void resend(Leader leader, Journal member, long after) {
         long from = Math.max(after + 1, leader.log().first());
         if (from <= leader.log().last() && !silent(member)) {
             world.send(
                     self,
                     member,
-                    Append.of(
+                    new Append(
                             self,
                             leader.epoch(),
                             leader.durable(),
@@ -358,9 +320,9 @@ final class Followers {
         }
     }
 
-    /** Whether a replica holds this leader's log, and may be spoken to. */
+    /** Returns true if a replica holds this term's log and is not cut off by an eviction. */
     boolean reaches(Journal member) {
-        return adopted[member.member] && !silent(member);
+        return progress[member.member].adopted() && !silent(member);
     }
 
     boolean silent(Journal member) {
@@ -368,8 +330,11 @@ final class Followers {
     }
 
     void audit(long epoch) {
-        for (int i = 0; i < members.length; i++) {
-            self.atLeast(Math.max(0, answeredTo[i]), confirmedAt[i], "dates-answers-by-their-questions");
+        for (FollowerProgress each : progress) {
+            self.atLeast(
+                    Math.max(0, each.answeredKeepAliveAt()),
+                    each.confirmedKeepAliveAt(),
+                    "dates-answers-by-their-questions");
         }
         boolean few = enough() < Math.min(config.quorum, members.length - config.quorum + 1);
         self.rule(

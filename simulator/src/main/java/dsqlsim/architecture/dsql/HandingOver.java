@@ -5,7 +5,6 @@ import dsqlsim.architecture.dsql.JournalMessages.KeepAlive;
 import dsqlsim.event.EventTypes;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
-import java.util.Arrays;
 
 /** A leader's last act when its shard is to be led elsewhere: it has its grants lowered to what it promised, then lets another stand. */
 final class HandingOver {
@@ -40,13 +39,13 @@ final class HandingOver {
         successor = target;
         lowersTo = promised;
         world.observer().happened(EventTypes.HAND_OVER, self.id, self.shard, leader.epoch(), world.now());
-        Arrays.fill(followers.granted, Long.MAX_VALUE);
+        followers.awaitLoweredLeases();
         for (Journal each : self.members()) {
             if (followers.reaches(each)) {
                 world.send(
                         self,
                         each,
-                        KeepAlive.of(self, leader.epoch(), leader.durable(), world.now(), lowersTo, true, false));
+                        new KeepAlive(self, leader.epoch(), leader.durable(), world.now(), lowersTo, true, false));
             }
         }
         timer.set(config.electionMax);

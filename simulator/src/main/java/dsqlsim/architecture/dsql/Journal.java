@@ -237,7 +237,7 @@ final class Journal extends DsqlNode {
         rule(membership.counts(m.leader.region) || !config.eviction, "follows-members");
         long under = config.fencing ? logEpoch : m.epoch;
         if (m.head == null || m.head == this) {
-            send(m.leader, Appended.of(this, member, under, through), at);
+            send(m.leader, new Appended(member, under, through), at);
         } else {
             send(m.head, new AppendedAtHead(m.leader, member, under, through), at);
         }
@@ -295,7 +295,7 @@ final class Journal extends DsqlNode {
             at = Math.max(at, grantLease(m));
             granted = grantedLease;
         }
-        KeepAliveDone done = KeepAliveDone.of(this, m, granted);
+        KeepAliveDone done = new KeepAliveDone(this, m, granted);
         if (at > world.now()) {
             send(m.leader, done, at);
         } else {

@@ -8,29 +8,27 @@ import dsqlsim.world.Subject;
 final class JournalMessages {
     private JournalMessages() {}
 
-    /** One entry, or several in a row, to be appended under an epoch. */
+    /** Asks a replica to append one entry, or the consecutive entries in {@code more}, under an epoch. */
     static final class Append extends Message<Journal> {
-        Adjudicator leader;
-        long epoch;
-        long settled;
-        Entry entry;
-        Entry[] more;
-        /** The replica away from the leader that hands it on to the others and collects their answers; null: the leader does. */
-        Journal head;
+        final Adjudicator leader;
+        final long epoch;
+        final long settled;
+        final Entry entry;
+        final Entry[] more;
+        /** The remote replica that forwards this append and collects the replies, or null if the leader does that. */
+        final Journal head;
 
-        static Append of(Adjudicator leader, long epoch, long settled, Entry entry, Entry[] more, Journal head) {
-            Append message = leader.world().message(Kinds.APPEND, Append::new);
-            message.leader = leader;
-            message.epoch = epoch;
-            message.settled = settled;
-            message.entry = entry;
-            message.more = more;
-            message.head = head;
-            return message;
+        Append(Adjudicator leader, long epoch, long settled, Entry entry, Entry[] more, Journal head) {
+            this.leader = leader;
+            this.epoch = epoch;
+            this.settled = settled;
+            this.entry = entry;
+            this.more = more;
+            this.head = head;
         }
 
         Append copy() {
-            return Append.of(leader, epoch, settled, entry, more, head);
+            return new Append(leader, epoch, settled, entry, more, head);
         }
 
         @Override
@@ -64,18 +62,16 @@ final class JournalMessages {
         }
     }
 
-    /** A replica has everything up to a sequence number on disk, under a log epoch. */
+    /** Acknowledges that a replica has persisted an epoch's log up to a sequence number. */
     static final class Appended extends Message<Adjudicator> {
-        private int member;
-        private long epoch;
-        private long through;
+        private final int member;
+        private final long epoch;
+        private final long through;
 
-        static Appended of(Journal by, int member, long epoch, long through) {
-            Appended message = by.world().message(Kinds.APPENDED, Appended::new);
-            message.member = member;
-            message.epoch = epoch;
-            message.through = through;
-            return message;
+        Appended(int member, long epoch, long through) {
+            this.member = member;
+            this.epoch = epoch;
+            this.through = through;
         }
 
         @Override
@@ -102,7 +98,7 @@ final class JournalMessages {
         }
     }
 
-    /** A replica's answer to an append, on its way to the leader by the journal's head. */
+    /** A replica's acknowledgement on its way to the leader through the journal's head. */
     static final class AppendedAtHead extends Message<Journal> {
         private final Adjudicator leader;
         private final int member;
@@ -119,7 +115,7 @@ final class JournalMessages {
         @Override
         protected void deliver() {
             to.layout().journals[to.shard][member].tellStored(epoch, through);
-            to.send(leader, Appended.of(to, member, epoch, through));
+            to.send(leader, new Appended(member, epoch, through));
         }
 
         @Override
@@ -138,31 +134,29 @@ final class JournalMessages {
         }
     }
 
-    /** The leader is there, and asks for its lease if {@code lease} is positive. */
+    /** The leader's heartbeat. It also requests a lease if {@code lease} is positive. */
     static final class KeepAlive extends Message<Journal> {
-        Adjudicator leader;
-        long epoch;
-        long settled;
-        long sentAt;
-        long lease;
-        boolean lowers;
-        /** Whether the leader has heard this replica lately. */
-        boolean mutual;
+        final Adjudicator leader;
+        final long epoch;
+        final long settled;
+        final long sentAt;
+        final long lease;
+        final boolean lowers;
+        /** True if the leader has recently heard from this replica. */
+        final boolean mutual;
 
-        LossCounts losses;
+        final LossCounts losses;
 
-        static KeepAlive of(
+        KeepAlive(
                 Adjudicator leader, long epoch, long settled, long sentAt, long lease, boolean lowers, boolean mutual) {
-            KeepAlive message = leader.world().message(Kinds.KEEP_ALIVE, KeepAlive::new);
-            message.leader = leader;
-            message.epoch = epoch;
-            message.settled = settled;
-            message.sentAt = sentAt;
-            message.lease = lease;
-            message.lowers = lowers;
-            message.mutual = mutual;
-            message.losses = leader.election.losses();
-            return message;
+            this.leader = leader;
+            this.epoch = epoch;
+            this.settled = settled;
+            this.sentAt = sentAt;
+            this.lease = lease;
+            this.lowers = lowers;
+            this.mutual = mutual;
+            this.losses = leader.election.losses();
         }
 
         @Override
@@ -193,31 +187,29 @@ final class JournalMessages {
         }
     }
 
-    /** A replica answers a keep-alive: where its log stands, and the highest lease it granted (or -1). */
+    /** A replica's reply to a keep-alive, with its log position and the lease that it grants. */
     static final class KeepAliveDone extends Message<Adjudicator> {
-        int member;
-        long epoch;
-        long sentAt;
-        long logEpoch;
-        long last;
-        long granted;
-        boolean lowered;
-        boolean learner;
-        long membershipEpoch;
+        final int member;
+        final long epoch;
+        final long sentAt;
+        final long logEpoch;
+        final long last;
+        final long granted;
+        final boolean lowered;
+        final boolean learner;
+        final long membershipEpoch;
 
-        /** {@code granted}: up to when it grants a lease now, or -1. */
-        static KeepAliveDone of(Journal by, KeepAlive question, long granted) {
-            KeepAliveDone message = by.world().message(Kinds.KEEP_ALIVE_DONE, KeepAliveDone::new);
-            message.member = by.member;
-            message.epoch = question.epoch;
-            message.sentAt = question.sentAt;
-            message.logEpoch = by.logEpoch();
-            message.last = by.log().last();
-            message.granted = granted;
-            message.lowered = question.lowers;
-            message.learner = by.learner();
-            message.membershipEpoch = by.membership().epoch();
-            return message;
+        /** {@code granted} is the end of the lease that the replica grants, or -1 if it grants none. */
+        KeepAliveDone(Journal by, KeepAlive question, long granted) {
+            this.member = by.member;
+            this.epoch = question.epoch;
+            this.sentAt = question.sentAt;
+            this.logEpoch = by.logEpoch();
+            this.last = by.log().last();
+            this.granted = granted;
+            this.lowered = question.lowers;
+            this.learner = by.learner();
+            this.membershipEpoch = by.membership().epoch();
         }
 
         @Override
@@ -244,24 +236,22 @@ final class JournalMessages {
         }
     }
 
-    /** No commit at or below {@code floor} will follow on the entries up to {@code afterSequence}. */
+    /** Closes a timestamp: no entry after {@code afterSequence} will commit at or below {@code floor}. */
     static final class Promise extends Message<Journal> {
-        Adjudicator leader;
-        long epoch;
-        long settled;
-        long afterSequence;
-        long floor;
-        long index;
+        final Adjudicator leader;
+        final long epoch;
+        final long settled;
+        final long afterSequence;
+        final long floor;
+        final long index;
 
-        static Promise of(Adjudicator leader, long epoch, long settled, long afterSequence, long floor, long index) {
-            Promise message = leader.world().message(Kinds.PROMISE, Promise::new);
-            message.leader = leader;
-            message.epoch = epoch;
-            message.settled = settled;
-            message.afterSequence = afterSequence;
-            message.floor = floor;
-            message.index = index;
-            return message;
+        Promise(Adjudicator leader, long epoch, long settled, long afterSequence, long floor, long index) {
+            this.leader = leader;
+            this.epoch = epoch;
+            this.settled = settled;
+            this.afterSequence = afterSequence;
+            this.floor = floor;
+            this.index = index;
         }
 
         @Override

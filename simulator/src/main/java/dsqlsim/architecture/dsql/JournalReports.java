@@ -30,13 +30,13 @@ final class JournalReports {
         if (self.zone < 0 && !tellsApart(to)) {
             Crossbar first = layout.known.listener(self, to);
             if (first != null) {
-                tell(first, PromiseReport.of(m, self, through, layout.crossbars[to]));
+                tell(first, new PromiseReport(m, self, through, layout.crossbars[to]));
             }
             return;
         }
         for (Crossbar each : layout.crossbars[to]) {
             if (relay || self.zone < 0 || each.zone == self.zone) {
-                tell(each, PromiseReport.of(m, self, through, null));
+                tell(each, new PromiseReport(m, self, through, null));
             }
         }
     }
@@ -69,11 +69,11 @@ final class JournalReports {
             if (self.zone < 0 && !tellsApart(region)) {
                 Crossbar first = layout.known.listener(self, region);
                 if (first != null) {
-                    self.send(first, Report.of(self, epoch, last, entry, more, layout.crossbars[region]), at);
+                    self.send(first, new Report(self, epoch, last, entry, more, layout.crossbars[region]), at);
                 }
             } else {
                 for (Crossbar each : layout.crossbars[region]) {
-                    self.send(each, Report.of(self, epoch, last, entry, more, null), at);
+                    self.send(each, new Report(self, epoch, last, entry, more, null), at);
                 }
             }
         }

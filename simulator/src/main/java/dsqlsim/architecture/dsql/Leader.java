@@ -11,11 +11,10 @@ import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
-import java.util.Arrays;
 
 /**
- * One term of a shard's leader: replication to the journal's replicas, the lease on what it may promise, promises, and the
- * acknowledgement of what is durable and surely past.
+ * Leads a shard for one term. It replicates entries to the journal, renews its lease, closes timestamps, and acknowledges commits
+ * once they are durable and their timestamps have passed.
  */
 final class Leader {
     private static final long ADOPT_AGAIN = 250_000_000L;
@@ -40,7 +39,7 @@ final class Leader {
     private long durable;
     private final Lease lease;
     private long highestHeardLease;
-    /** Up to when earlier leaders may have promised: whoever takes its log over must know that, too. */
+    /** The latest timestamp that earlier leaders may have closed. Every replica that adopts the log must learn it. */
     private final long earlierLease;
 
     private long adoptions;
@@ -115,7 +114,7 @@ final class Leader {
         return durable;
     }
 
-    /** The commit timestamp up to which a quorum holds its log, or held what has been dropped since; or -1. */
+    /** The commit timestamp up to which the log is durable, including dropped entries, or -1. */
     long decidedThrough() {
         return log.holds(durable) ? log.timestamp(durable) : log.droppedThrough();
     }
@@ -124,7 +123,7 @@ final class Leader {
         return serving;
     }
 
-    /** Whether it decides now: not while it hands over or waits for its next epoch. */
+    /** Returns true if the leader decides commits now: it serves, and no leadership transfer is under way. */
     boolean deciding() {
         return serving && !handingOver.underWay();
     }
@@ -150,7 +149,7 @@ final class Leader {
         self.layout().evidence.promised(self.shard, epoch, tauMax);
     }
 
-    /** The highest time of which this leader said anything: that it commits nothing up to there, or something. */
+    /** The highest timestamp that this leader has committed, closed or reserved. */
     long spokenFor() {
         return Math.max(Math.max(floor, firstFloor), Math.max(promising.floor(), highestTauMax));
     }
@@ -162,16 +161,16 @@ final class Leader {
 
     // ---- beginning and end of a term
 
-    /** The journal was founded with this leader: nothing to take over. */
+    /** Starts the journal's first term, which has no log to take over. */
     void foundedWith(long firstLease) {
-        Arrays.fill(followers.adopted, true);
+        followers.found(firstLease);
         self.election.knowOwn(epoch);
         lease.foundedWith(firstLease, epoch);
         serve();
         keepAliveTimer.set(Randomness.below(self.drawBits(15, epoch), Math.max(1, keepAliveEvery)));
     }
 
-    /** Hands the adopted log to every replica; serves when a quorum has taken it over. */
+    /** Sends the log to every replica. The leader serves once a quorum has adopted it. */
     void takeOver() {
         self.election.knowOwn(epoch);
         begins();
@@ -184,13 +183,13 @@ final class Leader {
         self.tellStandbys(epoch, lease.held());
     }
 
-    /** Goes on under a new epoch, its own without a gap: floor, promises and log stay. */
+    /** Continues under a new epoch with no other leader in between. The floor, closed timestamps and log are kept. */
     void continueUnder(long next) {
         self.atLeast(next, epoch + 1, "epochs-rise");
         epoch = next;
         serving = false;
         self.become("a quorum granted it the next epoch");
-        followers.beginAnew(self.election.took());
+        followers.beginTerm(self.election.took());
         self.election.knowOwn(epoch);
         begins();
         tellInherited();
@@ -246,8 +245,9 @@ final class Leader {
         if (self.membership().silentTowards(member.region) && config.eviction) {
             return;
         }
-        int confirms = followers.confirmedWithout(member.member) ? followers.learning[member.member] : 0;
-        followers.adoptSentAt[member.member] = world.now();
+        FollowerProgress follower = followers.of(member.member);
+        int confirms = followers.confirmedWithout(follower) ? follower.recoveringLoss() : 0;
+        follower.onAdoptSent(world.now());
         long leases = Math.max(highestHeardLease, lease.asked());
         self.atLeast(leases, Math.max(earlierLease, lease.asked()), "tells-every-lease");
         world.send(self, member, new Adopt(self, epoch, log.copy(), durable, leases, confirms, adoptions++));
@@ -260,14 +260,12 @@ final class Leader {
         self.rule(under == epoch, "counts-who-follows-its-epoch");
         self.atLeast(heard, earlierLease, "followers-know-earlier-leases");
         self.rule(self.layout().evidence.agrees(members[member], epoch, log, last), "followers-have-its-log");
-        followers.heard(member);
-        followers.learning[member] = 0;
-        boolean again = followers.adopted[member];
-        long counted = followers.acknowledged[member]; // An answer that comes late or twice may say less.
-        boolean has = again || last >= counted || self.layout().evidence.has(members[member], epoch, counted);
+        FollowerProgress follower = followers.of(member);
+        long counted = follower.acknowledged(); // A late or repeated reply may report less.
+        boolean has =
+                follower.adopted() || last >= counted || self.layout().evidence.has(members[member], epoch, counted);
         self.rule(has, "counts-what-it-has-under-this-epoch");
-        followers.adopted[member] = true;
-        followers.acknowledged[member] = Math.max(followers.acknowledged[member], Math.min(last, log.last()));
+        follower.onAdopted(Math.min(last, log.last()), world.now());
         highestHeardLease = Math.max(highestHeardLease, heard);
         if (last < log.last()) {
             followers.resend(this, members[member], last);
@@ -280,11 +278,11 @@ final class Leader {
     void onLearned(int member, long under, int loss) {
         if (under == epoch) {
             self.election.knowLoss(member, loss);
-            followers.learns(member, loss);
+            followers.of(member).onLearning(loss, world.now());
         }
     }
 
-    /** A replica has granted a higher epoch: a leader that has served stands at once above it, one that has not makes way. */
+    /** A replica granted a higher epoch. A leader that has served starts an election above it; any other steps down. */
     void onSuperseded(long grantedEpoch) {
         if (grantedEpoch > fencedBy) {
             fencedBy = grantedEpoch;
@@ -302,12 +300,15 @@ final class Leader {
             self.stepDown("its region was voted out");
             return;
         }
-        serveIfFollowed(); // A replica that took its log over while it was out counts now.
+        serveIfFollowed(); // A replica that adopted the log while it was evicted counts now.
         advance();
         advanceLease();
         for (Journal each : members) {
-            followers.adopted[each.member] &= self.counts(each.member);
-            if (!followers.adopted[each.member]) {
+            FollowerProgress follower = followers.of(each.member);
+            if (!self.counts(each.member)) {
+                follower.requireAdoption();
+            }
+            if (!follower.adopted()) {
                 adopt(each);
             }
         }
@@ -326,33 +327,34 @@ final class Leader {
     // ---- replication
 
     /** Appends a decided transaction; durable once a quorum of replicas holds it. */
-    Entry append(Certify request, long timestamp) {
+    Entry append(Certify m, long timestamp) {
+        CommitRequest request = m.request;
         Entries entries = self.layout().entries;
         Entry entry = entries.create(
                 self.shard,
                 epoch,
                 log.last() + 1,
                 timestamp,
-                request.attempt,
-                request.rows,
-                request.locks,
-                request.shards);
+                request.attempt(),
+                request.rows(),
+                request.locks(),
+                request.shards());
         self.rule(deciding(), "appends-while-it-serves");
         self.rule(self.clock.usable(), "appends-by-a-usable-clock");
         self.atLeast(timestamp, floor + 1, "appends-above-its-floor");
         self.atLeast(timestamp, log.lastTimestamp() + 1, "appends-above-its-log");
-        self.atLeast(timestamp, request.start + 1, "commits-after-the-start");
+        self.atLeast(timestamp, request.start() + 1, "commits-after-the-start");
         self.atLeast(lease(), timestamp, "commits-within-the-lease");
-        self.rule(certifier.committed(request.attempt) == null, "commits-once");
-        self.rule(!certifier.hasRefused(request.attempt), "commits-nothing-refused");
+        self.rule(certifier.committed(request.attempt()) == null, "commits-once");
+        self.rule(!certifier.hasRefused(request.attempt()), "commits-nothing-refused");
         self.rule(certifier.conflicts().isNewest(request), "commits-over-nothing-newer");
-        self.atLeast(request.validUntil, self.clock.earliest(), "commits-while-valid");
+        self.atLeast(request.validUntil(), self.clock.earliest(), "commits-while-valid");
         floor = timestamp;
         log.append(entry, world.now());
         log.dropUpTo(self.layout().known.droppable(timestamp, self.membership()), durable);
         world.observer().appended(self.shard, epoch, entry.sequence, timestamp, entry.attempt, entry.rows, world.now());
         self.record(entry);
-        Pending pending = new Pending(entry, world.now(), request);
+        Pending pending = new Pending(entry, world.now(), m);
         acknowledgements.undecided().add(pending);
         followers.replicate(this, entry);
         if (config.bug(PlantedBug.ACK_BEFORE_QUORUM)) {
@@ -363,25 +365,24 @@ final class Leader {
     }
 
     void onAppended(int member, long under, long through) {
-        if (under != epoch || !followers.adopted[member]) {
+        FollowerProgress follower = followers.of(member);
+        if (under != epoch || !follower.adopted()) {
             return;
         }
         self.rule(under == epoch, "counts-acknowledgements-of-its-epoch");
-        self.rule(followers.adopted[member], "counts-acknowledgements-of-followers");
+        self.rule(follower.adopted(), "counts-acknowledgements-of-followers");
         self.rule(self.layout().evidence.agrees(members[member], epoch, log, through), "followers-have-its-log");
-        followers.heard(member);
-        if (through > followers.acknowledged[member]) {
-            followers.acknowledged[member] = through;
+        if (follower.onAppended(through, world.now())) {
             advance();
         }
     }
 
-    /** Moves the durable mark to where a quorum stands, and what it decides with it. */
+    /** Advances the durable position to the quorum's, then settles acknowledgements and deferred requests. */
     private void advance() {
         if (!serving) {
             return;
         }
-        long through = followers.heldByQuorum(followers.acknowledged);
+        long through = followers.heldByQuorum(FollowerProgress::acknowledged);
         if (through <= durable) {
             return;
         }
@@ -410,11 +411,9 @@ final class Leader {
             world.sendAlongside(
                     self,
                     each,
-                    KeepAlive.of(
+                    new KeepAlive(
                             self, epoch, durable, now, ask, false, followers.hears(each, now - config.detect / 2)));
-            if (!followers.adopted[each.member] && now - followers.adoptSentAt[each.member] > ADOPT_AGAIN) {
-                adopt(each);
-            }
+            adoptAgainIfDue(followers.of(each.member));
         }
         self.tellStandbys(epoch, lease.held());
         followers.tryDetours();
@@ -425,49 +424,50 @@ final class Leader {
         keepAliveTimer.set(keepAliveEvery);
     }
 
+    private void adoptAgainIfDue(FollowerProgress follower) {
+        if (!follower.adopted() && world.now() - follower.adoptSentAt() > ADOPT_AGAIN) {
+            adopt(follower.replica);
+        }
+    }
+
     void onKeepAliveDone(KeepAliveDone m) {
         if (m.epoch != epoch) {
             return;
         }
-        int i = m.member;
-
+        FollowerProgress follower = followers.of(m.member);
         if (m.logEpoch != epoch) {
-            followers.adopted[i] = false;
-            followers.learning[i] = 0;
-            if (world.now() - followers.adoptSentAt[i] > ADOPT_AGAIN) {
-                adopt(members[i]);
-            }
+            follower.onOtherLog();
+            adoptAgainIfDue(follower);
             return;
         }
-        followers.answered(m);
-        followers.adopted[i] &= !m.learner;
-        if (followers.learning[i] > 0 && followers.confirmedWithout(i)) {
-            adopt(members[i]);
+        followers.onKeepAliveDone(m);
+        if (follower.recoveringLoss() > 0 && followers.confirmedWithout(follower)) {
+            adopt(follower.replica);
         }
-        if (followers.adopted[i] && m.last + 1 < log.first()) {
-            followers.adopted[i] = false;
-            adopt(members[i]);
+        if (follower.adopted() && m.last + 1 < log.first()) {
+            follower.requireAdoption();
+            adopt(follower.replica);
             return;
         }
-        if (m.granted >= 0 && followers.adopted[i]) {
+        if (m.granted >= 0 && follower.adopted()) {
             self.rule(!m.lowered || handingOver.underWay(), "grants-fall-only-in-a-hand-over");
-            followers.granted[i] = m.lowered ? m.granted : Math.max(followers.granted[i], m.granted);
+            follower.onLeaseGranted(m.granted, m.lowered);
             advanceLease();
         }
-        if (followers.adopted[i] && m.last == followers.lastSeen[i]) {
-            repair(m);
+        boolean unchanged = follower.onLogEndReported(m.last);
+        if (unchanged && follower.adopted()) {
+            repair(follower, m);
         }
-        followers.lastSeen[i] = m.last;
     }
 
-    /** A replica's log has not grown since its last answer: an append may have been lost, or the acknowledgement of the last. */
-    private void repair(KeepAliveDone m) {
+    /** Resends entries to a replica whose log has not grown. An append or its acknowledgement may have been lost. */
+    private void repair(FollowerProgress follower, KeepAliveDone m) {
         if (m.last < log.last() && acknowledgements.appendedBefore(m.last + 1, m.sentAt)) {
-            followers.resend(this, members[m.member], m.last);
-        } else if (followers.acknowledged[m.member] < m.last
+            followers.resend(this, follower.replica, m.last);
+        } else if (follower.acknowledged() < m.last
                 && durable < m.last
                 && acknowledgements.appendedBefore(m.last, m.sentAt - config.electionMin)) {
-            followers.resend(this, members[m.member], m.last - 1);
+            followers.resend(this, follower.replica, m.last - 1);
         }
     }
 
@@ -497,17 +497,17 @@ final class Leader {
     // ---- hand-over
 
     /**
-     * Gives the shard to a standby: first the grants are lowered to what was promised, then it may stand. Not while it stands for another
-     * epoch itself; it is asked again.
+     * Transfers leadership to a standby that is up to date. The leases are first lowered to the highest timestamp used. The request is
+     * ignored during an election, and the caller repeats it.
      */
     void handOver(Adjudicator target) {
-        int at = target.journal.member;
+        FollowerProgress follower = followers.of(target.journal.member);
         boolean able = deciding()
                 && !self.election.underWay()
-                && followers.adopted[at]
-                && followers.learning[at] == 0
-                && self.counts(at);
-        if (able && followers.acknowledged[at] >= durable) {
+                && follower.adopted()
+                && follower.recoveringLoss() == 0
+                && self.counts(target.journal.member);
+        if (able && follower.acknowledged() >= durable) {
             handingOver.begin(target, spokenFor());
         }
     }

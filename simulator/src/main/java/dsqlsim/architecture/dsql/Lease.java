@@ -1,9 +1,8 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.kernel.Randomness;
-import java.util.Arrays;
 
-/** Up to when a leader may promise: what it asked its replicas for, and what a quorum of them granted. */
+/** A leader's lease: the latest timestamp that it may close or commit. A quorum of its replicas must have granted it. */
 final class Lease {
     private final Adjudicator self;
     private final Config config;
@@ -20,12 +19,12 @@ final class Lease {
         this.followers = followers;
     }
 
-    /** What a quorum has granted. */
+    /** End of the lease that a quorum has granted. */
     long held() {
         return held;
     }
 
-    /** What may have been granted by some. */
+    /** The latest lease end requested. Any replica may have granted it. */
     long asked() {
         return asked;
     }
@@ -33,14 +32,13 @@ final class Lease {
     /** The journal was founded with a lease; its first renewal comes at any moment of the interval. */
     void foundedWith(long first, long epoch) {
         held = first;
-        Arrays.fill(followers.granted, first);
         asked = first;
         askedAt = self.world().now() - Randomness.below(self.drawBits(14, epoch), Math.max(1, config.leaseRenewal));
     }
 
     /**
-     * What to ask for with the next keep-alive: 0 if it is not time yet. Slow ways to the replicas take their time from each lease, so it is
-     * longer by that.
+     * Returns the lease end to request with the next keep-alive, or 0 if no renewal is due. Slow links use up part of each lease, so
+     * the request is extended by their delay.
      */
     long ask(boolean serving, ClockLead lead) {
         long now = self.world().now();
@@ -60,12 +58,12 @@ final class Lease {
         return a > 0 && b > Long.MAX_VALUE - a ? Long.MAX_VALUE : a + b;
     }
 
-    /** What a quorum of the replicas grants now. */
+    /** End of the lease that a quorum grants now. */
     long granted() {
-        return Math.min(asked, followers.heldByQuorum(followers.granted));
+        return Math.min(asked, followers.heldByQuorum(FollowerProgress::leaseEnd));
     }
 
-    /** Takes up what is granted; answers whether that is more. A renewal is a sample of the way to a quorum and back. */
+    /** Extends the lease to what a quorum grants, and returns true if it grew. A renewal also samples the round trip to a quorum. */
     boolean advance(ClockLead lead) {
         long granted = granted();
         if (granted <= held) {
@@ -78,8 +76,8 @@ final class Lease {
             sampledAt = askedAt;
             lead.sample(self.world().now() - askedAt);
         } else if (self.clock.usable() && held < self.clock.earliest()) {
-            // It came when it was over: so slow is the way.
-            lead.sample(self.world().now() - followers.heldByQuorum(followers.answeredTo));
+            // The lease expired before it arrived, so the round trip is at least this long.
+            lead.sample(self.world().now() - followers.heldByQuorum(FollowerProgress::answeredKeepAliveAt));
         }
         return true;
     }

@@ -114,7 +114,7 @@ final class Promising {
             long index = config.continuousPromises() ? promises++ : world.now() / config.promiseInterval;
             for (Journal each : self.members()) {
                 if (followers.reaches(each)) {
-                    Promise promise = Promise.of(
+                    Promise promise = new Promise(
                             self, leader.epoch(), leader.durable(), leader.log().last(), floor, index);
                     world.sendTogether(self, each, promise, self.layout().path(self, each.region, each.zone));
                 }

@@ -26,7 +26,7 @@ final class ReservationTime {
         long timeout = config.promiseTimeout;
         if (config.autoPromiseTimeout) {
             long oneWay = m.coordinatorLeader == null || m.coordinatorLeader == self
-                    ? farthest(m.shards)
+                    ? farthest(m.request.shards())
                     : self.world().nominalDelay(self, m.coordinatorLeader);
             timeout = (AT_LEAST + 4 * oneWay) << Math.min(m.tryNumber - 1, DOUBLED_AT_MOST);
         }

@@ -4,6 +4,7 @@ import dsqlsim.architecture.ClientMessages.ServerEnd;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
+import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.architecture.dsql.SessionMessages.Broken;
 import dsqlsim.architecture.dsql.SessionMessages.ReadClockWait;
 import dsqlsim.architecture.dsql.SessionMessages.ReadDone;
@@ -138,7 +139,7 @@ final class Session implements ServerEnd {
         if (config.continuousPromises()) {
             layout.known.promiseReaching(start);
         }
-        reply(Reply.of(this, attempt, Reply.BEGAN, -1), host.worksFor(host.serviceTime(attempt.id, 0)));
+        reply(Reply.began(this), host.worksFor(host.serviceTime(attempt.id, 0)));
     }
 
     private void reset() {
@@ -177,8 +178,9 @@ final class Session implements ServerEnd {
     /** A question was on its way to the old host, or the answer had not left it: the proxy, which passed the one on, says that there is no other. */
     private void answerForTheLost(Attempt asks) {
         boolean hasEffect = !asks.plan.readOnly() || asks.plan.forUpdate > 0;
-        Reply reply = Reply.of(this, asks, asks.commitSentAt >= 0 && hasEffect ? Reply.UNKNOWN : Reply.REJECTED, -1);
-        reply.outcome = Outcome.FAILED_UNAVAILABLE;
+        Reply reply = asks.commitSentAt >= 0 && hasEffect
+                ? Reply.unknown(this, asks)
+                : Reply.rejected(this, asks, Outcome.FAILED_UNAVAILABLE);
         host.rule(reply.leavesOpen() || !commit.wasBegunFor(asks), "fails-nothing-that-may-commit");
         reply(reply, REFUSED_AFTER);
     }
@@ -266,7 +268,7 @@ final class Session implements ServerEnd {
         asked[index] = zone;
         askedIn[index] = round;
         StorageReplica replica = layout.storage[partition][host.region][zone];
-        world.send(host, replica, StorageReplica.Read.of(this, serial, attempt.id, index, row, start, round));
+        world.send(host, replica, new StorageReplica.Read(this, serial, attempt.id, index, row, start, round));
     }
 
     void onReadTimeout() {
@@ -349,7 +351,7 @@ final class Session implements ServerEnd {
         }
         host.rule(newestRead < world.now() || misled || host.clock.error() > 0, "shows-nothing-that-is-to-come");
         reply(
-                Reply.of(this, attempt, Reply.ANSWERED, statement),
+                Reply.answered(this, statement),
                 host.worksFor(host.serviceTime(attempt.id, statement + 1) + writeTime()));
     }
 
@@ -365,7 +367,7 @@ final class Session implements ServerEnd {
         }
         serial++;
         if (plan.readOnly() && plan.forUpdate == 0) {
-            Reply done = Reply.of(this, attempt, Reply.COMMITTED, -1);
+            Reply done = Reply.committedReadOnly(this);
             long work = host.worksFor(host.serviceTime(attempt.id, 1 << 16));
             end();
             reply(done, work);
@@ -393,25 +395,21 @@ final class Session implements ServerEnd {
         }
     }
 
-    void committed(CommitVerdict m) {
-        Reply reply = Reply.of(this, attempt, Reply.COMMITTED, -1);
-        reply.commit = m.commit;
-        reply.journal = m.shard;
-        reply.sequence = m.sequence;
+    void committed(int shard, Committed entry) {
+        Reply reply = Reply.committed(this, shard, entry);
         end();
         reply(reply, 0);
     }
 
     void reject(Outcome outcome) {
         host.rule(!commit.running(), "fails-nothing-that-may-commit");
-        Reply reply = Reply.of(this, attempt, Reply.REJECTED, -1);
-        reply.outcome = outcome;
+        Reply reply = Reply.rejected(this, attempt, outcome);
         end();
         reply(reply, REFUSED_AFTER);
     }
 
     void unknown() {
-        Reply reply = Reply.of(this, attempt, Reply.UNKNOWN, -1);
+        Reply reply = Reply.unknown(this, attempt);
         end();
         reply(reply, 0);
     }

@@ -4,23 +4,23 @@ import dsqlsim.architecture.ClientMessages.Answer;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientMessages.Question;
 import dsqlsim.architecture.ClientSites.ClientSite;
+import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Version;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
 
-/** Messages between a client, its query processor and storage, in the order of a transaction, and the alarms of a session. */
+/** Messages between a client, its query processor and storage, in the order of a transaction, and the timers of a session. */
 final class SessionMessages {
     private SessionMessages() {}
 
-    /** A client asks something of its query processor. */
+    /** A client's request to its query processor. */
     static final class Ask extends Question<QueryProcessor, Session> {
-        static Ask of(Session session, Attempt attempt, ClientRequest what, int statement) {
-            Ask message = session.host.world().message(Kinds.STATEMENT, Ask::new);
-            message.set(session, attempt, what, statement);
-            return message;
+        Ask(Session session, Attempt attempt, ClientRequest what, int statement) {
+            super(session, attempt, what, statement);
         }
 
         @Override
@@ -44,13 +44,42 @@ final class SessionMessages {
         }
     }
 
-    /** A query processor answers its client. */
+    /** A query processor's reply to its client. Only the factory methods set its inherited fields. */
     static final class Reply extends Answer<ClientSite, Session> {
-        static Reply of(Session session, Attempt attempt, int what, int statement) {
-            Reply message = session.host.world().message(Kinds.STATEMENT_DONE, Reply::new);
-            message.set(session, attempt, what, statement);
-            message.start = session.start();
-            return message;
+        private Reply(Session session, Attempt attempt, int what, int statement) {
+            super(session, attempt, what, statement);
+            start = session.start();
+        }
+
+        static Reply began(Session session) {
+            return new Reply(session, session.attempt(), BEGAN, -1);
+        }
+
+        static Reply answered(Session session, int statement) {
+            return new Reply(session, session.attempt(), ANSWERED, statement);
+        }
+
+        /** Acknowledges a transaction that needed no journal entry. */
+        static Reply committedReadOnly(Session session) {
+            return new Reply(session, session.attempt(), COMMITTED, -1);
+        }
+
+        static Reply committed(Session session, int shard, Committed entry) {
+            Reply reply = new Reply(session, session.attempt(), COMMITTED, -1);
+            reply.commit = entry.commit();
+            reply.journal = shard;
+            reply.sequence = entry.sequence();
+            return reply;
+        }
+
+        static Reply rejected(Session session, Attempt attempt, Outcome why) {
+            Reply reply = new Reply(session, attempt, REJECTED, -1);
+            reply.outcome = why;
+            return reply;
+        }
+
+        static Reply unknown(Session session, Attempt attempt) {
+            return new Reply(session, attempt, UNKNOWN, -1);
         }
 
         boolean leavesOpen() {
@@ -63,29 +92,26 @@ final class SessionMessages {
         }
     }
 
-    /** Storage answers a read: a version (null: the row's first state), or ask elsewhere, or too old. */
+    /** Storage's reply to a read: a version (null for the row's initial state), a redirect, or a snapshot that is too old. */
     static final class ReadDone extends Message<QueryProcessor> {
-        private Session session;
-        long serial;
-        private long attempt;
-        int index;
-        int round;
-        Version version;
-        boolean elsewhere;
-        boolean tooOld;
+        private final Session session;
+        final long serial;
+        private final long attempt;
+        final int index;
+        final int round;
+        final Version version;
+        final boolean elsewhere;
+        final boolean tooOld;
 
-        static ReadDone of(
-                StorageReplica.Read read, StorageReplica by, Version version, boolean elsewhere, boolean tooOld) {
-            ReadDone message = by.world().message(Kinds.READ_DONE, ReadDone::new);
-            message.session = read.session;
-            message.serial = read.serial;
-            message.attempt = read.attempt;
-            message.index = read.index;
-            message.round = read.round;
-            message.version = version;
-            message.elsewhere = elsewhere;
-            message.tooOld = tooOld;
-            return message;
+        ReadDone(StorageReplica.Read read, Version version, boolean elsewhere, boolean tooOld) {
+            this.session = read.session;
+            this.serial = read.serial;
+            this.attempt = read.attempt;
+            this.index = read.index;
+            this.round = read.round;
+            this.version = version;
+            this.elsewhere = elsewhere;
+            this.tooOld = tooOld;
         }
 
         @Override

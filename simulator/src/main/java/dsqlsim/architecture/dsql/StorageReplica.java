@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.Crossbar.Subscriber;
+import dsqlsim.architecture.dsql.ParkedReads.ParkedRead;
 import dsqlsim.architecture.dsql.SessionMessages.ReadDone;
 import dsqlsim.architecture.dsql.StreamMessages.Resync;
 import dsqlsim.event.EventTypes;
@@ -14,7 +15,6 @@ import dsqlsim.world.Subject;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.Arrays;
-import java.util.PriorityQueue;
 
 /**
  * One replica of a storage partition: applies the merged stream and answers reads as of a start timestamp, once it is complete up to
@@ -36,9 +36,8 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     private long since;
     private long servesFrom;
     private Crossbar feed;
-    private final PriorityQueue<Read> parked = new PriorityQueue<>(
-            (a, b) -> a.start != b.start ? Long.compare(a.start, b.start) : Long.compare(a.order, b.order));
-    private long arrivals;
+    private final ParkedReads parked = new ParkedReads();
+
     private final Timer resyncTimer = new Timer(this, Kinds.TIMER, this::resync);
     private final Timer rebuildTimer = new Timer(this, Kinds.TIMER, this::load);
     private final Timer caughtUpTimer = new Timer(this, Kinds.TIMER, this::serve);
@@ -103,7 +102,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     @Override
     public void onRelease(Crossbar crossbar, long after, long upTo, Entry[] entries) {
         feed = crossbar;
-        rule(!serving || parked.isEmpty() || parked.peek().start > watermark, "answers-as-soon-as-it-can");
+        rule(!serving || !parked.anyReady(watermark), "answers-as-soon-as-it-can");
         if (rows == null || leftBehind()) {
             return;
         }
@@ -173,17 +172,15 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     // ---- reads
 
     void onRead(Read m) {
-        m.arrivedAt = world.now();
+        long now = world.now();
         if (!serving || leftBehind()) {
-            answer(m, null, true);
+            answer(m, now, null, true);
         } else if (tooOld(m)) {
-            answer(m, null, false);
+            answer(m, now, null, false);
         } else if (m.start <= watermark || config.bug(PlantedBug.SERVE_BELOW_WATERMARK)) {
-            answer(m, read(m), false);
+            answer(m, now, read(m), false);
         } else {
-            m.order = arrivals++;
-            m.retain();
-            parked.add(m);
+            parked.add(m, now);
         }
     }
 
@@ -200,20 +197,20 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     }
 
     private void wake() {
-        while (!parked.isEmpty() && parked.peek().start <= watermark) {
-            Read m = parked.poll();
-            answer(m, read(m), false);
+        while (parked.anyReady(watermark)) {
+            ParkedRead next = parked.removeFirst();
+            answer(next.read, next.arrivedAt, read(next.read), false);
         }
     }
 
-    private void answer(Read m, Version version, boolean elsewhere) {
+    private void answer(Read m, long arrivedAt, Version version, boolean elsewhere) {
         if (config.eviction && !membership.counts(m.session.host.region) && !config.bug(PlantedBug.TWO_WRITERS)) {
             return; // A region that was voted out reads nothing, even if its query processors have not heard of that
             // yet.
         }
         long now = world.now();
         if (!elsewhere) {
-            world.observer().readWaited(region, now - m.arrivedAt, now);
+            world.observer().readWaited(region, now - arrivedAt, now);
         }
         rule(membership.counts(m.session.host.region) || !config.eviction, "answers-members");
         boolean tooOld = !elsewhere && tooOld(m);
@@ -226,7 +223,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
                 "keeps-versions-for-the-retention");
         long service = config.readTime.sample(m.identity());
         long departure = elsewhere || service == 0 ? now : doneAt(station, service);
-        send(m.session.host, ReadDone.of(m, this, version, elsewhere, tooOld), departure);
+        send(m.session.host, new ReadDone(m, version, elsewhere, tooOld), departure);
     }
 
     // ---- loss and replacement
@@ -324,28 +321,24 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
 
     /** One row as of a start timestamp. */
     static final class Read extends Message<StorageReplica> {
-        Session session;
-        /** Which use of the session this is; answers to earlier ones are for nobody. */
-        long serial;
+        final Session session;
+        /** The session's serial number. The session ignores replies with an older one. */
+        final long serial;
 
-        long attempt;
-        int index;
-        int row;
-        long start;
-        int round;
-        private long arrivedAt;
-        private long order;
+        final long attempt;
+        final int index;
+        final int row;
+        final long start;
+        final int round;
 
-        static Read of(Session session, long serial, long attempt, int index, int row, long start, int round) {
-            Read message = session.host.world().message(Kinds.READ, Read::new);
-            message.session = session;
-            message.serial = serial;
-            message.attempt = attempt;
-            message.index = index;
-            message.row = row;
-            message.start = start;
-            message.round = round;
-            return message;
+        Read(Session session, long serial, long attempt, int index, int row, long start, int round) {
+            this.session = session;
+            this.serial = serial;
+            this.attempt = attempt;
+            this.index = index;
+            this.row = row;
+            this.start = start;
+            this.round = round;
         }
 
         @Override

@@ -9,32 +9,30 @@ import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
 
 /**
- * Messages of the merged stream: journals report to crossbars, which release to storage and adjudicators. Each says what its sender knows of the
- * membership, so that nobody has what was committed after its region was voted out and does not know that it was.
+ * Messages of the merged stream: journals report to crossbars, which release to storage and adjudicators. Each message carries its sender's
+ * membership. A node therefore learns of its region's eviction no later than it receives a commit made after the eviction.
  */
 final class StreamMessages {
     private StreamMessages() {}
 
-    /** The entries that a replica has on disk, for one crossbar or for all of a region. */
+    /** Reports a replica's persisted entries to one crossbar, or to all crossbars of a region. */
     static final class Report extends Message<Crossbar> {
-        Journal journal;
-        long epoch;
-        long last;
-        Entry entry;
-        Entry[] more;
-        Membership membership;
-        private Crossbar[] group;
+        final Journal journal;
+        final long epoch;
+        final long last;
+        final Entry entry;
+        final Entry[] more;
+        final Membership membership;
+        private final Crossbar[] group;
 
-        static Report of(Journal journal, long epoch, long last, Entry entry, Entry[] more, Crossbar[] group) {
-            Report message = journal.world().message(Kinds.REPORT, Report::new);
-            message.journal = journal;
-            message.epoch = epoch;
-            message.last = last;
-            message.entry = entry;
-            message.more = more;
-            message.membership = journal.membership();
-            message.group = group;
-            return message;
+        Report(Journal journal, long epoch, long last, Entry entry, Entry[] more, Crossbar[] group) {
+            this.journal = journal;
+            this.epoch = epoch;
+            this.last = last;
+            this.entry = entry;
+            this.more = more;
+            this.membership = journal.membership();
+            this.group = group;
         }
 
         @Override
@@ -72,30 +70,28 @@ final class StreamMessages {
         }
     }
 
-    /** A leader's promise, passed on by a replica that says how far its own log is on disk: a report that got lost is made good. */
+    /** A leader's closed timestamp, forwarded by a replica. It repeats the replica's log position, which repairs a lost report. */
     static final class PromiseReport extends Message<Crossbar> {
-        Adjudicator leader;
-        long epoch;
-        long afterSequence;
-        long floor;
-        private long index;
-        Journal journal;
-        long through;
-        Membership membership;
-        private Crossbar[] group;
+        final Adjudicator leader;
+        final long epoch;
+        final long afterSequence;
+        final long floor;
+        private final long index;
+        final Journal journal;
+        final long through;
+        final Membership membership;
+        private final Crossbar[] group;
 
-        static PromiseReport of(Promise promise, Journal journal, long through, Crossbar[] group) {
-            PromiseReport message = journal.world().message(Kinds.PROMISE_REPORT, PromiseReport::new);
-            message.leader = promise.leader;
-            message.epoch = promise.epoch;
-            message.afterSequence = promise.afterSequence;
-            message.floor = promise.floor;
-            message.index = promise.index;
-            message.journal = journal;
-            message.through = through;
-            message.membership = journal.membership();
-            message.group = group;
-            return message;
+        PromiseReport(Promise promise, Journal journal, long through, Crossbar[] group) {
+            this.leader = promise.leader;
+            this.epoch = promise.epoch;
+            this.afterSequence = promise.afterSequence;
+            this.floor = promise.floor;
+            this.index = promise.index;
+            this.journal = journal;
+            this.through = through;
+            this.membership = journal.membership();
+            this.group = group;
         }
 
         @Override
@@ -213,24 +209,19 @@ final class StreamMessages {
     /** Part of the merged stream on its way to the zone's subscribers. */
     static final class Release extends Event {
         private final Crossbar crossbar;
-        private int incarnation;
-        Membership membership;
-        long after;
-        long upTo;
-        Entry[] entries;
+        private final int incarnation;
+        final Membership membership;
+        final long after;
+        final long upTo;
+        final Entry[] entries;
 
-        Release(Crossbar crossbar) {
+        Release(Crossbar crossbar, long after, long upTo, Entry[] entries) {
             this.crossbar = crossbar;
-        }
-
-        static Release of(Crossbar crossbar, long after, long upTo, Entry[] entries) {
-            Release release = crossbar.releases.take();
-            release.incarnation = crossbar.incarnation();
-            release.membership = crossbar.membership();
-            release.after = after;
-            release.upTo = upTo;
-            release.entries = entries;
-            return release;
+            this.incarnation = crossbar.incarnation();
+            this.membership = crossbar.membership();
+            this.after = after;
+            this.upTo = upTo;
+            this.entries = entries;
         }
 
         @Override
@@ -238,7 +229,6 @@ final class StreamMessages {
             if (crossbar.incarnation() == incarnation) {
                 crossbar.arrive(this);
             }
-            crossbar.releases.giveBack(this);
         }
 
         @Override

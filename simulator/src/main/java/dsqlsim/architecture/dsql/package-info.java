@@ -1,2 +1,69 @@
-/** Aurora DSQL's commit path: query processors, adjudicators, journals, crossbar, storage, and the membership of regions. */
+/**
+ * Aurora DSQL's commit architecture, modelled message by message. Only {@link dsqlsim.architecture.dsql.Dsql} is public.
+ *
+ * <p>A commit travels from a session to the adjudicators, into a journal, through the crossbars and into storage. The components share
+ * one package because messages call their receivers directly. Messages are immutable, and each {@code ...Messages} file lists them in
+ * the order in which they are sent.
+ *
+ * <h2>Session: runs transactions</h2>
+ *
+ * <ul>
+ *   <li>{@code SessionRouter} assigns a connection to a {@code QueryProcessor}, which hosts one {@code Session} per connection.
+ *   <li>{@code Commit} sends a {@code CommitRequest} until it receives a final {@code CommitOutcome}.
+ *   <li>Messages: {@code SessionMessages}, {@code CommitMessages}.
+ * </ul>
+ *
+ * <h2>Adjudicator: decides commits for one shard</h2>
+ *
+ * <ul>
+ *   <li>{@code Adjudicator} is the node, {@code Leadership} its state machine and {@code Election} its candidacy.
+ *   <li>{@code Leader} is one term. It uses {@code Followers} and {@code FollowerProgress} for replication, {@code Lease},
+ *       {@code Promising} and {@code ClockLead} for closed timestamps, {@code Acknowledgements} for commit wait, and
+ *       {@code HandingOver} for leadership transfer.
+ *   <li>{@code Certifier} decides each request with {@code ConflictCheck}, {@code ConflictTable} and {@code GivenVerdicts}.
+ *   <li>{@code Coordination}, {@code Reservations}, {@code Reservation} and {@code ReservationTime} commit across shards.
+ *   <li>Messages: {@code CommitMessages}, {@code ElectionMessages}.
+ * </ul>
+ *
+ * <h2>Journal: makes commits durable</h2>
+ *
+ * <ul>
+ *   <li>{@code Journal} is one replica. It persists a {@code Log}, grants epochs and leases, and tracks disk losses in
+ *       {@code LossCounts}. {@code JournalReports} informs the crossbars.
+ *   <li>{@code Entry}, {@code EntryPage} and {@code EntryQueue} store entries compactly.
+ *   <li>Messages: {@code JournalMessages}.
+ * </ul>
+ *
+ * <h2>Crossbar: merges the journals into one stream</h2>
+ *
+ * <ul>
+ *   <li>{@code Crossbar} merges one {@code JournalFeed} per shard by timestamp, for storage and adjudicators.
+ *   <li>Messages: {@code StreamMessages}.
+ * </ul>
+ *
+ * <h2>Storage: serves snapshot reads</h2>
+ *
+ * <ul>
+ *   <li>{@code StorageReplica} applies the stream, and holds {@code ParkedReads} until it is complete up to their start.
+ *   <li>{@code PartitionHistory} and {@code StoredRows} hold versions. {@code Archive} is the snapshot for replacements.
+ * </ul>
+ *
+ * <h2>Membership: evicts and readmits regions</h2>
+ *
+ * <ul>
+ *   <li>{@code ControlPlane} detects failures and runs each {@code MembershipVote}. {@code Readmission} brings a region back, and
+ *       {@code HandingBack} returns leadership to it.
+ *   <li>Messages: {@code MembershipMessages}.
+ * </ul>
+ *
+ * <h2>Shared</h2>
+ *
+ * <ul>
+ *   <li>Set-up: {@code Dsql}, {@code DsqlBuilder}, {@code DsqlDeployment}, {@code Config}, {@code Layout}, {@code DsqlNode},
+ *       {@code Kinds}.
+ *   <li>{@code LocalKnowledge} lists everything that a node may know without a message.
+ *   <li>Invariants that need a global view: {@code Evidence}, {@code QuorumRules}. The protocol never decides by them.
+ *   <li>Diagnostics: {@code Standstill}, {@code HeldAttempt}, {@code PlaceBeliefs}.
+ * </ul>
+ */
 package dsqlsim.architecture.dsql;

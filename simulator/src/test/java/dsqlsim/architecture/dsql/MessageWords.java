@@ -4,9 +4,7 @@ import dsqlsim.architecture.dsql.MembershipMessages.Membership;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
@@ -52,17 +50,7 @@ final class MessageWords {
             "heard");
 
     private static final Set<String> LEFT_OUT = Set.of(
-            "to",
-            "index",
-            "identity",
-            "incarnation",
-            "serial",
-            "attempt",
-            "round",
-            "validUntil",
-            "membershipEpoch",
-            "arrivedAt",
-            "order");
+            "to", "index", "identity", "incarnation", "serial", "attempt", "round", "validUntil", "membershipEpoch");
 
     /** Numbers that say something when they are zero. */
     private static final Set<String> PLACES = Set.of("member", "shard", "coordinator");
@@ -82,16 +70,28 @@ final class MessageWords {
     String of(Message<?> message) {
         StringJoiner words = new StringJoiner(" ");
         words.add(message.getClass().getSimpleName());
-        for (Field field : message.getClass().getDeclaredFields()) {
+        addFields(words, message, message);
+        return words.toString();
+    }
+
+    /** Adds the fields of a message or of a record inside it. A record without fields is written as a flag. */
+    private static void addFields(StringJoiner words, Object owner, Message<?> message) {
+        Field[] fields = owner.getClass().getDeclaredFields();
+        if (fields.length == 0 && owner instanceof CommitOutcome) {
+            words.add(owner.getClass().getSimpleName().toLowerCase(Locale.ROOT) + "=true");
+        }
+        for (Field field : fields) {
             if (Modifier.isStatic(field.getModifiers()) || LEFT_OUT.contains(field.getName())) {
                 continue;
             }
-            String value = value(field.getName(), read(field, message), message);
-            if (value != null) {
+            Object content = read(field, owner);
+            String value = value(field.getName(), content, message);
+            if (content instanceof CommitRequest || content instanceof CommitOutcome) {
+                addFields(words, content, message);
+            } else if (value != null) {
                 words.add(field.getName() + "=" + value);
             }
         }
-        return words.toString();
     }
 
     private static Object read(Field field, Object of) {
@@ -157,23 +157,14 @@ final class MessageWords {
         for (Class<?> holder : MESSAGES) {
             for (Class<?> type : holder.getDeclaredClasses()) {
                 if (type.getSimpleName().equals(name)) {
-                    return (Message<N>) make(maker(type), sender, given);
+                    return (Message<N>) make(type.getDeclaredConstructors()[0], sender, given);
                 }
             }
         }
         throw new IllegalArgumentException("no message " + name);
     }
 
-    private static Executable maker(Class<?> type) {
-        for (Method each : type.getDeclaredMethods()) {
-            if (each.getName().equals("of")) {
-                return each;
-            }
-        }
-        return type.getDeclaredConstructors()[0];
-    }
-
-    private Object make(Executable maker, Node sender, Map<String, String> given) {
+    private Object make(Constructor<?> maker, Node sender, Map<String, String> given) {
         List<Object> values = new ArrayList<>();
         for (Parameter each : maker.getParameters()) {
             String text = given.remove(each.getName());
@@ -185,9 +176,7 @@ final class MessageWords {
         }
         try {
             maker.setAccessible(true);
-            return maker instanceof Method of
-                    ? of.invoke(null, values.toArray())
-                    : ((Constructor<?>) maker).newInstance(values.toArray());
+            return maker.newInstance(values.toArray());
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }

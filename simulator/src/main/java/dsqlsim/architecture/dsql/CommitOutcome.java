@@ -1,0 +1,49 @@
+package dsqlsim.architecture.dsql;
+
+import dsqlsim.txn.Outcome;
+
+/** An adjudicator's answer to one try of a commit. */
+sealed interface CommitOutcome {
+    /** Describes the outcome in a trace. */
+    String description();
+
+    /** The transaction is durable with a commit timestamp, at a sequence number of the coordinator's journal. */
+    record Committed(long commit, long sequence) implements CommitOutcome {
+        @Override
+        public String description() {
+            return "says: committed";
+        }
+    }
+
+    /** The transaction is aborted and will never commit. */
+    record Aborted(Outcome refusal) implements CommitOutcome {
+        @Override
+        public String description() {
+            return "refuses: " + refusal.label();
+        }
+    }
+
+    /** A previous leader may have committed the transaction, and this leader's log no longer reaches back that far. */
+    record InDoubt() implements CommitOutcome {
+        @Override
+        public String description() {
+            return "can no longer tell the outcome";
+        }
+    }
+
+    /** This try ended without effect. The query processor may start another. */
+    record Abandoned() implements CommitOutcome {
+        @Override
+        public String description() {
+            return "abandons this try; another may follow";
+        }
+    }
+
+    /** The request went to the wrong adjudicator or epoch. {@code leader} is the known leader, or null if none is known. */
+    record Redirected(Adjudicator leader) implements CommitOutcome {
+        @Override
+        public String description() {
+            return "does not lead, and says who may";
+        }
+    }
+}
