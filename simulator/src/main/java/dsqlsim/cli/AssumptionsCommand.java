@@ -14,6 +14,7 @@ import dsqlsim.report.ImpactReport;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.yaml.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,38 +29,41 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "assumptions",
         mixinStandardHelpOptions = true,
-        description = "Lists every constant of the model: its value, where it comes from, and how well it is known.",
+        description = "List the model parameters with their values, sources and confidence, or rank their"
+                + " effect on a scenario.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim assumptions",
-            "  dsqlsim assumptions adjudicator           those that begin so",
+            "  dsqlsim assumptions adjudicator            details, by id prefix",
             "  dsqlsim assumptions --json assumptions.json",
-            "  dsqlsim assumptions --impact region-loss  which matter for it?",
+            "  dsqlsim assumptions --impact region-loss   sensitivity analysis",
             "  dsqlsim assumptions membership --impact region-loss --metric availability",
+            "",
+            "Exit status: 0 success; 2 usage error or invalid scenario; 70 internal error.",
         })
 public final class AssumptionsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", defaultValue = "", description = "The beginning of an id.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ID",
+            defaultValue = "",
+            description = "Select the parameters whose id starts with this prefix.")
     private String prefix;
 
     @Option(
             names = "--impact",
             paramLabel = "SCENARIO",
-            description =
-                    "Runs a scenario with each of them at both ends of its plausible range, one at a time with the"
-                            + " same draws, and ranks their effect on RTO, RPO and abort rate.")
+            description = "Run SCENARIO with each parameter at both ends of its plausible range, one at a time with"
+                    + " the same random numbers. Rank the effects on RTO, RPO and abort rate.")
     private String impact;
 
-    @Option(names = "--metric", paramLabel = "M", description = "With --impact: ranks by this; may be given again.")
+    @Option(names = "--metric", paramLabel = "M", description = "With --impact: rank by this metric. Repeatable.")
     private List<String> metrics = List.of();
 
-    @Option(
-            names = "--repeat",
-            paramLabel = "N",
-            description = "With --impact: replications of each run; 1 if left out.")
+    @Option(names = "--repeat", paramLabel = "N", description = "With --impact: replications of each run. Default: 1.")
     private int repeat = 1;
 
     @Mixin
@@ -87,12 +91,16 @@ public final class AssumptionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
+        prefix = FlagValues.keyword(prefix);
+        options.require(
+                Ledger.ids().stream().anyMatch(each -> each.startsWith(prefix)),
+                "no model parameter starts with '" + prefix + "'" + Suggestion.of(prefix, Ledger.ids()));
         if (impact != null) {
             Scenario scenario = options.load(impact);
             tell(scenario, impact(scenario));
             return 0;
         }
-        options.require(!files.wantReport() && metrics.isEmpty(), "--html, --markdown and --metric belong to --impact");
+        options.require(!files.wantReport() && metrics.isEmpty(), "--html, --markdown and --metric require --impact");
         List<Assumption> chosen = Ledger.all().stream()
                 .filter(each -> each.id().startsWith(prefix))
                 .toList();
@@ -110,7 +118,7 @@ public final class AssumptionsCommand implements Callable<Integer> {
     }
 
     private Impact impact(Scenario scenario) throws InvalidScenario, UnwritableOutputException, InterruptedException {
-        options.require(repeat >= 1, "--repeat: expected a whole number from 1 on, not '" + repeat + "'");
+        options.require(repeat >= 1, "--repeat: expected a whole number of at least 1, not '" + repeat + "'");
         for (String each : metrics) {
             Metrics.problem(each).ifPresent(problem -> options.require(false, "--metric: " + problem));
         }
@@ -157,7 +165,7 @@ public final class AssumptionsCommand implements Callable<Integer> {
             rows.add(List.of("  plausible", each.low() + " to " + each.high()));
         }
         if (!each.words().isEmpty()) {
-            rows.add(List.of("  words", String.join(", ", each.words())));
+            rows.add(List.of("  choices", String.join(", ", each.words())));
         }
         if (!each.note().isEmpty()) {
             rows.add(List.of("  note", each.note()));

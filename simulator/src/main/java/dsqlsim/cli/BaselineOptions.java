@@ -1,6 +1,8 @@
 package dsqlsim.cli;
 
+import com.google.common.base.CharMatcher;
 import dsqlsim.compare.Regressions;
+import dsqlsim.compare.RunDiff;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.ResultJson;
@@ -8,14 +10,10 @@ import dsqlsim.report.ResultJson.UnreadableResultException;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.yaml.Problem;
-import java.io.IOException;
-import java.nio.file.Files;
+import dsqlsim.yaml.Quantity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -23,21 +21,20 @@ import picocli.CommandLine.Spec;
 
 /** The options that compare a run with a stored result. */
 final class BaselineOptions {
-    private static final Pattern SHARE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?) ?(%?)");
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
     @Option(
             names = "--baseline",
             paramLabel = "RESULT",
-            description = "A stored result of the same scenario: what became worse is told, and the exit status is 1.")
+            description = "Compare with a stored result of the same scenario. Regressions are listed and give exit"
+                    + " status 1.")
     private Path file;
 
     @Option(
             names = "--tolerance",
             paramLabel = "SHARE",
-            description = "How much worse is still no regression, of what it was: 10%% by default.")
+            description = "Relative change against the baseline that does not count as a regression. Default: 10%%.")
     private String tolerance = "10%";
 
     private RunResult baseline;
@@ -49,12 +46,10 @@ final class BaselineOptions {
             return;
         }
         if (scenarios.size() > 1) {
-            throw new ParameterException(spec.commandLine(), "a baseline is of one scenario, not of several");
+            throw new ParameterException(spec.commandLine(), "--baseline needs a single scenario");
         }
         try {
-            baseline = ResultJson.read(Files.readString(file));
-        } catch (IOException e) {
-            throw problem(Files.exists(file) ? "can't be read: " + e.getMessage() : "no such file");
+            baseline = ResultJson.read(InputFiles.data(file.toString()));
         } catch (UnreadableResultException e) {
             throw problem(e.getMessage());
         }
@@ -74,23 +69,33 @@ final class BaselineOptions {
         }
         Regressions regressions = Regressions.between(baseline, result, share());
         boolean same = baseline.run().fingerprint().equals(result.run().fingerprint());
-        String name = "none of " + regressions.compared() + " figures and verdicts is worse than in " + file
-                + " by more than " + Figures.share(share())
-                + (same ? "; the run is the same, event by event" : "");
-        return Optional.of(new Requirement(name, regressions.found()));
+        String name = "no regression of more than " + Figures.share(share()) + " against " + file + " ("
+                + regressions.compared() + " metrics and verdicts compared"
+                + (same ? "; the runs are identical)" : ")");
+        Optional<String> warning = RunDiff.modelWarning(file.toString(), baseline, "this run", result);
+        warning.ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each));
+        return Optional.of(
+                new Requirement(name + warning.map(each -> ". " + each).orElse(""), regressions.found()));
     }
 
-    /** More than 100 % is allowed: three times as long is 200 % worse. */
+    /** A percentage may exceed 100 %. Without the percent sign only a fraction below 1 is unambiguous. */
     private double share() {
-        Matcher matcher = SHARE.matcher(tolerance);
-        if (!matcher.matches()) {
+        String text = CharMatcher.whitespace().trimFrom(tolerance);
+        boolean percent = text.endsWith("%");
+        String digits = CharMatcher.whitespace().trimFrom(percent ? text.substring(0, text.length() - 1) : text);
+        double number = Quantity.number(digits).orElse(-1);
+        if (number < 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--tolerance: expected a share such as 10%, not '" + tolerance + "'");
+                    spec.commandLine(), "--tolerance: expected a share such as 10% or 2.5%, not '" + tolerance + "'");
         }
-        return Double.parseDouble(matcher.group(1)) / (matcher.group(2).isEmpty() ? 1 : 100);
+        if (!percent && number >= 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--tolerance: '" + tolerance + "' has no percent sign; write " + digits + "%");
+        }
+        return percent ? number / 100 : number;
     }
 
     private InvalidScenario problem(String what) {
-        return new InvalidScenario(List.of(new Problem(file.toString(), 0, 0, what)));
+        return InputFiles.problem(file.toString(), what);
     }
 }

@@ -4,7 +4,6 @@ import dsqlsim.cli.Output.JsonFile;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.yaml.Problem;
 import java.io.PrintWriter;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Reads scenarios and says everything that is wrong with them. Nothing is run.",
+        description = "Validate scenarios and report every error with its location. Does not simulate.",
         footer = {
             "",
             "Examples:",
@@ -30,7 +29,7 @@ import picocli.CommandLine.Spec;
             "  dsqlsim check scenarios/*.yaml --json problems.json",
             "  dsqlsim check region-loss --set adjudicator.lease=300ms",
             "",
-            "Exit status: 0 all are right, 2 something is wrong.",
+            "Exit status: 0 all scenarios are valid; 2 usage error or invalid scenario.",
         })
 public final class CheckCommand implements Callable<Integer> {
     @Spec
@@ -40,19 +39,19 @@ public final class CheckCommand implements Callable<Integer> {
             paramLabel = "FILE",
             arity = "1..*",
             completionCandidates = ScenarioNames.class,
-            description = "Files, or names of bundled scenarios.")
+            description = "Scenario files, bundled scenario names, or '-' for standard input.")
     private List<String> files;
 
     @Option(
             names = "--set",
             paramLabel = "path=value",
-            description = "Sets any value of the scenario, or a ledger entry.")
+            description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the problems to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the errors and warnings as JSON.")
     private Path json;
 
-    @Option(names = "--quiet", description = "Says nothing of files that are right.")
+    @Option(names = "--quiet", description = "Print nothing for valid scenarios.")
     private boolean quiet;
 
     private record CheckedFile(String file, String name, boolean ok, List<Problem> problems, List<String> warnings) {}
@@ -71,17 +70,16 @@ public final class CheckCommand implements Callable<Integer> {
 
     private CheckedFile check(String file) {
         try {
-            Scenario scenario = Library.load(file, overrides);
+            Scenario scenario = InputFiles.scenario(file, overrides);
             if (!quiet) {
                 Output out = new Output(spec);
-                out.line(file + ": ok");
+                out.line(Terminal.safe(file) + ": ok");
                 scenario.assumed().forEach(each -> out.line("  warning: " + each));
             }
             return new CheckedFile(file, scenario.name(), true, List.of(), scenario.assumed());
         } catch (InvalidScenario e) {
             PrintWriter err = spec.commandLine().getErr();
-            e.problems().forEach(problem -> err.print(problem + "\n"));
-            err.flush();
+            e.problems().forEach(problem -> Output.error(err, problem.toString()));
             return new CheckedFile(file, null, false, e.problems(), List.of());
         }
     }

@@ -8,17 +8,22 @@ import dsqlsim.report.ReportFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that write a comparison to files. */
 final class ComparisonFiles {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
     @Mixin
     private ReportFiles files;
 
     @Option(
             names = "--share",
             paramLabel = "DIR",
-            description = "Writes the answer as one picture and five lines of Markdown, for a chat or a review.")
+            description = "Write an image and a short Markdown summary to DIR, for pasting into a chat or review.")
     private Path share;
 
     /** Finds out before anything is run whether they can be written. */
@@ -26,6 +31,9 @@ final class ComparisonFiles {
         files.require();
         if (share != null && !Files.isDirectory(share)) {
             FileOutput.requireWritable(share);
+        } else if (share != null) {
+            ReportFormat.SHARED.forEach(
+                    each -> OutputGuard.requireReplaceable(spec, "--share", share.resolve(each.fileName())));
         }
     }
 
@@ -41,7 +49,7 @@ final class ComparisonFiles {
         for (ReportFormat format : ReportFormat.SHARED) {
             Path target = share.resolve(format.fileName());
             FileOutput.write(target, format.bytes(comparison));
-            out.line("wrote " + target);
+            out.wrote(target);
         }
     }
 }

@@ -10,12 +10,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,
-        description = "Prints a script with which bash or zsh completes commands, options and bundled scenarios.",
+        description = "Print a bash or zsh completion script for commands, options and bundled scenarios.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim completion > ~/.dsqlsim-completion     once; in ~/.bashrc:",
-            "  source ~/.dsqlsim-completion",
+            "  dsqlsim completion > ~/.dsqlsim-completion   run once",
+            "  source ~/.dsqlsim-completion                 add to ~/.bashrc",
+            "",
+            "Exit status: 0 success; 2 usage error.",
         })
 public final class CompletionCommand implements Callable<Integer> {
     @Spec

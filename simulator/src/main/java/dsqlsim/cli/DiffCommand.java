@@ -12,12 +12,10 @@ import dsqlsim.report.RunResult;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.yaml.Problem;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
+import java.io.File;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,18 +28,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "diff",
         mixinStandardHelpOptions = true,
-        description = "Says what distinguishes two runs, result files or scenarios: the first event that differs, every"
-                + " metric, and for two scenarios that are asked the same which transactions fared differently.",
+        description = "Compare two runs, given as result files or scenarios. Reports the first event that"
+                + " differs and every changed metric. For scenarios with the same workload, also reports"
+                + " the transactions whose outcome changed.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim diff yesterday.json today.json              two result files",
-            "  dsqlsim diff region-loss mine.yaml                  two scenarios, both run",
-            "  dsqlsim diff yesterday.json mine.yaml               has it become better?",
+            "  dsqlsim diff yesterday.json today.json   two result files",
+            "  dsqlsim diff region-loss mine.yaml       run both scenarios",
+            "  dsqlsim diff yesterday.json mine.yaml    a result and a scenario",
             "  dsqlsim diff region-isolation --without ohio-cut-off",
             "  dsqlsim diff hot-key mine.yaml --repeat 20 --json diff.json",
             "",
-            "Exit status: 0, also when they differ; 2 bad usage, file or scenario, 70 a mistake of" + " dsqlsim.",
+            "Exit status: 0 success, also when the runs differ; 2 usage error or invalid input; 70 internal"
+                    + " error.",
         })
 public final class DiffCommand implements Callable<Integer> {
     private static final int REPEAT_MAX = 100_000;
@@ -53,17 +53,20 @@ public final class DiffCommand implements Callable<Integer> {
             paramLabel = "A B",
             arity = "1..2",
             description =
-                    "Result files, scenario files, or names of bundled scenarios; with --without just one scenario.")
+                    "Result files, scenario files or bundled scenario names. With --without, a single" + " scenario.")
     private List<String> arguments;
 
     @Option(
             names = "--without",
             paramLabel = "FAULT",
             split = ",",
-            description = "Compares the scenario with itself less a fault, by its id; may be given again.")
+            description = "Compare the scenario with a control run that omits the fault with this id. Repeatable.")
     private List<String> without = List.of();
 
-    @Option(names = "--repeat", paramLabel = "N", description = "Replications of each scenario, paired by their seeds.")
+    @Option(
+            names = "--repeat",
+            paramLabel = "N",
+            description = "Replications of each scenario, paired by seed. Default: the scenario's 'repeat'.")
     private Integer repeat;
 
     @Mixin
@@ -71,6 +74,9 @@ public final class DiffCommand implements Callable<Integer> {
 
     @Mixin
     private ReportFiles files;
+
+    /** The text of each argument that is a file. A pipe can be read only once. */
+    private final Map<String, String> texts = new LinkedHashMap<>();
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
@@ -131,7 +137,8 @@ public final class DiffCommand implements Callable<Integer> {
     }
 
     private RunDiff.SeededScenario entry(String argument) throws InvalidScenario {
-        Scenario scenario = options.load(argument);
+        Scenario scenario =
+                texts.containsKey(argument) ? options.read(argument, text(argument)) : options.load(argument);
         return new RunDiff.SeededScenario(argument, scenario, options.seed(scenario));
     }
 
@@ -143,7 +150,7 @@ public final class DiffCommand implements Callable<Integer> {
             try {
                 return ResultJson.read(text(argument));
             } catch (UnreadableResultException e) {
-                throw new InvalidScenario(List.of(new Problem(argument, 0, 0, e.getMessage())));
+                throw InputFiles.problem(argument, e.getMessage());
             }
         }
         RunDiff.SeededScenario entry = entry(argument);
@@ -154,22 +161,20 @@ public final class DiffCommand implements Callable<Integer> {
                 .first();
     }
 
-    /** True if an argument is a file that says it is a result. */
-    private static boolean isResult(String argument) throws InvalidScenario {
-        try {
-            return Files.isRegularFile(Path.of(argument))
-                    && argument.endsWith(".json")
-                    && text(argument).contains("\"dsqlsim-result\"");
-        } catch (InvalidPathException e) {
-            return false; // No file has such a name.
+    /** True if an argument is a JSON file with the format marker of a result. */
+    private boolean isResult(String argument) throws InvalidScenario {
+        File file = new File(argument);
+        if (!argument.equals(InputFiles.STANDARD_STREAM) && (!file.exists() || file.isDirectory())) {
+            return false;
         }
+        String text = text(argument);
+        return text.stripLeading().startsWith("{") && text.contains("\"dsqlsim-result\"");
     }
 
-    private static String text(String file) throws InvalidScenario {
-        try {
-            return Files.readString(Path.of(file));
-        } catch (IOException e) {
-            throw new InvalidScenario(List.of(new Problem(file, 0, 0, "can't be read: " + e.getMessage())));
+    private String text(String argument) throws InvalidScenario {
+        if (!texts.containsKey(argument)) {
+            texts.put(argument, InputFiles.data(argument));
         }
+        return texts.get(argument);
     }
 }

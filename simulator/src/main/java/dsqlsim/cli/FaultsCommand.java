@@ -23,22 +23,24 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "faults",
         mixinStandardHelpOptions = true,
-        description = "Lists the kinds of faults; with a KIND, what it does to each part of each architecture.",
+        description = "List the fault kinds, or show the effect of one kind on each architecture.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim faults",
             "  dsqlsim faults partition",
-            "  dsqlsim faults --json faults.json"
+            "  dsqlsim faults --json faults.json",
+            "",
+            "Exit status: 0 success; 2 usage error.",
         })
 public final class FaultsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "KIND", description = "One of them, at length.")
+    @Parameters(arity = "0..1", paramLabel = "KIND", description = "Fault kind to describe in detail.")
     private String kind;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes all of it to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write all fault kinds as JSON.")
     private Path json;
 
     private record DocumentedFault(String kind, String summary, String example, Map<String, String> architectures) {}
@@ -57,7 +59,10 @@ public final class FaultsCommand implements Callable<Integer> {
                             .toList());
             return 0;
         }
-        print(all.stream().filter(each -> each.kind.equals(kind)).findFirst().orElseThrow(this::unknown));
+        print(all.stream()
+                .filter(each -> each.kind.equals(FlagValues.keyword(kind)))
+                .findFirst()
+                .orElseThrow(this::unknown));
         return 0;
     }
 
@@ -74,7 +79,7 @@ public final class FaultsCommand implements Callable<Integer> {
         out.line("");
         List<List<String>> rows = new ArrayList<>();
         fault.architectures.forEach(
-                (name, meaning) -> rows.add(List.of(name, meaning == null ? "means nothing here" : meaning)));
+                (name, meaning) -> rows.add(List.of(name, meaning == null ? "not applicable" : meaning)));
         out.table(rows);
     }
 

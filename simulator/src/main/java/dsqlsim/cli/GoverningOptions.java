@@ -2,7 +2,6 @@ package dsqlsim.cli;
 
 import dsqlsim.fault.Fault;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Problem;
@@ -22,23 +21,23 @@ class GoverningOptions {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Governs every draw; else the scenario's seed counts, else 1.")
+            description = "Seed for all randomness. Default: the scenario's seed, or 1.")
     private Long seed;
 
     @Option(
             names = "--set",
             paramLabel = "path=value",
-            description = "Sets any value of the scenario, or a ledger entry; may be given again.")
+            description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
     /** Bad usage, if the options make no sense. */
     void check() {
-        require(seed == null || seed >= 0, "--seed: expected a whole number from 0 on, not '" + seed + "'");
+        require(seed == null || seed >= 0, "--seed: expected a whole number of at least 0, not '" + seed + "'");
     }
 
     final Scenario load(String argument) throws InvalidScenario {
         check();
-        return Library.load(argument, overrides);
+        return InputFiles.scenario(argument, overrides);
     }
 
     /** A scenario that is no file, with the values that were set. */
@@ -65,7 +64,7 @@ class GoverningOptions {
         List<Problem> problems = new ArrayList<>();
         for (String each : without) {
             if (!known.contains(each)) {
-                String all = known.isEmpty() ? "it has none" : "it has " + String.join(", ", known);
+                String all = known.isEmpty() ? "the scenario has no faults" : "known: " + String.join(", ", known);
                 problems.add(new Problem(
                         scenario.source().path(),
                         0,

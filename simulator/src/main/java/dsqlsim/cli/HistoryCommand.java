@@ -8,10 +8,8 @@ import dsqlsim.history.HistoryChecker;
 import dsqlsim.history.HistoryChecker.Judgement;
 import dsqlsim.history.Model;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
-import java.io.IOException;
+import dsqlsim.scenario.InvalidScenario;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +24,17 @@ import picocli.CommandLine.Spec;
 /** Checks a transaction history from anywhere against an isolation model. */
 @Command(
         name = "history",
-        description = "Checks a transaction history against an isolation model, and names the anomaly with its cycle.",
+        mixinStandardHelpOptions = true,
+        description = "Check transaction histories against an isolation model, and report each anomaly with its"
+                + " dependency cycle.",
         footer = {
-            "",
-            "Exit status: 0 all histories are ok, 3 one is violated, 1 one can't" + " be judged, 2 bad usage or file.",
             "",
             "Examples:",
             "  dsqlsim history histories.json --model snapshot-isolation",
             "  dsqlsim history jepsen/history.edn --model strong-si --json verdicts.json",
+            "",
+            "Exit status: 0 all histories satisfy the model; 1 a history could not be decided; 2 usage error or"
+                    + " invalid file; 3 a history violates the model.",
         })
 public final class HistoryCommand implements Callable<Integer> {
     private static final int OK = 0;
@@ -44,21 +45,24 @@ public final class HistoryCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "Histories in the project's JSON, or list-append EDN of Jepsen.")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "Histories in dsqlsim's JSON format or Jepsen's list-append EDN format, or '-' for"
+                    + " standard input.")
     private Path file;
 
     @Option(
             names = "--model",
             paramLabel = "M",
             defaultValue = "snapshot-isolation",
-            description = "serializable, strict-serializable, snapshot-isolation, ansi-si, strong-si, session-si or"
-                    + " exact-timestamps (${DEFAULT-VALUE}).")
+            description = "Isolation model: serializable, strict-serializable, snapshot-isolation, ansi-si,"
+                    + " strong-si, session-si or exact-timestamps. Default: ${DEFAULT-VALUE}.")
     private String model;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the verdicts to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the verdicts as JSON.")
     private Path json;
 
-    @Option(names = "--quiet", description = "Prints nothing.")
+    @Option(names = "--quiet", description = "Print nothing; use the exit status.")
     private boolean quiet;
 
     private record Judged(String name, String model, String verdict, String anomaly, List<String> cycle) {}
@@ -66,22 +70,18 @@ public final class HistoryCommand implements Callable<Integer> {
     private record HistoryVerdicts(List<Judged> histories) {}
 
     @Override
-    public Integer call() throws UnwritableOutputException {
+    public Integer call() throws InvalidScenario, UnwritableOutputException {
         PrintWriter errors = spec.commandLine().getErr();
         Model which = Model.find(model).orElse(null);
         if (which == null) {
-            errors.println("unknown model '" + model + "': expected one of " + String.join(", ", Model.labels()));
+            Output.error(errors, "unknown model '" + model + "': expected one of " + String.join(", ", Model.labels()));
             return BAD_USAGE;
         }
         List<History> histories;
         try {
-            histories =
-                    Histories.read(String.valueOf(file.getFileName()), Files.readString(file, StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            errors.println("can't read " + file + ": " + e);
-            return BAD_USAGE;
+            histories = Histories.read(String.valueOf(file.getFileName()), InputFiles.data(file.toString()));
         } catch (MalformedHistoryException e) {
-            errors.println(file + ":" + e.getMessage());
+            Output.error(errors, file + ":" + e.getMessage());
             return BAD_USAGE;
         }
         List<Judged> all = new ArrayList<>();
@@ -100,11 +100,11 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     private void print(Judged each, int transactions) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(each.verdict() + "  " + each.name() + (each.anomaly() == null ? "" : "  " + each.anomaly()) + "  ("
-                + transactions + (transactions == 1 ? " transaction" : " transactions") + ", " + each.model() + ")");
-        each.cycle().forEach(line -> out.println("    " + line));
-        out.flush();
+        Output out = new Output(spec);
+        out.line(Terminal.safe(each.verdict() + "  " + each.name()
+                + (each.anomaly() == null ? "" : "  " + each.anomaly()) + "  (" + transactions
+                + (transactions == 1 ? " transaction" : " transactions") + ", " + each.model() + ")"));
+        each.cycle().forEach(line -> out.line("    " + Terminal.safe(line)));
     }
 
     private static int status(List<Judged> all) {

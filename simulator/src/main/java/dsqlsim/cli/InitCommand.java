@@ -5,7 +5,6 @@ import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Library;
 import dsqlsim.scenario.ScenarioReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +21,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         mixinStandardHelpOptions = true,
-        description = "Copies a bundled scenario to start one's own, with the JSON Schema for editors beside it.",
-        footer = {"", "Examples:", "  dsqlsim init region-loss", "  dsqlsim init region-loss mine.yaml"})
+        description =
+                "Copy a bundled scenario as a starting point, and write the JSON Schema for editors" + " beside it.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim init region-loss",
+            "  dsqlsim init region-loss mine.yaml",
+            "",
+            "Exit status: 0 success; 2 usage error, or FILE already exists.",
+        })
 public final class InitCommand implements Callable<Integer> {
     private static final String SCHEMA = "dsqlsim.schema.json";
 
@@ -34,32 +41,42 @@ public final class InitCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "NAME",
             completionCandidates = ScenarioNames.class,
-            description = "The name of a bundled scenario.")
+            description = "Bundled scenario name.")
     private String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "Where to; NAME.yaml if left out.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "File to create. Default: NAME.yaml.")
     private Path file;
 
-    @Option(names = "--force", description = "Replaces a file that is there.")
+    @Option(names = "--force", description = "Replace FILE if it exists.")
     private boolean force;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the names of the files written to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the names of the created files as JSON.")
     private Path json;
 
     private record CreatedFiles(String scenario, String schema) {}
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException {
-        String text = Library.open(name).content().replaceFirst("\\$schema=\\S+", "\\$schema=" + SCHEMA);
+        String text = InputFiles.scenarioText(name).content().replaceFirst("\\$schema=\\S+", "\\$schema=" + SCHEMA);
         Path target = file != null ? file : Path.of(name + ".yaml");
         if (Files.exists(target) && !force) {
-            throw new ParameterException(spec.commandLine(), target + " is there already; --force replaces it");
+            throw new ParameterException(spec.commandLine(), target + " already exists; use --force to replace it");
+        }
+        if (target.toString().equals(InputFiles.STANDARD_STREAM)) {
+            throw new ParameterException(spec.commandLine(), "init writes files; use 'show' to print a scenario");
         }
         Path schema = target.resolveSibling(SCHEMA);
+        if (schema.equals(target)
+                || json != null
+                        && json.toAbsolutePath()
+                                .normalize()
+                                .equals(target.toAbsolutePath().normalize())) {
+            throw new ParameterException(spec.commandLine(), target + " would be written twice; choose another name");
+        }
         FileOutput.write(target, text.getBytes(StandardCharsets.UTF_8));
         JsonFile.write(schema, ScenarioReader.schema());
         JsonFile.write(json, new CreatedFiles(target.toString(), schema.toString()));
-        new Output(spec).line("wrote " + target + ", and " + schema + " for your editor");
+        new Output(spec).line(Terminal.safe("wrote " + target + ", and " + schema + " for your editor"));
         return 0;
     }
 }

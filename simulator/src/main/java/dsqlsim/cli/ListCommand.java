@@ -19,13 +19,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
-        description = "Lists the bundled scenarios and what each asks.",
-        footer = {"", "Examples:", "  dsqlsim list", "  dsqlsim list --json scenarios.json"})
+        description = "List the bundled scenarios and the question that each one answers.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim list",
+            "  dsqlsim list --json scenarios.json",
+            "",
+            "Exit status: 0 success; 2 usage error.",
+        })
 public final class ListCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the list to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the list as JSON.")
     private Path json;
 
     private record Bundled(String name, String group, String question, String architecture) {}

@@ -66,7 +66,8 @@ final class LongRun {
     private static boolean namesAStream(String argument) {
         String path = argument.startsWith("--") ? argument.substring(argument.indexOf('=') + 1) : argument;
         File file = new File(path);
-        return path.startsWith("/dev/")
+        return path.equals(InputFiles.STANDARD_STREAM)
+                || path.startsWith("/dev/")
                 || path.startsWith("/proc/")
                 || file.exists() && !file.isFile() && !file.isDirectory();
     }

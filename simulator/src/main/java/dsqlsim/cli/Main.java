@@ -1,11 +1,8 @@
 package dsqlsim.cli;
 
 import dsqlsim.cli.Output.StandardOutput;
-import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Workers;
-import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.yaml.Suggestion;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStream;
@@ -18,30 +15,31 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine.RunLast;
 
 /** The command line. */
 @Command(
         name = "dsqlsim",
-        description = "Simulates Aurora DSQL's commit architecture, and what happens to it when things go wrong.",
+        description = "Simulate Aurora DSQL's commit architecture and its behaviour under faults.",
         mixinStandardHelpOptions = true,
         version = "dsqlsim " + ProgramVersion.NUMBER,
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim run region-isolation          a bundled scenario, on one screen",
-            "  dsqlsim list                          the bundled scenarios",
-            "  dsqlsim init region-loss mine.yaml    a copy to start one's own",
-            "  dsqlsim check mine.yaml               is it right?",
-            "  dsqlsim help check                    more about a command",
+            "  dsqlsim run region-isolation          run a bundled scenario",
+            "  dsqlsim list                          list the bundled scenarios",
+            "  dsqlsim init region-loss mine.yaml    copy one as a starting point",
+            "  dsqlsim check mine.yaml               validate your scenario",
+            "  dsqlsim help check                    show the options of a command",
+            "",
+            "The file name '-' means standard input or standard output.",
         })
 public final class Main {
-    /** Exit status of bad usage and of a bad scenario. */
+    /** Exit status for a usage error, invalid input or too little memory. */
     static final int BAD_INPUT = 2;
-    /** Exit status of a mistake in this program. */
+    /** Exit status for a bug in this program. */
     static final int INTERNAL_ERROR = 70;
 
     /** Picocli can't do with less. */
@@ -88,7 +86,7 @@ public final class Main {
         PrintWriter out = output.writer();
         PrintWriter err = writer(System.err);
         CommandLine command = commandLine(out, err, new Commands(new RunCommand(), workers), called(arguments));
-        return output.status(execute(command, arguments), out, err);
+        return output.status(command.execute(arguments), out, err);
     }
 
     /** The command that is called by its name, or all of them: to read what each of them may be told takes longer than a small run. */
@@ -106,14 +104,22 @@ public final class Main {
 
     static int execute(StandardOutput output, PrintWriter err, String... arguments) {
         PrintWriter out = output.writer();
-        return output.status(execute(commandLine(out, err), arguments), out, err);
+        return output.status(commandLine(out, err).execute(arguments), out, err);
     }
 
-    private static int execute(CommandLine command, String[] arguments) {
+    /** Runs the parsed command with the checks that apply to every command. */
+    private static int execute(ParseResult parsed) {
+        Integer help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        CommandSpec spec = (parsed.hasSubcommand() ? parsed.subcommand() : parsed).commandSpec();
+        FlagValues.normalize(spec);
+        OutputGuard.check(spec);
         try {
-            return command.execute(arguments);
-        } catch (Error e) { // Picocli looks after exceptions alone.
-            return internal(e, command.getErr());
+            return PipedOutput.around(spec, () -> new RunLast().execute(parsed));
+        } catch (Error e) { // Picocli handles exceptions only.
+            return Failures.failed(e, spec.commandLine());
         }
     }
 
@@ -136,11 +142,13 @@ public final class Main {
         boolean alone = known.size() == 1; // Then nothing is asked of the program itself but its name.
         CommandLine command = new CommandLine(alone ? CommandSpec.create().name("dsqlsim") : new Main(), factory);
         known.forEach(command::addSubcommand);
+        FlagValues.registerConverters(command);
         return command.setOut(out)
                 .setErr(err)
                 .setUsageHelpWidth(Math.max(NARROWEST, Terminal.width()))
-                .setParameterExceptionHandler(Main::misused)
-                .setExecutionExceptionHandler(Main::failed);
+                .setExecutionStrategy(Main::execute)
+                .setParameterExceptionHandler(Failures::usage)
+                .setExecutionExceptionHandler((exception, failed, parsed) -> Failures.failed(exception, failed));
     }
 
     /** Makes the commands, of which {@code run} is given, and their parts. */
@@ -155,51 +163,6 @@ public final class Main {
             }
             return made;
         }
-    }
-
-    /** Says what is wrong and where to read on; the whole usage would push the message off the screen. */
-    private static int misused(ParameterException exception, String[] arguments) {
-        CommandLine command = exception.getCommandLine();
-        PrintWriter err = command.getErr();
-        if (command.getParent() == null && arguments.length == 0) {
-            command.usage(err);
-            return BAD_INPUT;
-        }
-        if (command.getParent() == null && exception instanceof UnmatchedArgumentException unmatched) {
-            String given = unmatched.getUnmatched().get(0);
-            err.print("unknown command '" + given + "'"
-                    + Suggestion.of(given, command.getSubcommands().keySet()) + "\n");
-        } else {
-            err.print(exception.getMessage() + "\n");
-            UnmatchedArgumentException.printSuggestions(exception, err);
-        }
-        String about = command.getParent() == null ? "" : " " + command.getCommandName();
-        err.print("'" + Terminal.command() + " help" + about + "' says how it is used\n");
-        err.flush();
-        return BAD_INPUT;
-    }
-
-    private static int failed(Exception exception, CommandLine command, ParseResult parsed) {
-        PrintWriter err = command.getErr();
-        if (exception instanceof InvalidScenario invalid) {
-            invalid.problems().forEach(problem -> err.print(problem + "\n"));
-            err.flush();
-            return BAD_INPUT;
-        }
-        if (exception instanceof UnwritableOutputException) {
-            err.print(exception.getMessage() + "\n");
-            err.flush();
-            return BAD_INPUT;
-        }
-        return internal(exception, err);
-    }
-
-    private static int internal(Throwable failure, PrintWriter err) {
-        err.print("internal error: a mistake of dsqlsim " + ProgramVersion.NUMBER
-                + ". To report it, open an issue in the project's repository with the command and all of this:\n");
-        failure.printStackTrace(err);
-        err.flush();
-        return INTERNAL_ERROR;
     }
 
     private static PrintWriter writer(OutputStream stream) {

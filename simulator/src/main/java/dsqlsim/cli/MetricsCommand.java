@@ -17,13 +17,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "metrics",
         mixinStandardHelpOptions = true,
-        description = "Lists the metrics that expectations can name, with unit and arguments.",
-        footer = {"", "Examples:", "  dsqlsim metrics", "  dsqlsim metrics --json metrics.json"})
+        description = "List the metrics that expectations can use, with their units and arguments.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim metrics",
+            "  dsqlsim metrics --json metrics.json",
+            "",
+            "Exit status: 0 success; 2 usage error.",
+        })
 public final class MetricsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the list to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the list as JSON.")
     private Path json;
 
     private record DocumentedMetric(

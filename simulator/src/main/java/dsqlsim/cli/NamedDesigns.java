@@ -28,7 +28,7 @@ record NamedDesigns(ScenarioOptions options) {
                             "--architectures: " + each.architecture().name() + " does not fit " + scenario.name() + ": "
                                     + each.reason()));
         }
-        options.require(fits.stream().anyMatch(Fit::fits), "no design fits " + scenario.name());
+        options.require(fits.stream().anyMatch(Fit::fits), "no architecture fits the topology of " + scenario.name());
         return fits;
     }
 
@@ -39,8 +39,8 @@ record NamedDesigns(ScenarioOptions options) {
             Optional<Architecture> found = Architectures.find(each, regions);
             options.require(
                     found.isPresent(),
-                    "--architectures: unknown design '" + each + "'" + Suggestion.of(each, words(known)) + " (known: "
-                            + String.join(", ", known) + ")");
+                    "--architectures: unknown architecture '" + each + "'" + Suggestion.of(each, words(known))
+                            + " (known: " + String.join(", ", known) + ")");
             options.require(!named.contains(found.orElseThrow()), "--architectures: '" + each + "' is given twice");
             named.add(found.orElseThrow());
         }

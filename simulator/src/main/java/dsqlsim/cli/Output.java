@@ -32,21 +32,37 @@ final class Output {
         this.out = spec.commandLine().getOut();
     }
 
+    /** Prints text and a line break. Control characters never reach the terminal. */
     void line(String text) {
+        verbatim(Terminal.safeLines(text));
+    }
+
+    /** Prints text unchanged, for colours and for file contents. */
+    void verbatim(String text) {
         out.print(text + "\n");
         out.flush();
     }
 
+    void wrote(Path file) {
+        line("wrote " + Terminal.safe(file.toString()));
+    }
+
+    /** Prints a one-line message, which may quote user text, on standard error. */
+    static void error(PrintWriter err, String message) {
+        err.print(Terminal.safe(message) + "\n");
+        err.flush();
+    }
+
     /** A report as the terminal shows it. */
     void report(ComposedReport report) {
-        line(TerminalReport.render(report, Terminal.hasColours(), Terminal.width())
+        verbatim(TerminalReport.render(report, Terminal.hasColours(), Terminal.width())
                 .stripTrailing());
     }
 
     /** The same, with a command to repeat it that works where the user is. */
     void report(ComposedReport report, Scenario scenario) {
         String screen = TerminalReport.render(report, Terminal.hasColours(), Terminal.width());
-        line(Reproduction.here(screen, Terminal.command(), scenario).stripTrailing());
+        verbatim(Reproduction.here(screen, Terminal.command(), scenario).stripTrailing());
     }
 
     /** A sentence or more, broken where a terminal shows it. */
@@ -144,8 +160,7 @@ final class Output {
             if ("Broken pipe".equals(failure.getMessage())) { // Whoever reads has seen enough, as of `| head`.
                 return ended;
             }
-            err.print("standard output can't be written: " + failure.getMessage() + "\n");
-            err.flush();
+            error(err, "cannot write to standard output: " + failure.getMessage());
             return ended == 0 ? Main.BAD_INPUT : ended;
         }
 

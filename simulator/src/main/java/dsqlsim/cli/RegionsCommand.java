@@ -27,14 +27,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "regions",
         mixinStandardHelpOptions = true,
-        description = "Lists the regions that a DSQL cluster may be made of, with the round trips between them; with a"
-                + " REGION, its round trips to all others.",
+        description = "List the regions that can form a DSQL cluster and the round-trip times between them.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim regions",
             "  dsqlsim regions eu-north-1",
             "  dsqlsim regions --json regions.json",
+            "",
+            "Exit status: 0 success; 2 usage error.",
         })
 public final class RegionsCommand implements Callable<Integer> {
     private static final int IN_A_LINE = 5;
@@ -43,10 +44,13 @@ public final class RegionsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "REGION", description = "One of them.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "REGION",
+            description = "Show the round-trip times from this region to all others.")
     private String region;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes all of it to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write all regions and round-trip times as JSON.")
     private Path json;
 
     private record Place(String name, String city) {}
@@ -57,6 +61,7 @@ public final class RegionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws UnwritableOutputException {
+        region = region == null ? null : FlagValues.keyword(region);
         if (region != null && AwsRegion.find(region).isEmpty()) {
             List<String> known = AwsRegion.all().stream().map(AwsRegion::name).toList();
             throw new ParameterException(
@@ -73,9 +78,9 @@ public final class RegionsCommand implements Callable<Integer> {
     }
 
     private static void sets(Output out) {
-        out.line("Two full regions and the witness of a DSQL cluster come from one set. Behind");
-        out.line("each region stand the median round trips to those above it. ~ is assumed:");
-        out.line("nobody has published it.");
+        out.line("A DSQL cluster's two regions and its witness must belong to the same set.");
+        out.line("Each row shows the median round-trip time to the regions above it.");
+        out.line("~ marks an assumption that has no published source.");
         for (RegionSet set : RegionSet.all()) {
             out.line("");
             out.line(set.name());
@@ -91,7 +96,7 @@ public final class RegionsCommand implements Callable<Integer> {
             out.table(rows);
         }
         out.line("");
-        out.line("Other designs run in any region of AWS, also in");
+        out.line("Other architectures can use any AWS region, including:");
         others().forEach(out::line);
     }
 

@@ -3,7 +3,6 @@ package dsqlsim.cli;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.ViolationStory;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,17 +17,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
-        description =
-                "Runs a scenario that exploration has found, and tells what is violated: which transactions, which"
-                        + " values, when, and which fault made it possible.",
+        description = "Run a scenario found by 'explore' and explain the violation: the transactions, values"
+                + " and times involved, and the fault that enabled it.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim replay violation-1.yaml",
             "  dsqlsim replay violation-1.yaml --set faults.planted-bug=none",
-            "  dsqlsim replay violation-1.yaml --budget survivable    judges as exploration with this budget does",
+            "  dsqlsim replay violation-1.yaml --budget survivable",
             "",
-            "Exit status: 0 nothing is violated, 2 bad usage or bad scenario, 3 a check is violated.",
+            "Exit status: 0 no violation; 2 usage error or invalid scenario; 3 a check was violated.",
         })
 public final class ReplayCommand implements Callable<Integer> {
     private static final int VIOLATED = 3;
@@ -36,33 +34,34 @@ public final class ReplayCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "The scenario.")
+    @Parameters(paramLabel = "FILE", description = "Scenario file.")
     private String file;
 
     @Option(
             names = "--set",
             paramLabel = "path=value",
-            description = "Sets any value of the scenario, or a ledger entry; may be given again.")
+            description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
     @Option(
             names = "--budget",
             paramLabel = "NAME",
-            description = "What may go wrong in it: survivable, any (the default) or lies.")
+            description =
+                    "Apply the checks of 'explore' with this fault budget: survivable, any or lies. Default:" + " any.")
     private String budget = "any";
 
-    @Option(names = "--quiet", description = "Leaves the excerpt out.")
+    @Option(names = "--quiet", description = "Omit the event excerpt.")
     private boolean quiet;
 
     @Override
     public Integer call() throws InvalidScenario {
-        Scenario scenario = Library.load(file, overrides);
+        Scenario scenario = InputFiles.scenario(file, overrides);
         ViolationStory story = ViolationStory.of(scenario, budget());
         Output output = new Output(spec);
         if (!story.violated()) {
-            output.line(scenario.name() + ": nothing is violated"
+            output.line(scenario.name() + ": no violation"
                     + (story.quorumLost()
-                            ? "; nobody is served in the end, for its faults leave too few replicas for a quorum."
+                            ? ". Service does not recover, because the faults leave too few replicas for a quorum."
                             : "."));
             return 0;
         }

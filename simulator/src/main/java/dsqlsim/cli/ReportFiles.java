@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 
 /** The options that write what a command found to files: the figures as JSON, and its report. */
 final class ReportFiles {
-    @Option(names = "--json", paramLabel = "F", description = "Writes all of it as JSON.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the result as JSON.")
     private Path json;
 
-    @Option(names = "--html", paramLabel = "F", description = "Writes the report as one self-contained page.")
+    @Option(names = "--html", paramLabel = "F", description = "Write the report as a self-contained HTML page.")
     private Path html;
 
-    @Option(names = "--markdown", paramLabel = "F", description = "Writes the report in Markdown.")
+    @Option(names = "--markdown", paramLabel = "F", description = "Write the report as Markdown.")
     private Path markdown;
 
     /** All of them in a folder, by the same name. */
@@ -64,6 +64,6 @@ final class ReportFiles {
 
     static void write(Path file, String text, Output out) throws UnwritableOutputException {
         FileOutput.write(file, text.getBytes(StandardCharsets.UTF_8));
-        out.line("wrote " + file);
+        out.wrote(file);
     }
 }

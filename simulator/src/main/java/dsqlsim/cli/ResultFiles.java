@@ -30,44 +30,51 @@ final class ResultFiles {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the result as JSON.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the result as JSON.")
     private Path json;
 
-    @Option(names = "--html", paramLabel = "F", description = "Writes one self-contained page with charts.")
+    @Option(
+            names = "--html",
+            paramLabel = "F",
+            description = "Write the report as a self-contained HTML page with charts.")
     private Path html;
 
-    @Option(names = "--junit", paramLabel = "F", description = "Writes expectations and checks as JUnit XML, for CI.")
+    @Option(names = "--junit", paramLabel = "F", description = "Write expectations and safety checks as JUnit XML.")
     private Path junit;
 
-    @Option(names = "--markdown", paramLabel = "F", description = "Writes a summary in Markdown.")
+    @Option(names = "--markdown", paramLabel = "F", description = "Write the report as Markdown.")
     private Path markdown;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description =
-                    "Writes all of them, and the time line as CSV, into a folder; with several scenarios into a"
-                            + " folder for each. With repetitions it keeps them: after an interruption the same command goes on.")
+            description = "Write JSON, HTML, Markdown, JUnit XML and a CSV timeline to DIR, with one subfolder per"
+                    + " scenario if there are several. Replications are stored there, so an interrupted command"
+                    + " resumes.")
     private Path out;
 
     @Option(
             names = "--share",
             paramLabel = "DIR",
-            description = "Writes the answer as one picture and five lines of Markdown, for a chat or a review.")
+            description = "Write an image and a short Markdown summary to DIR, for pasting into a chat or review.")
     private Path share;
 
     /** Tells before anything is run whether all files can be written. */
     void require(List<Scenario> scenarios) throws UnwritableOutputException {
         if (scenarios.size() > 1 && !single().isEmpty()) {
-            throw refusal("several scenarios do not fit into one file; --out DIR makes a folder for each");
+            throw refusal("several scenarios cannot be written to one file; use --out DIR for one folder per scenario");
         }
         TreeSet<Path> taken = new TreeSet<>();
-        scenarios.forEach(
-                each -> taken.add(Path.of(each.source().path()).toAbsolutePath().normalize()));
         for (Scenario scenario : scenarios) {
             for (Path target : of(scenario, scenarios.size() > 1).values()) {
                 if (!taken.add(target.toAbsolutePath().normalize())) {
-                    throw refusal(target + " would be written twice, or over a scenario");
+                    throw refusal(
+                            target
+                                    + " would be written twice; each scenario needs its own 'name', and each output its own file");
+                }
+                if (isBelowFolder(target)) {
+                    OutputGuard.requireReplaceable(
+                            spec, out != null && target.startsWith(out) ? "--out" : "--share", target);
                 }
                 requireWritable(target);
             }
@@ -146,8 +153,8 @@ final class ResultFiles {
             folder = folder.getParent();
         }
         if (folder == null || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            throw refusal("cannot make the folder " + target.getParent() + ": " + folder + " is "
-                    + (folder != null && Files.isDirectory(folder) ? "not writable" : "no folder"));
+            throw refusal("cannot create the folder " + target.getParent() + ": " + folder + " is "
+                    + (folder != null && Files.isDirectory(folder) ? "not writable" : "not a folder"));
         }
     }
 
@@ -156,7 +163,7 @@ final class ResultFiles {
             try {
                 Files.createDirectories(target.toAbsolutePath().getParent());
             } catch (IOException e) {
-                throw refusal("cannot make the folder " + target.getParent() + ": " + e.getMessage());
+                throw refusal("cannot create the folder " + target.getParent() + ": " + e.getMessage());
             }
         }
     }
@@ -180,9 +187,8 @@ final class ResultFiles {
         @Option(
                 names = "--history",
                 paramLabel = "F",
-                description =
-                        "Writes the transaction history: F.json for 'dsqlsim history', F.edn as list-append for Elle."
-                                + " Of long runs the first " + MOST + " attempts.")
+                description = "Write the transaction history: F.json for 'dsqlsim history', or F.edn in Elle's"
+                        + " list-append format. Limited to the first " + MOST + " attempts.")
         private Path history;
 
         private HistoryRecorder recorder;
@@ -195,7 +201,7 @@ final class ResultFiles {
             if (scenarios.size() > 1 || scenarios.get(0).repeat() > 1 || verify) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--history: a history is of one run, not of several, of repetitions (--set repeat=1) or of --verify");
+                        "--history needs a single run: one scenario, no replications (--set repeat=1) and no --verify");
             }
             if (!isEdn() && !history.toString().endsWith(".json")) {
                 throw new ParameterException(
@@ -223,7 +229,7 @@ final class ResultFiles {
                     isEdn() ? HistoryWriter.edn(recorder.lists(name)) : HistoryWriter.json(recorder.registers(name));
             FileOutput.write(history, text.getBytes(StandardCharsets.UTF_8));
             if (!recorder.whole()) {
-                new Output(spec).line("history: the first " + MOST + " attempts");
+                new Output(spec).line("warning: the history contains only the first " + MOST + " attempts");
             }
             return List.of(history);
         }
@@ -237,9 +243,8 @@ final class ResultFiles {
         @Option(
                 names = "--transactions",
                 paramLabel = "F",
-                description =
-                        "Writes a line of CSV for each transaction and connection attempt: whose, when, and whether it"
-                                + " succeeded. RTO can be computed from it.")
+                description = "Write one CSV row per transaction and connection attempt, with its start, end and"
+                        + " outcome. The RTO can be recomputed from this file.")
         private Path file;
 
         private TransactionLog log;
@@ -252,7 +257,7 @@ final class ResultFiles {
             if (scenarios.size() > 1 || scenarios.get(0).repeat() > 1 || verify) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--transactions: a log is of one run, not of several, of repetitions (--set repeat=1) or of --verify");
+                        "--transactions needs a single run: one scenario, no replications (--set repeat=1) and no --verify");
             }
             FileOutput.requireWritable(file);
         }

@@ -44,37 +44,39 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description = "Runs scenarios, says on one screen what came of each, and writes files if asked to.",
+        description = "Run scenarios, print a one-screen report for each, and optionally write result files.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim run region-isolation                        a bundled scenario",
-            "  dsqlsim run mine.yaml --seed 7 --html report.html   as a page with charts",
+            "  dsqlsim run region-isolation                         a bundled scenario",
+            "  dsqlsim run mine.yaml --seed 7 --html report.html    report with charts",
             "  dsqlsim run region-loss --set membership.detect=1.5s",
             "  dsqlsim run hot-key --set workload.orders.retry.attempts=10",
-            "  dsqlsim run scenarios/*.yaml --out results --quiet  a folder for each",
-            "  dsqlsim run region-loss --set repeat=100            100 replications",
-            "  dsqlsim run region-loss --ranges                    how sure is that?",
-            "  dsqlsim run region-loss --share answer              a picture and a note to paste",
-            "  dsqlsim run region-loss --without ohio-dark         what did that fault do?",
-            "  dsqlsim run region-loss --verify                    is it deterministic?",
-            "  dsqlsim run region-loss --baseline main.json        is anything worse now?",
-            "  dsqlsim run region-loss --history history.edn       for Elle, or 'history'",
-            "  dsqlsim run region-loss --transactions log.csv      what users saw, one by one",
+            "  dsqlsim run scenarios/*.yaml --out results --quiet   one folder per scenario",
+            "  dsqlsim run region-loss --set repeat=100             100 replications",
+            "  dsqlsim run region-loss --ranges                     sensitivity of the RTO",
+            "  dsqlsim run region-loss --share answer               image and summary to paste",
+            "  dsqlsim run region-loss --without ohio-dark          effect of one fault",
+            "  dsqlsim run region-loss --verify                     check determinism",
+            "  dsqlsim run region-loss --baseline main.json         check for regressions",
+            "  dsqlsim run region-loss --json -                     JSON on standard output",
+            "  dsqlsim run region-loss --history history.edn        history for Elle",
+            "  dsqlsim run region-loss --transactions log.csv       one row per transaction",
             "  dsqlsim run region-loss --trace t.json --from 24s --to 29s",
             "  dsqlsim run region-loss --sequence s.mmd --transaction failover",
             "",
-            "Exit status: 0 everything expected holds, 1 an expectation or objective missed or"
-                    + " something worse than in the baseline, 2 bad usage or bad scenario, 3 a safety check"
-                    + " violated, 4 not deterministic (--verify), 70 a mistake of dsqlsim. Of several the worst:"
-                    + " 70, then 4, 3, 1.",
+            "Exit status: 0 no expectation or objective failed; 1 an expectation or objective was missed, or a"
+                    + " metric regressed against the baseline; 2 usage error or invalid input; 3 a safety check was"
+                    + " violated; 4 the run is not deterministic (--verify); 70 internal error. With several scenarios the"
+                    + " most severe status is returned, in the order 70, 4, 3, 2, 1.",
         })
 public final class RunCommand implements Callable<Integer> {
     private static final int MISSED = 1;
     private static final int VIOLATED = 3;
     private static final int NOT_DETERMINISTIC = 4;
     /** Statuses from the worst to the best. */
-    private static final List<Integer> SEVERITY = List.of(Main.INTERNAL_ERROR, NOT_DETERMINISTIC, VIOLATED, MISSED, 0);
+    private static final List<Integer> SEVERITY =
+            List.of(Main.INTERNAL_ERROR, NOT_DETERMINISTIC, VIOLATED, Main.BAD_INPUT, MISSED, 0);
 
     private final Options standard;
     private final UnaryOperator<Scenario> again;
@@ -86,7 +88,7 @@ public final class RunCommand implements Callable<Integer> {
             paramLabel = "SCENARIO",
             arity = "1..*",
             completionCandidates = ScenarioNames.class,
-            description = "Files, or names of bundled scenarios.")
+            description = "Scenario files, bundled scenario names, or '-' for standard input.")
     private List<String> arguments;
 
     @Mixin
@@ -96,9 +98,8 @@ public final class RunCommand implements Callable<Integer> {
             names = "--without",
             paramLabel = "FAULT",
             split = ",",
-            description =
-                    "Runs the counterfactual twin: the same draws less a fault, by its id; says what the fault did."
-                            + " May be given again.")
+            description = "Also run a control with the same random numbers but without the fault with this id, and"
+                    + " report the differences. Repeatable.")
     private List<String> without = List.of();
 
     @Mixin
@@ -121,27 +122,28 @@ public final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--ranges",
-            description =
-                    "Says how far recovery times may be off where they rest on constants that nobody has published.")
+            description = "Report how much the recovery times change over the plausible ranges of unpublished model"
+                    + " parameters.")
     private boolean ranges;
 
     @Option(
             names = "--link",
-            description =
-                    "Prints a link that opens the run in the laboratory: that of 'dsqlsim lab' on this machine, or at"
-                            + " the address in the environment variable " + LabAddress.SETTING + ".")
+            description = "Print a link that opens the run in the web UI. It points to 'dsqlsim lab' on this"
+                    + " machine, or to the address in the environment variable " + LabAddress.SETTING + ".")
     private boolean link;
 
-    @Option(names = "--verify", description = "Runs everything twice, and names the first event that differs.")
+    @Option(names = "--verify", description = "Run everything twice and report the first event that differs.")
     private boolean verify;
 
-    @Option(names = "--no-checks", description = "Leaves the safety checks out.")
+    @Option(names = "--no-checks", description = "Skip the safety checks.")
     private boolean noChecks;
 
-    @Option(names = "--quiet", description = "Says no more than the verdict and how to reproduce it.")
+    @Option(
+            names = "--quiet",
+            description = "Print one line per scenario: the verdict and the command that reproduces it.")
     private boolean quiet;
 
-    @Option(names = "--verbose", description = "Says more: what happened when, and which assumptions were changed.")
+    @Option(names = "--verbose", description = "Also print the event log and the overridden model parameters.")
     private boolean verbose;
 
     /** The command of the program. */
@@ -181,10 +183,10 @@ public final class RunCommand implements Callable<Integer> {
     private void requireUsage() {
         governing.check();
         if (verify && !without.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--verify and --without can't be combined");
+            throw new ParameterException(spec.commandLine(), "--verify and --without cannot be combined");
         }
         if (ranges && !without.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--ranges and --without can't be combined");
+            throw new ParameterException(spec.commandLine(), "--ranges and --without cannot be combined");
         }
     }
 
@@ -234,12 +236,15 @@ public final class RunCommand implements Callable<Integer> {
                         scenario.source().path(),
                         0,
                         0,
-                        "--verify and --without need to know how many runs there are: 'repeat' in place of"
-                                + " 'precision'"));
+                        "--verify and --without need a fixed number of runs; use 'repeat' instead of 'precision'"));
             } else if (isStudy(scenario)) {
                 problems.addAll(studies.problems(study(scenario), folder));
             } else if (folder != null && StudyFolder.isBegun(folder)) {
-                problems.add(new Problem("--out " + folder, 0, 0, "keeps a study, whose answer this would replace"));
+                problems.add(new Problem(
+                        "--out " + folder,
+                        0,
+                        0,
+                        "this folder holds a study, and a single run would overwrite its results"));
             } else if (studies.isPart() || scenario.repeat() > 1) {
                 problems.addAll(studies.problems(study(scenario), null));
             }
@@ -296,10 +301,13 @@ public final class RunCommand implements Callable<Integer> {
         if (ranges) {
             result = RecoveryRanges.add(
                     result, scenario, seed, Runtime.getRuntime().availableProcessors());
+            result = Reproduction.withCommand(result, result.run().reproduce() + " --ranges");
         }
         double seconds = (System.nanoTime() - started) / 1e9;
         Verdicts said = new Verdicts(
-                new Output(spec), result, Reproduction.line(Terminal.command(), scenario, seed, !noChecks));
+                new Output(spec),
+                result,
+                Reproduction.line(Terminal.command(), scenario, seed, !noChecks) + (ranges ? " --ranges" : ""));
         if (quiet) {
             said.line();
         } else {
@@ -338,7 +346,7 @@ public final class RunCommand implements Callable<Integer> {
             return;
         }
         Output out = new Output(spec);
-        out.line((requirement.isMet() ? "met     " : "missed  ") + requirement.name());
+        out.line((requirement.isMet() ? "met     " : "missed  ") + Terminal.safe(requirement.name()));
         requirement.unmet().forEach(each -> out.line("  " + each));
     }
 
@@ -372,7 +380,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         List<Path> written = files.write(scenario, several, result, traces.exemplars(), List.of());
         if (!quiet) {
-            written.forEach(each -> out.line("wrote " + each));
+            written.forEach(out::wrote);
         }
         return result.verdict() == RunVerdict.VIOLATED ? VIOLATED : 0;
     }
@@ -384,19 +392,21 @@ public final class RunCommand implements Callable<Integer> {
         return result.verdict() == RunVerdict.VIOLATED ? VIOLATED : result.verdict() == RunVerdict.MET ? 0 : MISSED;
     }
 
-    /** An internal error: what is needed to see it again. */
+    /** Reports a run that ran out of memory or hit a bug, with the command that reproduces the bug. */
     private int failed(Scenario scenario, long seed, Throwable failure) {
-        long its = failure instanceof SimulationFailure simulation ? simulation.seed() : seed;
         PrintWriter err = spec.commandLine().getErr();
-        err.print(scenario.name() + ": internal error: a mistake of dsqlsim " + ProgramVersion.NUMBER
-                + ", not of the scenario\n"
-                + "  " + failure + "\n"
-                + "  seed " + its + "\n"
-                + "  again: " + Reproduction.line(Terminal.command(), scenario, its, !noChecks)
-                + (its == seed ? "" : " --set repeat=1") + "\n"
-                + "To report it, open an issue in the project's repository with the scenario file and all of this:\n");
-        failure.printStackTrace(err);
-        err.flush();
-        return Main.INTERNAL_ERROR;
+        if (Failures.isOutOfMemory(failure)) {
+            Output.error(err, scenario.name() + ": " + Failures.outOfMemory(spec.name()));
+            return Main.BAD_INPUT;
+        }
+        long its = failure instanceof SimulationFailure simulation ? simulation.seed() : seed;
+        Output.error(err, scenario.name() + ": internal error: this is a bug in dsqlsim " + ProgramVersion.NUMBER);
+        Output.error(err, "  " + failure);
+        Output.error(err, "  seed " + its);
+        Output.error(
+                err,
+                "  again: " + Reproduction.line(Terminal.command(), scenario, its, !noChecks)
+                        + (its == seed ? "" : " --set repeat=1"));
+        return Failures.bugReport(failure, "scenario file", err);
     }
 }

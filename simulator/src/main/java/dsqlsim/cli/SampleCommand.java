@@ -30,13 +30,16 @@ import picocli.CommandLine.Spec;
 /** Draws from a distribution of the scenario language and shows what comes out. */
 @Command(
         name = "sample",
-        description = "Draws from a distribution of the scenario language: moments, quantiles, Kolmogorov distance.",
+        mixinStandardHelpOptions = true,
+        description = "Sample a distribution and print its moments, quantiles and Kolmogorov-Smirnov distance.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim sample 'lognormal(p50 11.5ms, p99 14.4ms)'",
-            "  dsqlsim sample '11ms + exponential(0.5ms)' --n 1000000 --json draws.json",
-            "  dsqlsim sample 'exponential(10)'           a number, no duration",
+            "  dsqlsim sample '11ms + exponential(0.5ms)' --n 1000000 --json samples.json",
+            "  dsqlsim sample 'exponential(10)'   plain numbers without a unit",
+            "",
+            "Exit status: 0 success; 2 usage error or invalid distribution.",
         })
 public final class SampleCommand implements Callable<Integer> {
     private static final int BAD_USAGE = 2;
@@ -47,23 +50,30 @@ public final class SampleCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIST", description = "The distribution, such as 'exponential(50ms)'.")
+    @Parameters(paramLabel = "DIST", description = "Distribution in scenario syntax, such as 'exponential(50ms)'.")
     private String distribution;
 
     @Option(
             names = "--n",
             paramLabel = "N",
             defaultValue = "100000",
-            description = "How many draws (${DEFAULT-VALUE}).")
+            description = "Number of samples. Default: ${DEFAULT-VALUE}.")
     private int n;
 
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "The seed (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Seed for all randomness. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the numbers to a file; durations in seconds.")
+    @Option(
+            names = "--json",
+            paramLabel = "F",
+            description = "Write the statistics as JSON, with durations in seconds.")
     private Path json;
 
-    @Option(names = "--quiet", description = "Prints nothing.")
+    @Option(names = "--quiet", description = "Print nothing.")
     private boolean quiet;
 
     /** The file that {@code --json} writes. Durations in seconds. */
@@ -133,7 +143,7 @@ public final class SampleCommand implements Callable<Integer> {
 
     private void print(Distribution law, Summary summary) {
         boolean plain = isPlain();
-        line("draws", n + " of " + (plain ? distribution.strip() : law) + ", seed " + seed);
+        line("samples", n + " of " + (plain ? Terminal.safe(distribution.strip()) : law) + ", seed " + seed);
         line("mean", value(summary.mean, plain) + expected(law, plain));
         line("sd", value(summary.sd, plain));
         line("min", value(summary.min, plain));
@@ -141,7 +151,7 @@ public final class SampleCommand implements Callable<Integer> {
         line("max", value(summary.max, plain));
         line(
                 "ks",
-                digits(summary.ks).toPlainString() + "  (1.95 / sqrt(n) is exceeded once in 1000: "
+                digits(summary.ks).toPlainString() + "  (critical value at significance 0.001:  "
                         + digits(1.9495 / Math.sqrt(n)).toPlainString() + ")");
         line("lag1", summary.lag1 == null ? "-" : digits(summary.lag1).toPlainString());
         spec.commandLine().getOut().flush();
@@ -177,7 +187,7 @@ public final class SampleCommand implements Callable<Integer> {
 
     private int refuse(String message) {
         PrintWriter err = spec.commandLine().getErr();
-        err.print("dsqlsim sample: " + message + "\n");
+        err.print("dsqlsim sample: " + Terminal.safeLines(message) + "\n");
         err.flush();
         return BAD_USAGE;
     }

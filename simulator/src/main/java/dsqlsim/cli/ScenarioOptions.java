@@ -10,16 +10,17 @@ final class ScenarioOptions extends GoverningOptions {
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "How many runs at once; one for each core if left out. Never shows in a result.")
+            description =
+                    "Number of parallel runs, at most 8 per core. Does not affect results. Default: one per" + " core.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--quiet", description = "Says no more than what was written.")
+    @Option(names = "--quiet", description = "Print only the names of the files written.")
     private boolean quiet;
 
     @Override
     void check() {
         super.check();
-        require(threads >= 1, "--threads: expected a whole number from 1 on, not '" + threads + "'");
+        require(threads >= 1, "--threads: expected a whole number of at least 1, not '" + threads + "'");
     }
 
     int threads() {

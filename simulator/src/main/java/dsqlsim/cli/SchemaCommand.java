@@ -22,16 +22,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "schema",
         mixinStandardHelpOptions = true,
-        description =
-                "Prints the JSON Schema of scenario files, so that editors complete and check them; or that of a kind"
-                        + " of file that commands write.",
+        description = "Print the JSON Schema of scenario files, for completion and validation in editors, or of"
+                + " an output format.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim schema > dsqlsim.schema.json",
             "  dsqlsim schema --json dsqlsim.schema.json",
-            "  dsqlsim schema result                               what run --json writes",
-            "  dsqlsim schema comparison                           also diff, sweep, study, impact"
+            "  dsqlsim schema result       output of run --json",
+            "  dsqlsim schema comparison   output of compare --json",
+            "",
+            "Exit status: 0 success; 2 usage error.",
         })
 public final class SchemaCommand implements Callable<Integer> {
     private static final String SCENARIO = "scenario";
@@ -42,14 +43,15 @@ public final class SchemaCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "KIND",
             arity = "0..1",
-            description = "scenario (if left out), result, comparison, diff, sweep, study or impact.")
+            description = "scenario, result, comparison, diff, sweep, study, impact or risk. Default: scenario.")
     private String kind = SCENARIO;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes it to a file instead.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the schema to a file instead of printing it.")
     private Path json;
 
     @Override
     public Integer call() throws UnwritableOutputException {
+        kind = FlagValues.keyword(kind);
         String text = text();
         if (json == null) {
             new Output(spec).line(text.stripTrailing());
@@ -70,7 +72,7 @@ public final class SchemaCommand implements Callable<Integer> {
         known.add(0, SCENARIO);
         throw new ParameterException(
                 spec.commandLine(),
-                "unknown kind of file '" + kind + "'" + Suggestion.of(kind, known) + " (known: "
-                        + String.join(", ", known) + ")");
+                "unknown schema '" + kind + "'" + Suggestion.of(kind, known) + " (known: " + String.join(", ", known)
+                        + ")");
     }
 }

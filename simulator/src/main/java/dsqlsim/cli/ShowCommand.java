@@ -17,8 +17,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "show",
         mixinStandardHelpOptions = true,
-        description = "Prints a scenario as it is written.",
-        footer = {"", "Examples:", "  dsqlsim show region-loss", "  dsqlsim show region-loss > mine.yaml"})
+        description = "Print the text of a scenario.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim show region-loss",
+            "  dsqlsim show region-loss > mine.yaml",
+            "",
+            "Exit status: 0 success; 2 usage error or unknown scenario.",
+        })
 public final class ShowCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -26,17 +33,19 @@ public final class ShowCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             completionCandidates = ScenarioNames.class,
-            description = "The name of a bundled scenario, or a file.")
+            description = "Bundled scenario name, or a scenario file.")
     private String name;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes path and text to a file.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the path and text as JSON.")
     private Path json;
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException {
-        Library.Text text = Library.open(name);
+        Library.Text text = InputFiles.scenarioText(name);
         JsonFile.write(json, text);
-        new Output(spec).line(text.content().stripTrailing());
+        String content = text.content().stripTrailing();
+        // Redirected output must be an exact copy.
+        new Output(spec).verbatim(Terminal.hasWidth() ? Terminal.safeLines(content) : content);
         return 0;
     }
 }

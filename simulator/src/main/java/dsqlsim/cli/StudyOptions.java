@@ -33,10 +33,9 @@ final class StudyOptions implements DistributedWork {
     @Option(
             names = "--batches",
             paramLabel = "A-B|I/N",
-            description =
-                    "With --out: does these batches of the study alone, or those of part I of N equal ones (from 0"
-                            + " on), so that several processes share a folder; the command without it then puts the answer"
-                            + " together.")
+            description = "With --out: run only batches A to B, or part I of N equal parts (counted from 0), so"
+                    + " that several processes can share the folder. Then run the command without this option"
+                    + " to combine the results.")
     private String batches;
 
     /** Null for the threads of this process. */
@@ -64,20 +63,22 @@ final class StudyOptions implements DistributedWork {
         if (folder == null && study.runs() > UNKEPT_MAX) {
             problems.add(problem(
                     "--out",
-                    study.runs() + " runs need a folder that keeps them: --out DIR (without one at most " + UNKEPT_MAX
-                            + ")"));
+                    study.runs() + " runs must be stored in a folder: add --out DIR (the limit without it is "
+                            + UNKEPT_MAX + ")"));
         }
         if (folder != null) {
             StudyFolder.refusal(folder, study.plan()).ifPresent(each -> problems.add(problem("--out " + folder, each)));
         }
         if (batches != null && folder == null) {
-            problems.add(problem("--batches", "needs --out DIR, and more than one run"));
+            problems.add(problem("--batches", "requires --out DIR and more than one run"));
         } else if (batches != null && study.isPrecise()) {
-            problems.add(problem("--batches", "with a 'precision' the first batches decide which others there are"));
+            problems.add(problem(
+                    "--batches",
+                    "cannot be used with 'precision', because the number of batches is not known in advance"));
         } else if (range(study).isEmpty()) {
             problems.add(problem(
                     "--batches",
-                    "expected one or a range of the batches 0 to " + (study.batches() - 1)
+                    "expected a batch number or range within 0 to " + (study.batches() - 1)
                             + ", or a part such as 0/10, not '" + batches + "'"));
         }
         return problems;
@@ -117,10 +118,12 @@ final class StudyOptions implements DistributedWork {
             StudyStore store = folder == null ? StudyStore.inMemory() : StudyFolder.open(folder, study.plan());
             StudyWork work = new StudyWork(study, store, range.from(), range.to(), quiet ? null : progress);
             if (work.done() > 0 && !quiet) {
-                spec.commandLine().getErr().println(work.done() + " of " + work.runs() + " runs are in " + folder);
+                Output.error(
+                        spec.commandLine().getErr(),
+                        "resuming: " + work.done() + " of " + work.runs() + " runs are in " + folder);
             }
             if (workers == null) {
-                work.run(threads);
+                work.run(Math.max(1, Math.min(threads, study.runs() - work.done())));
             } else {
                 work.run(workers);
             }

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,9 +36,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sweep",
         mixinStandardHelpOptions = true,
-        description =
-                "Runs a scenario at every combination of the values that its 'sweep' block names, with replications at"
-                        + " each; replication r has the same draws at every point.",
+        description = "Run a parameter study: simulate a scenario at every combination of the values in its"
+                + " 'sweep' block, with replications. Each replication uses the same random numbers at"
+                + " every point.",
         footer = {
             "",
             "Examples:",
@@ -45,15 +46,19 @@ import picocli.CommandLine.Spec;
             "  dsqlsim sweep mine.yaml --json study.json --csv study.csv",
             "  dsqlsim sweep region-loss --vary membership.detect=1500ms,3s,10s --repeat 10",
             "  dsqlsim sweep region-loss --vary membership.detect=1s,9s --sobol 64",
-            "  dsqlsim sweep mine.yaml --out study                 killed? again: goes on",
-            "  dsqlsim sweep mine.yaml --out study --batches 0-9   a part; others do the rest",
+            "  dsqlsim sweep mine.yaml --out study                 resumes if interrupted",
+            "  dsqlsim sweep mine.yaml --out study --batches 0-9   run one part",
             "",
-            "Exit status: 0; 2 bad usage or bad scenario, 3 a safety check violated at some point, 70"
-                    + " a mistake of dsqlsim.",
+            "Exit status: 0 success; 2 usage error or invalid scenario; 3 a safety check was violated at some"
+                    + " point; 70 internal error.",
         })
 public final class SweepCommand implements Callable<Integer> {
     private static final int VIOLATED = 3;
     private static final int RUNS_MAX = 1_000_000;
+    private static final List<String> FOLDER_REPORTS = List.of("sweep.json", "sweep.html", "sweep.md", "sweep.csv");
+
+    /** A comma followed by a zero-padded group, as in 1,000: a digit separator and not the start of another value. */
+    private static final Pattern DIGIT_GROUP = Pattern.compile("\\d,0\\d\\d");
 
     @Spec
     private CommandSpec spec;
@@ -61,48 +66,55 @@ public final class SweepCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO",
             completionCandidates = ScenarioNames.class,
-            description = "A file, or the name of a bundled scenario.")
+            description = "Scenario file, bundled scenario name, or '-' for standard input.")
     private String argument;
 
     @Option(
             names = "--vary",
             paramLabel = "path=v1,v2",
-            description = "Values for a path or ledger entry, instead of the scenario's 'sweep'; may be given again.")
+            description = "Values for a scenario path or model parameter. Replaces the scenario's 'sweep' block."
+                    + " Repeatable.")
     private List<String> vary = List.of();
 
     @Option(
             names = "--repeat",
             paramLabel = "N",
-            description = "Replications at each point, instead of the scenario's.")
+            description = "Replications at each point. Default: the scenario's value.")
     private Integer repeat;
 
     @Option(
             names = "--sobol",
             paramLabel = "N",
-            description = "Draws N samples between two values of each path, and tells how much each path moves which"
-                    + " metric; takes N times two more points than there are paths.")
+            description = "Estimate the Sobol sensitivity index of each path from N samples between its two values."
+                    + " Runs N x (paths + 2) points.")
     private Integer sobol;
 
     @Option(
             names = "--latin-hypercube",
             paramLabel = "N",
-            description = "Draws N points that are spread evenly between two values of each path.")
+            description = "Run N points of a Latin hypercube between the two values of each path.")
     private Integer latinHypercube;
 
-    @Option(names = "--metric", paramLabel = "M", description = "A metric for the table; may be given again.")
+    @Option(names = "--metric", paramLabel = "M", description = "Metric to show in the table. Repeatable.")
     private List<String> metrics = List.of();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Keeps every run in a folder, and writes all files there: after an interruption the same"
-                    + " command goes on.")
+            description = "Store every run and write all reports in DIR. An interrupted command resumes from there.")
     private Path out;
+
+    @Option(
+            names = "--state",
+            paramLabel = "F",
+            description =
+                    "Deprecated; use --out DIR. Store the runs in the folder F.d, so that an interrupted command resumes.")
+    private Path state;
 
     @Mixin
     private StudyOptions studies;
 
-    @Option(names = "--csv", paramLabel = "F", description = "Writes a row per point and metric.")
+    @Option(names = "--csv", paramLabel = "F", description = "Write one CSV row per point and metric.")
     private Path csv;
 
     @Mixin
@@ -114,19 +126,27 @@ public final class SweepCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
         Scenario scenario = options.load(argument);
+        options.require(state == null || out == null, "--state and --out cannot be combined; use --out DIR");
         Study study = study(scenario);
+        Path folder = folder(study);
         files.require();
         if (csv != null) {
             FileOutput.requireWritable(csv);
         }
-        if (out == null || !StudyFolder.isBegun(out)) {
+        if (out != null) {
+            FOLDER_REPORTS.forEach(each -> OutputGuard.requireReplaceable(spec, "--out", out.resolve(each)));
+        }
+        if (folder == null || !StudyFolder.isBegun(folder)) {
             Progress progress = progress(scenario, "checking " + study.points() + " points");
             study.check(options.threads(), options.watched(progress));
             progress.close();
         }
+        if (state != null) {
+            SweepState.begin(state, folder, spec.commandLine().getErr());
+        }
         StudyStore store = studies.work(
                         study,
-                        out,
+                        folder,
                         options.threads(),
                         progress(scenario, (study.isPrecise() ? "up to " : "") + study.runs() + " runs"),
                         options.quiet())
@@ -138,10 +158,15 @@ public final class SweepCommand implements Callable<Integer> {
         try {
             answer = StudyAnswer.of(study, store, scenario, metrics);
         } catch (IOException e) {
-            throw UnwritableOutputException.of(out, e);
+            throw UnwritableOutputException.of(folder, e);
         }
         tell(scenario, answer.result());
         return answer.failed() > 0 ? Main.INTERNAL_ERROR : answer.violated() > 0 ? VIOLATED : 0;
+    }
+
+    /** The folder that stores the runs; null if they are kept in memory. */
+    private Path folder(Study study) {
+        return state == null ? out : SweepState.folder(state, study);
     }
 
     private Progress progress(Scenario scenario, String what) {
@@ -154,7 +179,7 @@ public final class SweepCommand implements Callable<Integer> {
         metrics.forEach(each ->
                 Metrics.problem(each).ifPresent(problem -> problems.add(new Problem("--metric", 0, 0, problem))));
         if (repeat != null && repeat < 1) {
-            problems.add(new Problem("--repeat", 0, 0, "expected a whole number from 1 on, not '" + repeat + "'"));
+            problems.add(new Problem("--repeat", 0, 0, "expected a whole number of at least 1, not '" + repeat + "'"));
         }
         boolean own = vary.isEmpty();
         if (own && scenario.sweep() == null) {
@@ -171,7 +196,7 @@ public final class SweepCommand implements Callable<Integer> {
         int replications = precise ? scenario.precision().most() : repeat == null ? usual : repeat;
         StudyDesign design = design(own ? scenario.sweep().design() : null, problems);
         if ((double) Study.points(values, design) * replications > RUNS_MAX) {
-            problems.add(new Problem("sweep", 0, 0, "a study of more than " + RUNS_MAX + " runs"));
+            problems.add(new Problem("sweep", 0, 0, "the study exceeds the limit of " + RUNS_MAX + " runs"));
         }
         if (problems.isEmpty()) {
             long seed = options.seed(scenario);
@@ -179,7 +204,10 @@ public final class SweepCommand implements Callable<Integer> {
                     precise
                             ? Study.precisePlan(scenario, values, design, seed, true)
                             : Study.plan(scenario, values, design, replications, seed, true));
-            problems.addAll(studies.problems(study, out));
+            if (out != null) {
+                study = StudyFolder.finishedByAnotherModel(out, study.plan()).orElse(study);
+            }
+            problems.addAll(studies.problems(study, folder(study)));
             if (problems.isEmpty()) {
                 return study;
             }
@@ -195,7 +223,7 @@ public final class SweepCommand implements Callable<Integer> {
                         "--sobol, --latin-hypercube",
                         0,
                         0,
-                        "expected one of them, with a whole number from 2 to " + PointDesign.MOST));
+                        "expected only one of these options, with a whole number from 2 to " + PointDesign.MOST));
                 return null;
             }
         }
@@ -217,10 +245,36 @@ public final class SweepCommand implements Callable<Integer> {
                         "--vary", 0, 0, "expected path=v1,v2 such as membership.detect=1s,3s, not '" + each + "'"));
                 continue;
             }
-            values.put(
-                    each.substring(0, equals).strip(),
-                    List.of(each.substring(equals + 1).split(",", -1)));
+            if (DIGIT_GROUP.matcher(each).find()) {
+                problems.add(new Problem(
+                        "--vary",
+                        0,
+                        0,
+                        "commas separate the values; write 1000 or 1_000 instead of 1,000 in '" + each + "'"));
+                continue;
+            }
+            values.put(each.substring(0, equals).strip(), split(each.substring(equals + 1)));
         }
+        return values;
+    }
+
+    /** Splits at the commas outside brackets, so that a value can be a distribution, a list or a mapping. */
+    private static List<String> split(String text) {
+        List<String> values = new ArrayList<>();
+        int depth = 0;
+        int start = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if ("([{".indexOf(c) >= 0) {
+                depth++;
+            } else if (")]}".indexOf(c) >= 0) {
+                depth--;
+            } else if (c == ',' && depth <= 0) {
+                values.add(text.substring(start, i).strip());
+                start = i + 1;
+            }
+        }
+        values.add(text.substring(start).strip());
         return values;
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /**
  * The properties of the terminal that output goes to. The launcher knows for certain and says so in system properties; without it
@@ -16,6 +17,7 @@ import java.util.function.LongSupplier;
 final class Terminal {
     private static final int USUAL_WIDTH = 100;
     private static final int WIDEST = 160;
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]");
 
     private Terminal() {}
 
@@ -45,6 +47,16 @@ final class Terminal {
     /** The name by which the user calls this program. */
     static String command() {
         return System.getProperty("dsqlsim.command", "dsqlsim");
+    }
+
+    /** Makes user text safe to print on one line: a line break becomes a space, and other control characters become '?'. */
+    static String safe(String text) {
+        return safeLines(text.replace('\n', ' ').replace('\t', ' '));
+    }
+
+    /** Replaces control characters and bidirectional overrides with '?', and keeps line breaks and tabs. */
+    static String safeLines(String text) {
+        return CONTROL.matcher(text.replace("\r\n", "\n")).replaceAll("?");
     }
 
     @SuppressWarnings("SystemConsoleNull") // Both ways of saying that there is no terminal are looked at.

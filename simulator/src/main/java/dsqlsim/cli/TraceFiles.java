@@ -37,32 +37,32 @@ final class TraceFiles {
     @Option(
             names = "--trace",
             paramLabel = "F",
-            description = "Writes messages and events as a Chrome trace, which ui.perfetto.dev opens.")
+            description = "Write messages and events as a Chrome trace, which ui.perfetto.dev can open.")
     private Path trace;
 
-    @Option(names = "--shiviz", paramLabel = "F", description = "Writes the same window as a log for ShiViz.")
+    @Option(names = "--shiviz", paramLabel = "F", description = "Write the same time window as a ShiViz log.")
     private Path shiviz;
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Where the trace begins: 24s. Default: the run's begin.")
+            description = "Start of the trace window, such as 24s. Default: the start of the run.")
     private String from = "0s";
 
-    @Option(names = "--to", paramLabel = "TIME", description = "Where it ends. Default: the run's end.")
+    @Option(names = "--to", paramLabel = "TIME", description = "End of the trace window. Default: the end of the run.")
     private String to;
 
     @Option(
             names = "--sequence",
             paramLabel = "F",
-            description = "Writes one transaction as a sequence diagram in Mermaid.")
+            description = "Write one transaction as a Mermaid sequence diagram.")
     private Path sequence;
 
     @Option(
             names = "--transaction",
             paramLabel = "WHICH",
-            description = "Of --sequence: normal, several-shards, conflict, failover, slowest, or fault (the first"
-                    + " that a fault affected). Default: the most telling that there is.")
+            description = "Transaction for --sequence: fault (the first one affected by a fault), failover,"
+                    + " conflict, several-shards, normal or slowest. Default: the first of these that occurred.")
     private String transaction;
 
     private Recording recording;
@@ -80,10 +80,7 @@ final class TraceFiles {
         List<Path> targets =
                 Stream.of(trace, shiviz, sequence).filter(each -> each != null).toList();
         if (scenarios.size() > 1 && !targets.isEmpty()) {
-            throw refusal("a trace is of one scenario, not of several");
-        }
-        if (targets.stream().distinct().count() < targets.size()) {
-            throw refusal("two outputs would be written to one file");
+            throw refusal("--trace, --shiviz and --sequence need a single scenario");
         }
         for (Path each : targets) {
             FileOutput.requireWritable(each);
@@ -136,10 +133,10 @@ final class TraceFiles {
     private void warn() {
         PrintWriter err = spec.commandLine().getErr();
         if (recording.full()) {
-            err.print("the trace holds " + Recording.MESSAGES_MAX + " messages and ends at " + recording.endSeconds()
-                    + " s; --from and --to choose another window\n");
+            err.print("warning: the trace reached its limit of " + Recording.MESSAGES_MAX + " messages at "
+                    + recording.endSeconds() + " s; use --from and --to to select another window\n");
         } else if (recording.messages() == 0) {
-            err.print("nothing was sent between --from and --to: the trace is empty\n");
+            err.print("warning: the trace is empty, because no message was sent between --from and --to\n");
         }
         err.flush();
     }
@@ -150,7 +147,7 @@ final class TraceFiles {
         return order.stream()
                 .flatMap(kind -> all.stream().filter(of(kind)))
                 .findFirst()
-                .orElseThrow(() -> refusal("--sequence: this run has no such transaction; it has "
+                .orElseThrow(() -> refusal("--sequence: this run has no transaction of that kind; available:  "
                         + all.stream().map(Exemplar::kind).distinct().collect(Collectors.joining(", ", "", "."))));
     }
 
@@ -167,7 +164,7 @@ final class TraceFiles {
         OptionalLong nanos = Quantity.duration(text);
         nanos = nanos.isPresent() ? nanos : Quantity.duration(text + "s");
         if (nanos.isEmpty() || nanos.getAsLong() < 0) {
-            throw refusal(option + ": expected a time since the run's begin, such as 24.5s, not '" + text + "'");
+            throw refusal(option + ": expected a time since the start of the run, such as 24.5s, not '" + text + "'");
         }
         return nanos.getAsLong();
     }

@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import com.sun.management.OperatingSystemMXBean;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.validate.Campaign;
 import dsqlsim.validate.Case;
 import dsqlsim.validate.Case.CaseOutcome;
@@ -10,6 +11,7 @@ import dsqlsim.validate.ValidationMarkdown;
 import dsqlsim.validate.ValidationPage;
 import dsqlsim.validate.ValidationPage.ValidationTable;
 import dsqlsim.validate.ValidationRecord;
+import dsqlsim.yaml.Suggestion;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -28,28 +30,26 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "validate",
         mixinStandardHelpOptions = true,
-        description = "Compares the simulator with results from theory and from publications, case by case.",
+        description = "Compare the simulator with theoretical and published results, case by case.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim validate                                  all cases, small",
-            "  dsqlsim validate C1a D1                           some of them",
-            "  dsqlsim validate --full --seed 202 --json v.json  full size: an hour",
+            "  dsqlsim validate                                     all cases at small size",
+            "  dsqlsim validate C1a D1                              selected cases",
+            "  dsqlsim validate --full --seed 202 --json v.json     full size, about an hour",
             "  dsqlsim validate --full D1 --seed 101,202,303 --merge v.json --json v.json",
-            "                                                    some anew",
-            "  dsqlsim validate --merge v.json --markdown page.md",
-            "                                                    the page, nothing is run",
+            "  dsqlsim validate --merge v.json --markdown page.md   write the page only",
             "",
-            "Exit status: 0 every number is within its tolerance, 1 one is not, 2 bad usage.",
+            "Exit status: 0 every value is within its tolerance; 1 a value is out of tolerance; 2 usage error.",
         })
 public final class ValidateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CASE", arity = "0..*", description = "Cases by their id; all if none is named.")
+    @Parameters(paramLabel = "CASE", arity = "0..*", description = "Case ids. Default: all cases.")
     private List<String> ids = List.of();
 
-    @Option(names = "--full", description = "At full size, where tolerances are as published.")
+    @Option(names = "--full", description = "Run at full size, with the published tolerances.")
     private boolean full;
 
     @Option(
@@ -57,33 +57,34 @@ public final class ValidateCommand implements Callable<Integer> {
             paramLabel = "N",
             split = ",",
             defaultValue = "101",
-            description = "Governs every draw (${DEFAULT-VALUE}); several with commas, one after the other.")
+            description = "Seed for all randomness. Each seed of a comma-separated list is run in turn. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private List<Long> seeds;
 
     @Option(
             names = "--merge",
             paramLabel = "F",
             split = ",",
-            description = "Adds what these JSON files found before; without a CASE nothing is run.")
+            description = "Include the results in these JSON files. Without a CASE, nothing is run.")
     private List<Path> merged = List.of();
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes what was found as JSON.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the results as JSON.")
     private Path json;
 
-    @Option(names = "--markdown", paramLabel = "F", description = "Writes the page of the documentation.")
+    @Option(names = "--markdown", paramLabel = "F", description = "Write the validation page of the manual.")
     private Path markdown;
 
     @Option(
             names = "--html",
             paramLabel = "F",
-            description = "Writes one self-contained page with the main curves, of the first seed.")
+            description = "Write a self-contained HTML page with the main curves for the first seed.")
     private Path html;
 
-    @Option(names = "--quiet", description = "Prints only what is out of its tolerance.")
+    @Option(names = "--quiet", description = "Print only the values that are out of tolerance.")
     private boolean quiet;
 
     @Override
-    public Integer call() throws InterruptedException, UnwritableOutputException {
+    public Integer call() throws InvalidScenario, InterruptedException, UnwritableOutputException {
         List<Case> cases = cases();
         for (Path file : new Path[] {json, markdown, html}) {
             if (file != null) {
@@ -91,7 +92,9 @@ public final class ValidateCommand implements Callable<Integer> {
             }
         }
         ValidationRecord found = new ValidationRecord(Case.all());
-        merged.forEach(file -> add(found, file));
+        for (Path file : merged) {
+            add(found, file);
+        }
         ValidationTable first = null;
         if (merged.isEmpty() || !ids.isEmpty()) {
             for (long seed : seeds) {
@@ -101,18 +104,18 @@ public final class ValidateCommand implements Callable<Integer> {
         }
         long missed = found.rows().stream().filter(each -> !each.holds()).count();
         new Output(spec)
-                .line(found.rows().size() + " numbers, "
+                .line(found.rows().size() + " values, "
                         + (missed == 0 ? "all within tolerance" : missed + " out of tolerance"));
         write(found, first);
         return missed == 0 ? 0 : 1;
     }
 
-    private void add(ValidationRecord found, Path file) {
+    private void add(ValidationRecord found, Path file) throws InvalidScenario {
         try {
-            found.addAll(file);
+            found.addJson(InputFiles.data(file.toString()));
         } catch (IOException e) {
             throw new ParameterException(
-                    spec.commandLine(), "--merge: " + file + " is no file of validate --json: " + e.getMessage());
+                    spec.commandLine(), "--merge: " + file + " is not an output of validate --json: " + e.getMessage());
         }
     }
 
@@ -133,16 +136,20 @@ public final class ValidateCommand implements Callable<Integer> {
     private List<Case> cases() {
         if (html != null && !merged.isEmpty() && ids.isEmpty()) {
             throw new ParameterException(
-                    spec.commandLine(), "--html needs cases that are run: its curves are drawn from them");
+                    spec.commandLine(),
+                    "--html needs at least one CASE to run, because the curves are not stored in JSON files");
         }
         List<Case> all = Case.all();
         for (String id : ids) {
-            if (all.stream().noneMatch(each -> each.id().equals(id))) {
-                throw new ParameterException(spec.commandLine(), "there is no case '" + id + "'");
+            if (all.stream().noneMatch(each -> each.id().equalsIgnoreCase(id))) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "unknown case '" + id + "'"
+                                + Suggestion.of(id, all.stream().map(Case::id).toList()));
             }
         }
         return all.stream()
-                .filter(each -> ids.isEmpty() || ids.contains(each.id()))
+                .filter(each -> ids.isEmpty() || ids.stream().anyMatch(each.id()::equalsIgnoreCase))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.run.Reproduction;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class Verdicts {
 
     /** One screen; {@code seconds} is how long it took. */
     void screen(double seconds, boolean verbose) {
-        ComposedReport report = RunReport.of(asCalledHere(), List.of());
+        ComposedReport report = RunReport.of(Reproduction.withCommand(result, reproduce), List.of());
         out.report(report);
         RunSummary run = result.run();
         int count = result.replications().count();
@@ -51,13 +52,8 @@ final class Verdicts {
         }
     }
 
-    private RunResult asCalledHere() {
-        return result.with(
-                result.run().reproducedBy(reproduce), result.verdict(), result.replications(), result.warnings());
-    }
-
     void files(List<Path> written) {
-        written.forEach(each -> out.line("wrote " + each));
+        written.forEach(out::wrote);
     }
 
     private void more(double seconds) {
@@ -69,7 +65,7 @@ final class Verdicts {
                 run.messages(),
                 run.events() * (double) result.replications().count() / seconds));
         out.line("");
-        out.line("Assumptions changed:");
+        out.line("Overridden model parameters:");
         List<List<String>> changed = result.assumptions().stream()
                 .filter(AssumptionUse::overridden)
                 .map(each -> List.of("  " + each.id(), each.value(), each.confidence()))

@@ -87,7 +87,14 @@ public final class ImpactStudy {
                         .map(each -> tornado(each, standard.get(each), settings, ends))
                         .toList(),
                 refused,
-                Reproduction.of("assumptions --impact", base, seed));
+                reproduce(prefix));
+    }
+
+    private String reproduce(String prefix) {
+        String command = prefix.isEmpty() ? "assumptions" : "assumptions " + Reproduction.quoted(prefix);
+        return Reproduction.of(command + " --impact", base, seed)
+                + Reproduction.repeated("--metric", metrics.equals(USUAL) ? List.of() : metrics)
+                + (repeat == 1 ? "" : " --repeat " + repeat);
     }
 
     // ---- what is run

@@ -1,8 +1,11 @@
 package dsqlsim.run;
 
+import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -10,8 +13,11 @@ import java.util.regex.Pattern;
 public final class Reproduction {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+][A-Za-z0-9_./:=,@%+-]*");
 
-    /** How the last line of a screen begins. */
-    private static final String AGAIN = "again: dsqlsim ";
+    /** Starts the line of a report that holds the command. A colour code may follow it. */
+    private static final String AGAIN = "again: ";
+
+    private static final String PROGRAM = "dsqlsim ";
+    private static final String STANDARD_INPUT = "-";
 
     private Reproduction() {}
 
@@ -22,7 +28,7 @@ public final class Reproduction {
 
     /** Another command on a scenario, as results name it. */
     public static String of(String subcommand, Scenario scenario, long seed) {
-        return line(scenario, seed, true).replaceFirst("^dsqlsim run ", "dsqlsim " + subcommand + " ");
+        return PROGRAM + subcommand + line(scenario, seed, true).substring((PROGRAM + "run").length());
     }
 
     /** For whoever sits at the terminal: works where he stands, by the name he called the program. */
@@ -35,13 +41,28 @@ public final class Reproduction {
     public static String here(String text, String command, Scenario scenario) {
         String named = " " + quoted(argument(scenario, path(scenario))) + " ";
         String reached = " " + quoted(argument(scenario, scenario.source().path())) + " ";
-        int again = text.lastIndexOf(AGAIN);
-        return again < 0
-                ? text
-                : text.substring(0, again)
-                        + text.substring(again)
-                                .replace(AGAIN, "again: " + quoted(command) + " ")
-                                .replace(named, reached);
+        int again = text.lastIndexOf("\n" + AGAIN);
+        again = again < 0 ? text.lastIndexOf(AGAIN) : again;
+        int program = again < 0 ? -1 : text.indexOf(PROGRAM, again);
+        if (program < 0) {
+            return text;
+        }
+        String rest = text.substring(program + PROGRAM.length() - 1);
+        int path = rest.indexOf(named);
+        return text.substring(0, program)
+                + quoted(command)
+                + (path < 0 ? rest : rest.substring(0, path) + reached + rest.substring(path + named.length()));
+    }
+
+    /** Returns a result that names another command as the one that reproduces it. */
+    public static RunResult withCommand(RunResult result, String command) {
+        return result.with(
+                result.run().reproducedBy(command), result.verdict(), result.replications(), result.warnings());
+    }
+
+    /** The command for a scenario that has no file. It passes the scenario's text on standard input. */
+    public static String piped(Scenario scenario, long seed) {
+        return printf(scenario.source().text()) + " | " + line("dsqlsim", STANDARD_INPUT, scenario, seed, true);
     }
 
     /** The scenario's path for results: as given, but never absolute. */
@@ -53,16 +74,20 @@ public final class Reproduction {
     }
 
     private static String line(String command, String argument, Scenario scenario, long seed, boolean checks) {
-        StringBuilder line = new StringBuilder(command + " run " + quoted(argument) + " --seed " + seed);
-        for (String override : scenario.source().overrides()) {
-            line.append(" --set ").append(quoted(override));
-        }
-        return line.append(checks ? "" : " --no-checks").toString();
+        return command + " run " + quoted(argument) + " --seed " + seed
+                + repeated("--set", scenario.source().overrides()) + (checks ? "" : " --no-checks");
+    }
+
+    /** An option once for each of its values, each time with a leading space. */
+    public static String repeated(String option, List<String> values) {
+        StringBuilder text = new StringBuilder();
+        values.forEach(each -> text.append(' ').append(option).append(' ').append(quoted(each)));
+        return text.toString();
     }
 
     /** A bundled scenario goes by its name, which is known in every folder. */
     private static String argument(Scenario scenario, String path) {
-        return bundledName(scenario).orElse(path.startsWith("-") ? "./" + path : path);
+        return bundledName(scenario).orElse(path.startsWith("-") && !path.equals(STANDARD_INPUT) ? "./" + path : path);
     }
 
     /** The name of a bundled scenario; nothing if it is another, or was changed. */
@@ -73,8 +98,45 @@ public final class Reproduction {
                 .findFirst();
     }
 
-    /** A word as a shell takes it for one. */
+    /** Quotes a word for a POSIX shell. The result is one line without control characters. */
     public static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        if (PLAIN.matcher(word).matches() || word.equals(STANDARD_INPUT)) {
+            return word;
+        }
+        return word.codePoints().anyMatch(Reproduction::isUnprintable)
+                ? "\"$(" + printf(word) + ")\""
+                : singleQuoted(word);
+    }
+
+    private static String singleQuoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** A one-line shell command that prints a text. */
+    private static String printf(String text) {
+        StringBuilder escaped = new StringBuilder();
+        text.codePoints().forEach(c -> {
+            if (c == '\n' || c == '\\') {
+                escaped.append(c == '\n' ? "\\n" : "\\\\");
+            } else if (isUnprintable(c)) {
+                for (byte each : new String(Character.toChars(c)).getBytes(StandardCharsets.UTF_8)) {
+                    // The added bit pads the octal number to three digits.
+                    escaped.append("\\0")
+                            .append(Integer.toOctalString(512 | (each & 255)).substring(1));
+                }
+            } else {
+                escaped.appendCodePoint(c);
+            }
+        });
+        return "printf %b " + singleQuoted(escaped.toString());
+    }
+
+    /** True for the characters that reports replace before printing. */
+    private static boolean isUnprintable(int c) {
+        int type = Character.getType(c);
+        return type == Character.CONTROL
+                || type == Character.FORMAT
+                || type == Character.LINE_SEPARATOR
+                || type == Character.PARAGRAPH_SEPARATOR;
     }
 }

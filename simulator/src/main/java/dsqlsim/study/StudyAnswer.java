@@ -231,6 +231,7 @@ public final class StudyAnswer {
                     .forEach((path, each) ->
                             line.append(" --vary ").append(Reproduction.quoted(path + "=" + String.join(",", each))));
         }
+        line.append(Reproduction.repeated("--metric", shown.equals(SweepReport.USUAL) ? List.of() : shown));
         if (study.isPrecise()) {
             return line.toString();
         }

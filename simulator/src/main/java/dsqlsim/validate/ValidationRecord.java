@@ -45,7 +45,12 @@ public final class ValidationRecord {
 
     /** Adds the rows of a file that {@code validate --json} wrote. */
     public void addAll(Path file) throws IOException {
-        addAll(JSON.readValue(Files.readString(file), new TypeReference<List<ValidationRow>>() {}));
+        addJson(Files.readString(file));
+    }
+
+    /** Adds the rows of a text that {@link #text} produced. */
+    public void addJson(String text) throws IOException {
+        addAll(JSON.readValue(text, new TypeReference<List<ValidationRow>>() {}));
     }
 
     /** The same as a file, a row in each line. */

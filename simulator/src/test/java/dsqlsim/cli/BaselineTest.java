@@ -39,7 +39,7 @@ class BaselineTest {
     @Test
     void theSameRunIsNoWorse() {
         assertThat(run("run", scenario, "--baseline", stored)).isZero();
-        assertThat(out.toString()).contains("by more than 10 %; the run is the same, event by event");
+        assertThat(out.toString()).contains("no regression of more than 10 %", "the runs are identical");
     }
 
     @Test

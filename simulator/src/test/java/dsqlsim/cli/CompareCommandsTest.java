@@ -86,7 +86,8 @@ class CompareCommandsTest {
     @Test
     void compareRefusesDesignsThatDoNotExistOrFit() {
         assertThat(run("compare", two, "--architectures", "dsql-multi-regio")).isEqualTo(2);
-        assertThat(err.toString()).contains("unknown design 'dsql-multi-regio'; did you mean 'dsql-multi-region'?");
+        assertThat(err.toString())
+                .contains("unknown architecture 'dsql-multi-regio'; did you mean 'dsql-multi-region'?");
         assertThat(run("compare", "hot-key", "--architectures", "dsql-multi-region"))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("dsql-multi-region does not fit hot-key: it needs 2 regions");

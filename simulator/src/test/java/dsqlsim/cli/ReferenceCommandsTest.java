@@ -55,7 +55,7 @@ class ReferenceCommandsTest {
         assertThat(folder.resolve("dsqlsim.schema.json")).exists();
         assertThat(run("check", mine.toString())).isZero();
         assertThat(run("init", "region-loss", mine.toString())).isEqualTo(2);
-        assertThat(err.toString()).contains("is there already");
+        assertThat(err.toString()).contains("already exists");
         assertThat(run("init", "region-loss", mine.toString(), "--force")).isZero();
     }
 
@@ -117,7 +117,7 @@ class ReferenceCommandsTest {
         assertThat(run("list", "--jsn", "x")).isEqualTo(2);
         assertThat(err.toString())
                 .contains("--json")
-                .contains("'dsqlsim help list' says how it is used\n")
+                .contains("Run 'dsqlsim help list' for usage.\n")
                 .doesNotContain("Usage:");
         assertThat(run()).isEqualTo(2);
         assertThat(err.toString()).contains("Usage:");

@@ -36,7 +36,7 @@ class StandardOutputTest {
                     .as(command)
                     .isEqualTo(2);
         }
-        assertThat(err.toString()).startsWith("standard output can't be written: No space left on device\n");
+        assertThat(err.toString()).startsWith("cannot write to standard output: No space left on device\n");
     }
 
     @Test

@@ -123,7 +123,7 @@ class StudyCommandsTest {
                 .isEqualTo(2);
         assertThat(err.toString()).contains("--out " + kept + ": holds a different study: its seed is 1, not 2");
         assertThat(run("run", tiny, "--out", kept)).isEqualTo(2);
-        assertThat(err.toString()).contains("keeps a study, whose answer this would replace");
+        assertThat(err.toString()).contains("this folder holds a study");
         assertThat(files(Path.of(kept))).isEqualTo(before);
     }
 
@@ -158,7 +158,7 @@ class StudyCommandsTest {
         assertThat(Path.of(kept, "result.json")).hasSameTextualContentAs(Path.of(json));
         assertThat(run(with(precise, "--set", "repeat=3"))).isEqualTo(2);
         assertThat(run(with(precise, "--verify"))).isEqualTo(2);
-        assertThat(err.toString()).contains("need to know how many runs there are");
+        assertThat(err.toString()).contains("need a fixed number of runs");
         assertThat(run("run", tiny, "--set", "precision={rtoo: 5%, least: 9, most: 3}"))
                 .isEqualTo(2);
         assertThat(err.toString())
@@ -185,7 +185,7 @@ class StudyCommandsTest {
                 .contains("throughput hinges most on workload.orders.arrivals", "--sobol 8", "32 points");
         assertThat(run("sweep", tiny, "--vary", "duration=2s,3s", "--sobol", "8", "--latin-hypercube", "9"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("expected one of them");
+        assertThat(err.toString()).contains("expected only one of these options");
     }
 
     @Test
@@ -201,11 +201,11 @@ class StudyCommandsTest {
                 .isEqualTo(2);
         assertThat(err.toString())
                 .contains(
-                        "--batches: expected one or a range of the batches 0 to 0, or a part such as 0/10, not '0-9'");
+                        "--batches: expected a batch number or range within 0 to 0, or a part such as 0/10, not '0-9'");
         assertThat(run("sweep", tiny, "--vary", "duration=2s,3s", "--batches", "0"))
                 .isEqualTo(2);
         assertThat(run("run", tiny, "--set", "repeat=1000000")).isEqualTo(2);
-        assertThat(err.toString()).contains("--out: 1000000 runs need a folder that keeps them");
+        assertThat(err.toString()).contains("--out: 1000000 runs must be stored in a folder");
         assertThat(Path.of(kept)).doesNotExist();
         assertThat(out.toString()).isEmpty();
     }

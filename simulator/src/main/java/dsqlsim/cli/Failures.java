@@ -1,0 +1,84 @@
+package dsqlsim.cli;
+
+import com.google.common.base.Throwables;
+import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.run.ProgramVersion;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.yaml.Suggestion;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Turns the failure of a command into a message on standard error and an exit status. */
+final class Failures {
+    private Failures() {}
+
+    /** Reports a usage error with a pointer to the help. The whole usage text would push the message off the screen. */
+    static int usage(ParameterException exception, String[] arguments) {
+        CommandLine command = exception.getCommandLine();
+        PrintWriter err = command.getErr();
+        if (command.getParent() == null && arguments.length == 0) {
+            command.usage(err);
+            return Main.BAD_INPUT;
+        }
+        if (command.getParent() == null && exception instanceof UnmatchedArgumentException unmatched) {
+            String given = unmatched.getUnmatched().get(0);
+            Output.error(
+                    err,
+                    "unknown command '" + given + "'"
+                            + Suggestion.of(given, command.getSubcommands().keySet()));
+        } else {
+            Output.error(err, exception.getMessage());
+            UnmatchedArgumentException.printSuggestions(exception, err);
+        }
+        String about = command.getParent() == null ? "" : " " + command.getCommandName();
+        Output.error(err, "Run '" + Terminal.command() + " help" + about + "' for usage.");
+        return Main.BAD_INPUT;
+    }
+
+    /** Reports an exception or error that ended a command. */
+    static int failed(Throwable failure, CommandLine command) {
+        PrintWriter err = command.getErr();
+        if (failure instanceof InvalidScenario invalid) {
+            invalid.problems().forEach(problem -> Output.error(err, problem.toString()));
+            return Main.BAD_INPUT;
+        }
+        if (failure instanceof UnwritableOutputException) {
+            Output.error(err, failure.getMessage());
+            return Main.BAD_INPUT;
+        }
+        if (isOutOfMemory(failure)) {
+            Output.error(err, outOfMemory(command.getCommandName()));
+            return Main.BAD_INPUT;
+        }
+        Output.error(err, "internal error: this is a bug in dsqlsim " + ProgramVersion.NUMBER);
+        return bugReport(failure, "command", err);
+    }
+
+    /** Asks for a bug report that includes {@code attachment}, and prints the stack trace. */
+    static int bugReport(Throwable failure, String attachment, PrintWriter err) {
+        Output.error(
+                err,
+                "To report it, open an issue in the project's repository with the " + attachment + " and this output:");
+        err.print(Terminal.safeLines(Throwables.getStackTraceAsString(failure)));
+        err.flush();
+        return Main.INTERNAL_ERROR;
+    }
+
+    static boolean isOutOfMemory(Throwable failure) {
+        return Throwables.getCausalChain(failure).stream().anyMatch(OutOfMemoryError.class::isInstance);
+    }
+
+    /** One sentence that names the heap size, what to reduce and how to give Java more memory. */
+    static String outOfMemory(String command) {
+        long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
+        long suggestedGibibytes = Math.max(2, (2 * mebibytes + 1023) >> 10);
+        String reduce = List.of("history", "diff").contains(command)
+                ? "use smaller inputs"
+                : "lower the scenario's arrival rates or duration, lengthen very short timers, run fewer threads";
+        return "out of memory with a heap of " + mebibytes + " MiB: " + reduce
+                + ", or give Java more memory with JAVA_TOOL_OPTIONS=-Xmx" + suggestedGibibytes + "g";
+    }
+}

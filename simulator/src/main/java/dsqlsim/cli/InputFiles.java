@@ -1,0 +1,125 @@
+package dsqlsim.cli;
+
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.Problem;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Reads the inputs of every command: scenarios, results and histories, from a file or from standard input. */
+final class InputFiles {
+    /** The file name that stands for standard input or standard output. */
+    static final String STANDARD_STREAM = "-";
+
+    /** Size limit of a result, history or validation file, in bytes. */
+    static final int DATA_BYTES_MAX = 256 << 20;
+
+    /** The character that Java substitutes for argument bytes that the locale cannot decode. */
+    private static final char UNDECODABLE = 0xFFFD;
+
+    private InputFiles() {}
+
+    /** Loads a scenario from a file, from standard input or by its bundled name, and applies {@code --set} values. */
+    static Scenario scenario(String argument, List<String> overrides) throws InvalidScenario {
+        Library.Text text = scenarioText(argument);
+        return ScenarioReader.read(text.path(), text.content(), overrides);
+    }
+
+    /** Reads the text of a scenario without parsing it. */
+    static Library.Text scenarioText(String argument) throws InvalidScenario {
+        if (argument.equals(STANDARD_STREAM)) {
+            return new Library.Text(argument, read(argument, Document.LENGTH_MAX));
+        }
+        if (!Library.NAMES.contains(argument)) {
+            path(argument);
+        }
+        return Library.open(argument);
+    }
+
+    /** Reads a result, a history or another data file. */
+    static String data(String argument) throws InvalidScenario {
+        return read(argument, DATA_BYTES_MAX);
+    }
+
+    /** Explains why a text cannot be used as a file name. */
+    static String invalidName(String name) {
+        return name.indexOf(UNDECODABLE) >= 0
+                ? "the current locale cannot represent this file name; use a UTF-8 locale, such as LC_ALL=C.UTF-8"
+                : "this is not a valid file name";
+    }
+
+    private static String read(String argument, int limit) throws InvalidScenario {
+        try {
+            if (argument.equals(STANDARD_STREAM)) {
+                return read(argument, System.in, limit);
+            }
+            Path path = path(argument);
+            if (Files.isRegularFile(path) && Files.size(path) > limit) {
+                throw tooLarge(argument, limit);
+            }
+            try (InputStream stream = Files.newInputStream(path)) {
+                return read(argument, stream, limit);
+            }
+        } catch (NoSuchFileException e) {
+            throw problem(argument, "no such file");
+        } catch (AccessDeniedException e) {
+            throw problem(argument, "cannot read the file: permission denied");
+        } catch (IOException e) {
+            throw problem(argument, "cannot read the file: " + e.getMessage());
+        }
+    }
+
+    private static String read(String argument, InputStream stream, int limit) throws IOException, InvalidScenario {
+        byte[] bytes = stream.readNBytes(limit);
+        if (stream.read() >= 0) {
+            throw tooLarge(argument, limit);
+        }
+        if (bytes.length == 0 && argument.equals(STANDARD_STREAM)) {
+            throw problem(argument, "standard input is empty");
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the path of an input file. Rejects folders and names that the platform cannot represent. */
+    private static Path path(String argument) throws InvalidScenario {
+        try {
+            Path path = Path.of(argument);
+            if (argument.indexOf(UNDECODABLE) >= 0 && !Files.exists(path)) {
+                throw problem(argument, invalidName(argument));
+            }
+            if (!argument.isEmpty() && Files.isDirectory(path)) {
+                throw problem(argument, "this is a folder, not a file" + example(path));
+            }
+            return path;
+        } catch (InvalidPathException e) {
+            throw problem(argument, invalidName(argument));
+        }
+    }
+
+    private static String example(Path folder) {
+        String[] scenarios = folder.toFile().list((parent, name) -> name.endsWith(".yaml"));
+        return scenarios == null || scenarios.length == 0
+                ? ""
+                : "; to name the scenarios in it, write " + folder + File.separator + "*.yaml";
+    }
+
+    private static InvalidScenario tooLarge(String argument, int limit) {
+        return problem(argument, "the file is larger than the limit of " + (limit >> 20) + " MiB");
+    }
+
+    /** A problem with an input as a whole. */
+    static InvalidScenario problem(String argument, String message) {
+        return new InvalidScenario(List.of(new Problem(argument, 0, 0, message)));
+    }
+}

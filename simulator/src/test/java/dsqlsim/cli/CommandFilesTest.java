@@ -1,0 +1,263 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.kernel.Simulation.EventListener;
+import dsqlsim.run.Options;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The rules for inputs, outputs and flags that every command shares. */
+class CommandFilesTest {
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final String HISTORY = "{\"name\": \"h\", \"txns\": [{\"ops\": [[\"w\", \"x\", 1]]}]}";
+
+    static final String TINY = """
+            dsqlsim: 1
+            name: tiny
+            duration: 1s
+            topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1, partitions: 1}
+            workload:
+              - {name: orders, arrivals: 20/s, transactions: {writes: 1}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private StringWriter out;
+    private StringWriter err;
+    private String tiny;
+
+    @BeforeEach
+    void writeScenario() throws IOException {
+        tiny = write("tiny.yaml", TINY);
+    }
+
+    @Test
+    void noFileOptionOfAnyCommandReplacesAScenario() throws IOException {
+        String other = write("other.yaml", TINY);
+        List<String> tried = new ArrayList<>();
+        for (CommandLine command :
+                commandLine(new RunCommand()).getSubcommands().values()) {
+            for (OptionSpec option : command.getCommandSpec().options()) {
+                String name = option.longestName();
+                if (option.type() != Path.class || !OutputGuard.isFile(option) || name.matches("--baseline|--save")) {
+                    continue;
+                }
+                List<String> arguments = new ArrayList<>(List.of(command.getCommandName(), name, other));
+                if (!command.getCommandSpec().positionalParameters().isEmpty()) {
+                    arguments.add(tiny);
+                }
+                assertThat(run(arguments.toArray(String[]::new)))
+                        .as("%s", arguments)
+                        .isEqualTo(2);
+                assertThat(err.toString()).contains(other + " is a scenario file and would be overwritten");
+                tried.add(command.getCommandName() + " " + name);
+            }
+        }
+        assertThat(tried).contains("check --json", "run --trace", "sweep --csv", "risk --html", "explore --json");
+        assertThat(Path.of(other)).hasContent(TINY);
+    }
+
+    @Test
+    void aScenarioIsRecognizedByItsContentOrItsExtension() throws IOException {
+        Path wide = Files.writeString(folder.resolve("wide.txt"), TINY, StandardCharsets.UTF_16);
+        for (String each : List.of(
+                wide.toString(),
+                write("as.json", "{\"duration\": \"1s\", \"dsqlsim\": 1}"),
+                write("draft.YML", "duration: [unfinished\n"))) {
+            assertThat(run("check", "--json", each, tiny)).as(each).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void earlierOutputsAreReplaced() {
+        for (int i = 0; i < 2; i++) {
+            assertThat(run("check", tiny, "--json", path("problems.yaml"))).isZero();
+            assertThat(run("show", tiny, "--json", path("text.json"))).isZero();
+            assertThat(run("run", tiny, "--out", path("results"))).isZero();
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void noOutputReplacesAnInput() throws IOException {
+        String history = write("history.json", HISTORY);
+        Path link = Files.createSymbolicLink(folder.resolve("link.json"), Path.of(history));
+        String result = path("results/result.json");
+        assertThat(run("run", tiny, "--out", path("results"))).isZero();
+        String stored = Files.readString(Path.of(result));
+        for (String[] each : new String[][] {
+            {"history", history, "--json", history},
+            {"history", history, "--json", link.toString()},
+            {"diff", result, tiny, "--json", result},
+            {"run", tiny, "--seed", "2", "--baseline", result, "--json", result},
+            {"run", tiny, "--seed", "2", "--baseline", result, "--out", path("results")}
+        }) {
+            assertThat(run(each)).isEqualTo(2);
+            assertThat(err.toString()).contains("is an input of this command");
+        }
+        assertThat(Path.of(history)).hasContent(HISTORY);
+        assertThat(Path.of(result)).hasContent(stored);
+        assertThat(run("run", tiny, "--json", path("x"), "--trace", path("x"))).isEqualTo(2);
+        assertThat(err.toString()).contains("--json and --trace both write to");
+    }
+
+    @Test
+    void aDashWritesOnlyTheFileToStandardOutput() throws IOException {
+        assertThat(run("run", tiny, "--json", path("result.json"))).isZero();
+        assertThat(run("run", tiny, "--json", "-")).isZero();
+        assertThat(out.toString()).isEqualTo(Files.readString(folder.resolve("result.json")));
+        assertThat(err.toString()).contains("again: ", "wrote to standard output");
+        assertThat(run("check", tiny, path("missing.yaml"), "--json", "-")).isEqualTo(2);
+        assertThat(JSON.readTree(out.toString()).path("files")).hasSize(2);
+        assertThat(run("run", tiny, "--out", "-")).isEqualTo(2);
+        assertThat(run("run", tiny, "--json", "-", "--html", "-")).isEqualTo(2);
+        assertThat(Path.of("-")).doesNotExist();
+    }
+
+    @Test
+    void aDashReadsStandardInput() throws IOException {
+        run("run", tiny, "--json", "-");
+        String result = out.toString();
+        assertThat(piped(TINY, "run", "-", "--json", "-")).isZero();
+        JsonNode run = JSON.readTree(out.toString()).path("run");
+        assertThat(run.path("fingerprint")).isEqualTo(JSON.readTree(result).at("/run/fingerprint"));
+        assertThat(run.path("reproduce").asText()).isEqualTo("dsqlsim run - --seed 1");
+        assertThat(piped(result, "run", tiny, "--baseline", "-")).isZero();
+        assertThat(piped(result, "diff", "-", tiny)).isZero();
+        assertThat(piped(TINY, "diff", "-", tiny)).isZero();
+        assertThat(piped(HISTORY, "history", "-")).isZero();
+        assertThat(piped(TINY, "check", "-", "-")).isEqualTo(2);
+        assertThat(err.toString()).contains("only once");
+    }
+
+    @Test
+    void foldersAndOversizedFilesAreNamed() throws IOException {
+        assertThat(run("run", folder.toString())).isEqualTo(2);
+        assertThat(err.toString()).contains("folder");
+        String huge = path("huge.json");
+        try (RandomAccessFile sparse = new RandomAccessFile(huge, "rw")) {
+            sparse.setLength(700L << 20);
+        }
+        for (String[] each :
+                new String[][] {{"history", huge}, {"diff", huge, tiny}, {"run", tiny, "--baseline", huge}}) {
+            assertThat(run(each)).isEqualTo(2);
+            assertThat(err.toString()).contains(huge, "256 MiB").hasLineCount(1);
+        }
+    }
+
+    @Test
+    void aToleranceNeedsItsPercentSign() {
+        assertThat(run("run", tiny, "--tolerance", "10")).isEqualTo(2);
+        assertThat(err.toString()).contains("write 10%");
+        for (String each : List.of("10%", "10 %", "0.1", "250%")) {
+            assertThat(run("run", tiny, "--tolerance", each)).as(each).isZero();
+        }
+    }
+
+    @Test
+    void runningOutOfMemoryGivesOneSentence() {
+        EventListener exhausted = (number, timeNanos, kind, node) -> {
+            throw new OutOfMemoryError("Java heap space");
+        };
+        RunCommand command = new RunCommand(Options.STANDARD.listening(exhausted), UnaryOperator.identity());
+        assertThat(commandLine(command).execute("run", tiny)).isEqualTo(2);
+        assertThat(err.toString()).hasLineCount(1).contains("out of memory", "-Xmx");
+    }
+
+    @Test
+    void controlCharactersDoNotReachTheTerminal() throws IOException {
+        String history = write("h.json", HISTORY.replace("\"h\"", "\"\\u001b[31mx\\nok  forged\""));
+        assertThat(run("history", history)).isZero();
+        assertThat(out.toString()).hasLineCount(1).doesNotContain("\033");
+        for (String[] each : new String[][] {
+            {"check", write("bad.yaml", TINY + "\"\\e[31mx\": 1\n")},
+            {"check", tiny, "--set", "\033[31m=1"},
+            {"faults", "\033[31m"},
+            {"run", tiny, "--\033[31m"},
+            {"\033[31m"}
+        }) {
+            assertThat(run(each)).isEqualTo(2);
+            assertThat(err.toString()).contains("[31m").doesNotContain("\033");
+        }
+    }
+
+    @Test
+    void aStateFileResumesItsOwnStudyOnly() throws IOException {
+        String[] sweep = {"sweep", tiny, "--vary", "duration=1s, 2s", "--threads", "100000", "--state", path("s.state")
+        };
+        assertThat(run(sweep)).isZero();
+        String report = out.toString();
+        assertThat(err.toString()).contains("--out DIR").doesNotContain("not continued");
+        assertThat(run(sweep)).isZero();
+        assertThat(err.toString()).contains("2 of 2 runs");
+        assertThat(out.toString()).isEqualTo(report);
+
+        String old = "{\"study\":\"2b5e [] {duration=[1s, 2s]} repeat 1 seed 1 version 0.1.0\"}\n";
+        sweep[sweep.length - 1] = write("old.state", old);
+        assertThat(run(sweep)).isZero();
+        assertThat(err.toString()).contains("another model", "not continued");
+        assertThat(out.toString()).isEqualTo(report);
+        assertThat(folder.resolve("old.state")).hasContent(old);
+    }
+
+    @Test
+    void variedValuesSplitAtTopLevelCommas() throws IOException {
+        assertThat(run("sweep", tiny, "--vary", "journal.persist=uniform(1ms, 2ms), 3ms", "--json", "-"))
+                .isZero();
+        assertThat(JSON.readTree(out.toString()).at("/vary/journal.persist"))
+                .map(JsonNode::asText)
+                .containsExactly("uniform(1ms, 2ms)", "3ms");
+        assertThat(run("sweep", tiny, "--vary", "seed=1,000,2,000")).isEqualTo(2);
+        assertThat(err.toString()).contains("commas separate the values");
+    }
+
+    private String path(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private String write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+
+    private int piped(String input, String... arguments) {
+        InputStream before = System.in;
+        System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+        try {
+            return run(arguments);
+        } finally {
+            System.setIn(before);
+        }
+    }
+
+    private int run(String... arguments) {
+        return commandLine(new RunCommand()).execute(arguments);
+    }
+
+    private CommandLine commandLine(RunCommand command) {
+        out = new StringWriter();
+        err = new StringWriter();
+        return Main.commandLine(new PrintWriter(out), new PrintWriter(err), command);
+    }
+}
