@@ -68,7 +68,7 @@ final class JustifiedAborts implements Checker {
         return switch (why) {
             case ABORTED_OCC_DATA -> conflicts(refused);
             case ABORTED_SNAPSHOT_TOO_OLD -> age > limits.conflictWindow();
-            case ABORTED_LIMIT -> limits.exceeded(refused.plan.writes(), age);
+            case ABORTED_LIMIT -> limits.exceeded(refused.plan.limitedWrites(), age);
             default -> true;
         };
     }

@@ -39,9 +39,8 @@ final class LinearizableReads implements Checker {
         if (attempt.beganAt < 0 || attempt.start < 0) {
             return;
         }
-        int answered = Math.min(attempt.answered, attempt.plan.rows.length);
-        for (int i = 0; i < answered; i++) {
-            if (attempt.plan.isRead(i)) {
+        for (int i = 0; i < attempt.plan.rows.length; i++) {
+            if (attempt.wasRead(i)) {
                 findings.examined();
                 read(attempt, attempt.plan.rows[i], attempt.read[i]);
             }

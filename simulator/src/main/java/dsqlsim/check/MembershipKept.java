@@ -54,7 +54,7 @@ final class MembershipKept implements Checker {
 
     private static boolean read(Attempt attempt) {
         for (int i = 0; i < attempt.answered; i++) {
-            if (attempt.plan.isRead(i)) {
+            if (attempt.plan.fetches(i)) {
                 return true;
             }
         }

@@ -86,9 +86,8 @@ final class SnapshotIsolation implements Checker {
         if (together.anomalous(attempt)) {
             return;
         }
-        int answered = Math.min(attempt.answered, attempt.plan.rows.length);
-        for (int i = 0; i < answered; i++) {
-            if (attempt.plan.isRead(i)) {
+        for (int i = 0; i < attempt.plan.rows.length; i++) {
+            if (attempt.wasRead(i)) {
                 read(attempt, attempt.plan.rows[i], attempt.read[i]);
             }
         }
@@ -299,9 +298,8 @@ final class SnapshotIsolation implements Checker {
         private void gather() {
             seen = -1;
             missed = RowHistory.NONE;
-            int answered = Math.min(attempt.answered, attempt.plan.rows.length);
-            for (int i = 0; i < answered; i++) {
-                if (attempt.plan.isRead(i)) {
+            for (int i = 0; i < attempt.plan.rows.length; i++) {
+                if (attempt.wasRead(i)) {
                     gather(attempt.plan.rows[i], attempt.read[i]);
                 }
             }

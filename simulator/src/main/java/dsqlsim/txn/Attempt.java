@@ -39,8 +39,15 @@ public final class Attempt {
      * initial state.
      */
     public final Version[] read;
-    /** How many rows of the plan, from the front, have been read or passed (rows of statements that were answered). */
+    /** The number of accesses of the plan whose statements were answered. */
     public int answered;
+
+    /** The access of the plan at which a conflict or deadlock aborted it; -1 if none did. The database sets it. */
+    public int conflictAccess = -1;
+    /** The id of the attempt that it lost to at {@link #conflictAccess}; -1 if the database does not know. */
+    public long winner = -1;
+    /** True if a fault aborted it, and no other transaction. */
+    public boolean abortInjected;
 
     public Attempt(long id, Plan plan, int number, int region, long offeredAt, long startedAt) {
         this.id = id;
@@ -54,6 +61,18 @@ public final class Attempt {
 
     /** True if the row at an index of the plan has been read by this attempt. */
     public boolean wasRead(int index) {
-        return index < answered && plan.isRead(index);
+        return plan.firstAccess(index) < answered && plan.isRead(index);
+    }
+
+    /** Records that a statement failed at an access, because of another attempt or -1. */
+    public void lostAt(int access, long winningAttempt) {
+        conflictAccess = access;
+        winner = winningAttempt;
+    }
+
+    /** Records that the commit was refused for one of its rows, because of another attempt or -1. */
+    public void lostOn(int row, long winningAttempt) {
+        int index = plan.indexOf(row);
+        lostAt(index < 0 ? -1 : plan.claimingAccess(index), winningAttempt);
     }
 }

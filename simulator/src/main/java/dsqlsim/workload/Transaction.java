@@ -34,6 +34,8 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     private long pausedNanos;
 
     private boolean backingOff;
+    /** The statement to send next; the number of statements stands for COMMIT. */
+    private int next;
 
     Transaction(Workload workload) {
         this.workload = workload;
@@ -95,7 +97,26 @@ final class Transaction extends Chain.ChainLink<Transaction> {
 
     void began() {
         at.observer().answered(attempt, Operation.BEGIN, askedAt, at.now());
-        statement(0);
+        proceed(0);
+    }
+
+    /** Sends a statement, or COMMIT after the last one, as soon as the client's own work before it is done. */
+    private void proceed(int statement) {
+        next = statement;
+        long work = statement < plan.statements ? plan.pauseBefore(statement) : plan.workNanos;
+        if (work > 0) {
+            at.simulation().after(work, pause);
+        } else {
+            sendNext();
+        }
+    }
+
+    private void sendNext() {
+        if (next < plan.statements) {
+            statement(next);
+        } else {
+            commit();
+        }
     }
 
     private void statement(int statement) {
@@ -105,15 +126,9 @@ final class Transaction extends Chain.ChainLink<Transaction> {
 
     void answered(int statement) {
         attempt.answered = plan.to(statement);
-        Operation operation = plan.to(statement) <= plan.reads ? Operation.READ : Operation.STATEMENT;
+        Operation operation = plan.writesIn(statement) ? Operation.STATEMENT : Operation.READ;
         at.observer().answered(attempt, operation, askedAt, at.now());
-        if (statement + 1 < plan.statements) {
-            statement(statement + 1);
-        } else if (plan.workNanos > 0) {
-            at.simulation().after(plan.workNanos, pause);
-        } else {
-            commit();
-        }
+        proceed(statement + 1);
     }
 
     private void commit() {
@@ -238,7 +253,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
                 backingOff = false;
                 attempt(attempt.number + 1);
             } else {
-                commit();
+                sendNext();
             }
         }
 

@@ -246,9 +246,12 @@ final class Session implements ServerEnd {
             asked = new int[plan.rows.length];
             askedIn = new int[plan.rows.length];
         }
-        for (int i = from; i < to; i++) {
-            answered[i] = !plan.isRead(i);
-            if (plan.isRead(i)) {
+        for (int access = from; access < to; access++) {
+            int i = plan.index(access);
+            if (!plan.isRead(i)) {
+                answered[i] = true;
+            } else if (plan.fetches(access)) {
+                answered[i] = false;
                 missing++;
                 ask(i);
             }
@@ -281,8 +284,9 @@ final class Session implements ServerEnd {
             return;
         }
         round++;
-        for (int i = plan.from(statement); i < plan.to(statement); i++) {
-            if (!answered[i]) {
+        for (int access = plan.from(statement); access < plan.to(statement); access++) {
+            int i = plan.index(access);
+            if (!answered[i] && plan.fetches(access)) {
                 host.suspect(layout.partitionOf(plan.rows[i]), asked[i]);
                 ask(i);
             }
@@ -345,7 +349,8 @@ final class Session implements ServerEnd {
         }
         host.rule(past || host.clock.usable(), "shows-by-a-usable-clock");
         host.rule(past || newestRead < host.clock.earliest(), "shows-what-is-past");
-        for (int i = plan.from(statement), to = plan.to(statement); i < to; i++) {
+        for (int access = plan.from(statement), to = plan.to(statement); access < to; access++) {
+            int i = plan.index(access);
             Version shown = attempt.read[i];
             host.rule(answered[i] && (shown == null || shown.timestamp <= newestRead), "waits-for-every-row");
         }
@@ -356,7 +361,7 @@ final class Session implements ServerEnd {
     }
 
     private long writeTime() {
-        return plan.to(statement) > plan.reads ? host.writeTime(attempt.id, statement) : 0;
+        return plan.writesIn(statement) ? host.writeTime(attempt.id, statement) : 0;
     }
 
     // ---- commit
@@ -375,10 +380,11 @@ final class Session implements ServerEnd {
         }
         Outcome injected = layout.injections.conflict(attempt.id);
         if (host.refusing() || injected != null) {
+            attempt.abortInjected = injected != null;
             reject(injected != null ? injected : Outcome.FAILED_UNAVAILABLE);
             return;
         }
-        if (config.exceedsLimits(plan.writes(), host.clock.earliest() - start)) {
+        if (config.exceedsLimits(plan.limitedWrites(), host.clock.earliest() - start)) {
             reject(Outcome.ABORTED_LIMIT);
             return;
         }

@@ -43,7 +43,7 @@ final class QuorumRead {
         best = new DottedVersion[to - from];
         boolean any = false;
         for (int i = from; i < to; i++) {
-            any |= plan.isRead(i);
+            any |= plan.fetches(i);
         }
         missing = any ? quorum() : 0;
         if (missing == 0) {
@@ -111,8 +111,8 @@ final class QuorumRead {
         if (--missing == 0) {
             timeout.cancel();
             for (int i = from; i < to; i++) {
-                if (attempt.plan.isRead(i)) {
-                    session.onRead(i, best[i - from]);
+                if (attempt.plan.fetches(i)) {
+                    session.onRead(attempt.plan.index(i), best[i - from]);
                 }
             }
             session.answered();
@@ -122,7 +122,7 @@ final class QuorumRead {
     static DottedVersion[] rows(Replica of, Plan plan, int from, int to) {
         DottedVersion[] items = new DottedVersion[to - from];
         for (int i = from; i < to; i++) {
-            items[i - from] = plan.isRead(i) ? of.store.get(plan.rows[i]) : null;
+            items[i - from] = plan.fetches(i) ? of.store.get(plan.rows[plan.index(i)]) : null;
         }
         return items;
     }
