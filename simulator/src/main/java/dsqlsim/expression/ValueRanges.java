@@ -230,7 +230,9 @@ public final class ValueRanges {
             min = min.add(part.min);
             max = max.add(part.max);
         }
-        return new LinearValue(min.max(a.min.add(added.min)), max.min(a.max.add(added.max)), constant, terms);
+        min = min.max(a.min.add(added.min));
+        max = max.min(a.max.add(added.max));
+        return new LinearValue(min, max, constant, terms);
     }
 
     private static LinearValue scaled(LinearValue value, BigInteger factor) {

@@ -42,6 +42,11 @@ public abstract class Cursor {
     /** Notes a problem with what stands here. */
     public abstract void reject(String problem);
 
+    /** Notes a problem at a character of the scalar that stands here, counted from 0. */
+    public void rejectAt(int offset, String problem) {
+        reject(problem);
+    }
+
     /** The line of the file, from 1; 0 where there is none. */
     public abstract int line();
 

@@ -169,6 +169,19 @@ final class Reading extends Cursor {
     }
 
     @Override
+    public void rejectAt(int offset, String problem) {
+        int index = problems.size();
+        reject(problem);
+        Problem whole = problems.get(index);
+        Optional<Mark> end = node.flatMap(Node::getEndMark);
+        boolean oneLine = end.isPresent() && end.get().getLine() + 1 == whole.line();
+        if (oneLine && node.get() instanceof ScalarNode scalar) {
+            int column = end.get().getColumn() + 1 - scalar.getValue().length() - (scalar.isPlain() ? 0 : 1) + offset;
+            problems.set(index, new Problem(whole.file(), whole.line(), column, whole.message()));
+        }
+    }
+
+    @Override
     public int line() {
         return node.flatMap(Node::getStartMark).map(mark -> mark.getLine() + 1).orElse(0);
     }

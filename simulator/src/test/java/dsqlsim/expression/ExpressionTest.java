@@ -108,7 +108,7 @@ class ExpressionTest {
             long[] v = evaluator.input("v", -4, 6);
             Formula formula = evaluator.compile(expression);
             for (int key = 0; key < 33; key++) {
-                v[0] = key % 11 - 4;
+                v[0] = key % 11 - 4L;
                 long value = formula.value(Randomness.key(i, key));
                 assertThat(value >= bounds.min() && value <= bounds.max())
                         .as("%s = %s", expression, value)
