@@ -100,7 +100,7 @@ final class LedgerReader {
         if (!calibratedTo.isEmpty()) {
             return "unpublished; calibrated to " + calibratedTo + " (the paper's figures 6 and 7)";
         }
-        return cited(entry, confidence.label(), entry.text(confidence.label(), "unpublished; a proposal"));
+        return cited(entry, confidence.label(), entry.text(confidence.label(), "unpublished; assumed"));
     }
 
     /** The text of a field with the sources that it names as {@code <name>}. */

@@ -1,25 +1,25 @@
-# Every constant of the model, with its source. `dsqlsim assumptions` prints them, a scenario replaces them (`settings: {adjudicator.lease: 100ms}`),
-# and each result names those that it was made of. A field stands on one line, and is left out where it would say nothing new:
+# The model parameters and their sources. `dsqlsim assumptions` prints them, and a scenario overrides them
+# (`settings: {adjudicator.lease: 100ms}`). Each field takes one line. Omit a field that does not apply.
 #
-#   note            what it is
+#   note            description of the parameter
 #   duration, distribution, number, choice, ...
-#                   the value, under the kind of values that are allowed; of a choice it is the first word
-#   or              words that may stand instead of such a value
-#   multi-region    the value with several regions, if it is another
-#   ideal           the value in a laboratory (`preset: ideal`), if it is another
-#   plausible       the range in which the truth must lie, at both ends of which the model works
-#   recovery-part   the part of a recovery time that it sets
-#   unit            of a number, for results
+#                   the default value; the field name is its type. The default of a choice is its first word
+#   or              keywords that are allowed in place of a value
+#   multi-region    the default with several regions, if it differs
+#   ideal           the default with `preset: ideal`, if it differs
+#   plausible       the range that should contain the true value; the model works at both ends
+#   recovery-part   the recovery phase whose length the parameter sets
+#   unit            the unit of a number, for results
 #
-# and how well it is known, with the source; an entry without any of these is a proposal that nobody has published:
+# One of these fields gives the confidence and the source. A parameter without any of them is an unpublished assumption.
 #
-#   documented      in the documentation of a product
+#   documented      stated in product documentation
 #   engineer        stated by an engineer who builds the system
-#   measured        by a third party on the live service
-#   calibrated      unpublished, and fitted to these figures of the DSQL paper: in Virginia, in Ohio, and in a single region
-#   inferred        concluded from something else
+#   measured        measured by a third party on the live service
+#   calibrated      unpublished, and fitted to these figures of the DSQL paper (Virginia / Ohio / single region)
+#   inferred        derived from other information
 #
-# <paper> is the source of that name.
+# <paper> refers to the entry of that name under `sources`.
 
 sources:
   paper: "Aurora DSQL: Scalable, Multi-Region OLTP (arXiv 2607.13276)"
@@ -31,7 +31,7 @@ sources:
   tpc-b: M. Bowes, DSQL and TPC-B (marc-bowes.com)
   seoul: measurements of an independent user in ap-northeast-2
   vogels: W. Vogels, Just make it scale (allthingsdistributed.com, 2025)
-  memorydb: Amazon MemoryDB (SIGMOD 2024), the sibling on the same journal
+  memorydb: Amazon MemoryDB (SIGMOD 2024), which uses the same journal
   cap: M. Brooker, DSQL and the CAP theorem (brooker.co.za, 2024-12-06)
   consistency: M. Brooker, Consistency (brooker.co.za, 2025-11-18)
   zones: FlashGrid and xkyle.com, pings between zones
@@ -43,10 +43,10 @@ sources:
   aurora-guide: Amazon Aurora user guide
   jdbc-wrapper: github.com/aws/aws-advanced-jdbc-wrapper
   postgresql: PostgreSQL documentation
-  custom: as is the custom; the talk (DAT442) speaks of many hours
+  custom: common practice; the talk (DAT442) mentions many hours
   global-tables: Amazon DynamoDB developer guide, global tables (MREC)
   about-time: M. Brooker, About time (brooker.co.za)
-  usual: usual for stores of this kind; a proposal
+  usual: assumed; typical for databases of this kind
   recipe: a published disaster-recovery recipe for DSQL
   eventbridge: EventBridge user guide
   cloudwatch: CloudWatch user guide
@@ -56,118 +56,119 @@ sources:
   incidents: "counted in December 2026 from AWS's status page and post-event summaries of 2021 to 2026, as reported"
 
 
-# Delays between places, one way
+# One-way network delays
 
 network.local:
-  note: one way between nodes of one zone
+  note: One-way delay between nodes in the same zone.
   distribution: lognormal(p50 0.1ms, p99 0.3ms)
   ideal: 0ms
   plausible: 0.05ms to 0.5ms
-  inferred: half of the 0.5 ms round trip to storage in <tpc-b>, less service
+  inferred: half of the 0.5 ms round trip to storage in <tpc-b>, minus service time
 
 network.zone:
-  note: one way between zones of one region; round trips of 0.25 to 3.4 ms were seen
+  note: One-way delay between zones of a region. Measured round trips range from 0.25 to 3.4 ms.
   distribution: lognormal(p50 0.35ms, p99 1ms)
   ideal: 0ms
   plausible: 0.15ms to 1.5ms
   measured: <zones>
 
 network.clients:
-  note: "one way, how much farther clients are from the database than its own parts: load balancer, their own network; 1 ms was measured from a host in the region"
+  note: Extra one-way delay between clients and the database, for example through a load balancer. 1 ms was measured from a host in the region.
   duration: 0ms
   plausible: 0ms to 5ms
-  inferred: clients beside the query processor; <tpc-b> has a round trip of 2 ms
+  inferred: assumes clients next to the query processor; <tpc-b> reports a round trip of 2 ms
 
 network.region:
-  note: "one way between regions; table: half of the pair's median round trip, lognormal with its p99"
+  note: One-way delay between regions. With 'table', it is lognormal and fitted to half of the pair's median and p99 round trip.
   distribution: table
   or: table
   ideal: 0ms
   plausible: 0.5ms to 120ms
-  measured: <paper>, section 2.5, for pairs of Virginia; cloudping.co for the others
+  measured: <paper>, section 2.5, for pairs that include Virginia; cloudping.co for the others
 
 network.region-spread:
-  note: sigma of the lognormal for pairs of regions whose p99 is unknown
+  note: Sigma of the lognormal delay for region pairs without a published p99.
   number: 0.05
   ideal: 0
   plausible: 0.006 to 0.1
-  inferred: between 0.006 (Virginia-Oregon) and 0.097 (Virginia-Ohio) of the paper
+  inferred: between the paper's values of 0.006 (Virginia-Oregon) and 0.097 (Virginia-Ohio)
 
 network.detour:
-  note: "round trip between regions where none is published: this many times what light in a fibre along the great circle takes, and network.detour-base"
+  note: Estimates unpublished round trips between regions. Multiplies the round trip of light in fibre along the great circle; network.detour-base is then added.
   factor: x1.5
   plausible: x1.1 to x2.3
-  inferred: fitted to the 35 pairs whose round trip is published; off by 17% (one sigma)
+  inferred: fitted to the 35 pairs with a published round trip; the error is 17% (one sigma)
 
 network.detour-base:
-  note: the part of such a round trip that does not grow with the distance
+  note: Part of an estimated round trip that does not depend on distance.
   duration: 6ms
   plausible: 0ms to 10ms
-  inferred: fitted with network.detour
+  inferred: fitted together with network.detour
 
 network.tail:
-  note: "added to every message between regions: re-sent packets, route changes"
+  note: Rare extra delay of a message between regions, caused by retransmissions and route changes.
   distribution: mix(99.9999% 0ms, 0.0001% uniform(50ms, 500ms))
   or: none
   ideal: none
   plausible: none to mix(99.99% 0ms, 0.01% uniform(50ms, 500ms))
 
 network.connection-timeout:
-  note: how long a cut link takes to break the connections over it
+  note: Time until a network partition breaks the connections that cross it.
   duration: 15s
   plausible: 1s to 60s
 
 network.heartbeats:
-  note: "heartbeats, promises and renewals: in one connection with commits, in order, or in their own"
+  note: Whether heartbeats, closed timestamps and lease renewals share an ordered connection with commits (shared) or use their own (apart).
   choice: shared, apart
   ideal: apart
 
 
-# Clocks of the nodes, in the terms of ClockBound
+# Node clocks, in the terms of ClockBound
 
 clock.offset:
-  note: true offset of every clock at the start
+  note: Initial offset of every clock from true time.
   offset: 0ms
   plausible: -0.04ms to 0.04ms
 
 clock.bound:
-  note: bound right after a synchronisation; 40 us with a PTP hardware clock, 0.5 to 2 ms with NTP
+  note: Clock error bound right after a synchronisation. Typical values are 40 us with a PTP hardware clock and 0.5 to 2 ms with NTP.
   duration: 40us
   ideal: 0ms
   plausible: 7us to 2ms
   measured: <time-sync>
 
 clock.drift:
-  note: true drift of a clock that is not corrected
+  note: Actual drift of an uncorrected clock.
   ppm: 1ppm
   ideal: 0ppm
   plausible: 0ppm to 10ppm
   documented: <clock-bound>, chrony's default
 
 clock.drift-bound:
-  note: how fast the bound grows between synchronisations
+  note: Growth rate of the clock error bound between synchronisations.
   ppm: 50ppm
   ideal: 0ppm
   plausible: 10ppm to 100ppm
   documented: <clock-bound>
 
 clock.sync-interval:
+  note: Interval between clock synchronisations.
   duration: 1s
   or: never
   ideal: never
   plausible: 1s to 16s
-  documented: <clock-bound>, polls once a second
+  documented: <clock-bound>, which polls once a second
 
 clock.free-running-after:
-  note: without synchronisation for this long the status is free-running; the bound still holds
+  note: Time without synchronisation after which the clock status is free-running. The error bound still holds.
   duration: 5s
   or: never
   ideal: never
   plausible: 1s to 60s
-  documented: <clock-bound>, its test vectors
+  documented: <clock-bound>, test vectors
 
 clock.void-after:
-  note: "without synchronisation for this long the status is unknown: no usable bound"
+  note: Time without synchronisation after which the clock status is unknown and the error bound is unusable.
   duration: 1000s
   or: never
   ideal: never
@@ -175,23 +176,24 @@ clock.void-after:
   documented: <clock-bound>
 
 clock.disruption:
-  note: "how far a disrupted clock is off, ahead or behind: nobody may act on it"
+  note: Error of a disrupted clock, in either direction. Nodes must not rely on a disrupted clock.
   duration: 100ms
   ideal: 0ms
   plausible: 0ms to 10s
-  inferred: a machine that is migrated stands still for a moment; unpublished; a proposal
+  inferred: unpublished; assumes that a machine pauses briefly during live migration
 
 
-# The session router, the query processors and the documented limits: what a client meets first
+# Session router, query processors and documented limits
 
 router.connect-time:
+  note: Time to open a connection.
   distribution: lognormal(p50 15.5ms, p99 120ms)
   ideal: 0ms
   plausible: 5ms to lognormal(p50 50ms, p99 500ms)
   measured: <seoul>
 
 router.connect-rate:
-  note: new connections per second, refilling the burst
+  note: Sustained rate of new connections. It refills the burst allowance.
   rate: 100/s
   or: unlimited
   ideal: unlimited
@@ -199,6 +201,7 @@ router.connect-rate:
   documented: <quotas>
 
 router.connect-burst:
+  note: Number of new connections allowed in a burst.
   number: 1000
   or: unlimited
   ideal: unlimited
@@ -206,6 +209,7 @@ router.connect-burst:
   documented: <quotas>
 
 router.max-connections:
+  note: Maximum number of open connections.
   number: 10000
   or: unlimited
   ideal: unlimited
@@ -213,7 +217,7 @@ router.max-connections:
   documented: <quotas>
 
 router.connection-max-age:
-  note: a running transaction may still end
+  note: Maximum lifetime of a connection. A running transaction may still finish.
   duration: 60m
   or: never
   ideal: never
@@ -221,72 +225,72 @@ router.connection-max-age:
   documented: <quotas>
 
 query-processor.binding:
-  note: what a query processor is lent to; the talk says connection, the paper says transaction
+  note: Whether a query processor is assigned per connection (as the talk states) or per transaction (as the paper states).
   choice: connection, transaction
   engineer: <talk>
 
 query-processor.hosts:
-  note: hosts of query processors in each zone; a crash of one breaks its share of the connections
+  note: Query processor hosts per zone. A host crash breaks that host's share of the connections.
   number: 4
   plausible: 1 to 32
 
 query-processor.statement-time:
-  note: own work per statement
+  note: Processing time per statement in the query processor.
   distribution: 0.4ms
   ideal: 0ms
   plausible: 0.1ms to 1ms
   calibrated: SELECT p99 of 2.1 / 1.8 / 1.4 ms, read-only COMMIT p99 of 1.4 / 1.1 / 1.1 ms
 
 query-processor.write-time:
-  note: "beside it, for a statement that writes: UPDATE less SELECT in the published figures"
+  note: Additional processing time for a statement that writes. Corresponds to the published UPDATE latency minus the SELECT latency.
   distribution: 0.8ms
   ideal: 0ms
   plausible: 0ms to 2ms
   calibrated: UPDATE p99 of 3.4 / 2.9 / 2.3 ms
 
 query-processor.capacity:
-  note: statements that one zone's pool works on at once; the service adds query processors on demand
+  note: Concurrent statements per zone. The real service adds query processors on demand.
   number: unlimited
   or: unlimited
   plausible: 16 to 1024
   engineer: <talk>
 
 query-processor.read-timeout:
-  note: then the same read goes to another replica as well
+  note: Time after which a read is also sent to another storage replica.
   duration: 10ms
   or: never
   ideal: never
   plausible: 2ms to 100ms
 
 query-processor.read-give-up:
-  note: then the statement fails as unavailable
+  note: Time after which an unanswered read fails as unavailable.
   duration: 5s
   or: never
   ideal: never
   plausible: 1s to 30s
 
 query-processor.commit-timeout:
-  note: then the commit is sent again under the same id
+  note: Time after which an unanswered commit is resent with the same id.
   duration: 100ms
   multi-region: 300ms
   ideal: 100ms
   plausible: 20ms to 1s
 
 query-processor.commit-retry-for:
-  note: "then the outcome is unknown (XX000); never: it never ends"
+  note: Time for which a commit is retried before its outcome is reported as unknown (XX000). With 'never', retries do not stop.
   duration: 10s
   or: never
   ideal: never
   plausible: 1s to 60s
-  inferred: unpublished; outlasts an eviction
+  inferred: unpublished; chosen to outlast a region eviction
 
 query-processor.busy-wait:
-  note: before a commit that met another's promise is sent again
+  note: Delay before resending a commit that was blocked by another transaction's reservation.
   duration: 1ms
   plausible: 0.1ms to 10ms
 
 limits.rows:
-  note: rows changed by one transaction
+  note: Maximum number of rows that one transaction may change.
   number: 3000
   or: unlimited
   ideal: unlimited
@@ -294,7 +298,7 @@ limits.rows:
   documented: <quotas>
 
 limits.bytes:
-  note: changed by one transaction
+  note: Maximum amount of data that one transaction may change.
   size: 10MiB
   or: unlimited
   ideal: unlimited
@@ -302,11 +306,12 @@ limits.bytes:
   documented: <quotas>
 
 limits.row-size:
-  note: a changed row with its index entries, for the limit of bytes
+  note: Size of a changed row including its index entries, counted against limits.bytes.
   size: 1KiB
   plausible: 100B to 64KiB
 
 limits.transaction-age:
+  note: Maximum duration of a transaction.
   duration: 300s
   or: unlimited
   ideal: unlimited
@@ -314,47 +319,48 @@ limits.transaction-age:
   documented: <quotas>
 
 
-# Adjudicators: deciding conflicts, promising, leading and taking over
+# Adjudicators: conflict checks, closed timestamps, leases and elections
 
 adjudicator.check-time:
-  note: about 30,000 decisions a second and leader
+  note: Time per conflict check. The default allows about 30,000 decisions per second per leader.
   distribution: 33us
   ideal: 0ms
   plausible: 10us to 500us
   engineer: <vogels>
 
 adjudicator.vote-time:
-  note: added to each vote on a transaction of several shards
+  note: Additional time for each vote in a multi-shard transaction.
   distribution: 0ms
   plausible: 0ms to 1ms
 
 adjudicator.capacity:
-  note: decisions that a leader works on at once
+  note: Concurrent conflict checks per leader.
   number: 1
   or: unlimited
   ideal: unlimited
   plausible: 1 to 16
 
 adjudicator.conflict-window:
-  note: an older start timestamp is refused as too old
+  note: Age of the oldest start timestamp that an adjudicator accepts. Older transactions are rejected.
   duration: 5m
   plausible: 10s to 10m
-  inferred: as long as a transaction may live, <quotas>
+  inferred: equal to the maximum transaction age in <quotas>
 
 adjudicator.coordinator:
-  note: "which shard of several decides: the lowest-numbered one written"
+  note: Shard that coordinates a multi-shard commit. 'first' is the lowest-numbered shard written.
   choice: first
-  inferred: the paper allows any
+  inferred: the paper allows any shard
 
 adjudicator.lead:
-  note: "how far commits and promises run ahead of the clock; auto: the measured append-to-quorum time plus the margin"
+  note: Amount by which commit timestamps and closed timestamps run ahead of the clock. 'auto' is the measured append-to-quorum time plus adjudicator.lead-margin.
   duration: auto
   or: auto
   ideal: 0ms
   plausible: 0ms to 20ms
-  calibrated: SELECT p99 of 2.1 / 1.8 ms across regions, the mechanism and no number
+  calibrated: SELECT p99 of 2.1 / 1.8 ms across regions (determines the mechanism, not a value)
 
 adjudicator.lead-margin:
+  note: Safety margin added to the automatic value of adjudicator.lead.
   duration: 1.5ms
   multi-region: 2ms
   ideal: 0ms
@@ -362,91 +368,92 @@ adjudicator.lead-margin:
   calibrated: COMMIT p99 of 29.2 / 30.1 / 7.4 ms
 
 adjudicator.promise-interval:
-  note: "how often an idle leader raises its floor; 0ms: continuously"
+  note: Interval at which an idle leader advances its closed timestamp. With 0ms it advances continuously.
   duration: 1ms
   multi-region: 2ms
   ideal: 0ms
   plausible: 0.2ms to 50ms
-  inferred: unpublished; that there is a heartbeat is in <consistency>
+  inferred: unpublished; <consistency> confirms that there is a heartbeat
 
 adjudicator.promise-relay:
-  note: a replica passes every promise on in its own place, and each so-manieth to the others
+  note: A journal replica forwards every closed timestamp within its own zone or region, and every Nth one to the others.
   number: 4
   ideal: 1
   plausible: 1 to 16
 
 adjudicator.promise-timeout:
-  note: "how long a vote promises; auto: 20 ms and two round trips to the farthest leader involved, never past the lease"
+  note: Time for which a vote reserves its rows. 'auto' is 20 ms plus two round trips to the farthest leader involved, and never extends past the lease.
   duration: auto
   or: auto, unlimited
   ideal: unlimited
   plausible: 5ms to 2s
 
 adjudicator.lease:
-  note: up to which a quorum of replicas lets a leader promise; a successor's first acknowledgements wait it out
+  note: Length of the lease that a quorum of journal replicas grants a leader. The leader closes no timestamp beyond it, and a successor acknowledges no commit until it expires.
   duration: 60ms
   multi-region: 500ms
   ideal: 10s
   plausible: 20ms to 10s
   recovery-part: elect
-  inferred: unpublished; that there are leases is in AWS Database Blog, What you don't need to know, part 4
+  inferred: unpublished; leases are mentioned in AWS Database Blog, What you don't need to know, part 4
 
 adjudicator.lease-renewal:
+  note: Interval between lease renewals.
   duration: 5ms
   multi-region: 50ms
   ideal: 1s
   plausible: 1ms to 1s
 
 adjudicator.lease-on-promises:
-  note: "off: leaders promise without a quorum's grant (for tests of the checkers)"
+  note: With 'off', leaders close timestamps without a lease. Used to test the safety checks.
   choice: on, off
 
 adjudicator.leader-placement:
-  note: "where leaders sit: spread over the full regions by shard, or all in one region"
+  note: Location of the leaders. 'spread' distributes the shards over the full regions; a region name puts all leaders there.
   region: spread
   or: spread
   inferred: both regions show the same commit latency in the paper's figure 6
 
 adjudicator.keepalive-interval:
-  note: if left out, at most a quarter of the shortest adjudicator.election-timeout
+  note: Interval between a leader's keepalives. Unless set explicitly, it is at most a quarter of the shortest adjudicator.election-timeout.
   duration: 5ms
   multi-region: 50ms
   ideal: 5ms
   plausible: 1ms to 500ms
 
 adjudicator.fencing:
-  note: "off: replicas accept appends of superseded leaders (for tests of the checkers)"
+  note: With 'off', journal replicas accept appends from superseded leaders. Used to test the safety checks.
   choice: on, off
   engineer: M. Bowes, DSQL adjudicator (marc-bowes.com)
 
 adjudicator.election-timeout:
-  note: silence after which a standby stands, drawn anew each time
+  note: Time without a keepalive after which a standby starts an election. Sampled again for each wait.
   range: 30ms..60ms
   multi-region: 200ms..400ms
   plausible: 30ms..60ms to 1s..2s
   recovery-part: elect
-  inferred: unpublished; that an election takes milliseconds is in <talk>
+  inferred: unpublished; <talk> states that an election takes milliseconds
 
 adjudicator.election-time:
-  note: a winner's own work before it serves
+  note: Time that an elected leader needs before it serves requests.
   distribution: 3ms
   ideal: 0ms
   plausible: 1ms to 500ms
 
 adjudicator.election-trigger:
-  note: "what a standby waits for: silence, or the end of the leader's lease, seen by polling"
+  note: "Event that starts an election: missing keepalives (silence), or lease expiry detected by polling (lease)."
   choice: silence, lease
-  inferred: "lease: as in <memorydb>"
+  inferred: "'lease' follows <memorydb>"
 
 adjudicator.poll-interval:
-  note: "how often a standby looks at the lease; 0ms: it knows at once"
+  note: Interval at which a standby polls the lease. With 0ms it detects expiry immediately.
   duration: 10ms
   ideal: 0ms
   plausible: 1ms to 5s
   inferred: <memorydb>
 
 adjudicator.takeover-timeout:
-  note: silence after which standbys of the other full region stand without an eviction
+  note: Time without a keepalive after which standbys in the other full region start an election without waiting for an eviction.
   duration: 5s
   or: never
   plausible: 1s to 60s
@@ -455,53 +462,53 @@ adjudicator.takeover-timeout:
 # Journals, and the crossbars that merge them
 
 journal.replicas:
-  note: one per zone, or one per region with the witness
+  note: "Replicas per journal: one per zone, or one per region including the witness."
   number: 3
   plausible: 3 to 9
   engineer: <talk>
 
 journal.quorum:
-  note: more than half of the replicas
+  note: Replicas that must persist an entry. Must be a majority.
   number: 2
   plausible: 2 to 5
   engineer: <paper>, section 5.4
 
 journal.persist:
-  note: a replica's write to its disk
+  note: Time for a journal replica to write to disk.
   distribution: lognormal(p50 1.5ms, p99 3.5ms)
   ideal: 0ms
   plausible: 0.2ms to 5ms
   calibrated: COMMIT p99 of 7.4 ms in a single region
 
 journal.head:
-  note: "where a journal's head is: beside its leader (H1) or in the other full region (H2)"
+  note: "Location of a journal's head: next to its leader (hypothesis H1) or in the other full region (H2)."
   choice: leader, remote
-  inferred: both fit the paper's p99; its figure 4 draws remote heads
+  inferred: both fit the paper's p99; its figure 4 shows remote heads
 
 journal.catch-up-rate:
-  note: how much faster than they were written a returning replica takes in missed entries
+  note: Speed at which a returning replica replays missed entries, relative to the rate at which they were written.
   factor: x5
   or: unlimited
   ideal: unlimited
   plausible: x1.2 to x20
 
 journal.retention:
-  note: how long replicas keep entries; beyond it a returning replica starts from a copy
+  note: Time for which replicas keep entries. A replica that was down for longer restarts from a copy.
   duration: 5m
   plausible: 1m to 72h
 
 journal.adoption:
-  note: how a replica takes over an elected leader's log; entrywise is wrong (for tests of the checkers)
+  note: Method by which a replica adopts a new leader's log. 'entrywise' is incorrect and is used to test the safety checks.
   choice: whole, entrywise
 
 crossbar.flush:
-  note: the crossbar releases no more often than this; what comes meanwhile goes together
+  note: Minimum interval between two batches that a crossbar releases to storage.
   duration: 0.5ms
   ideal: 0ms
   plausible: 0ms to 5ms
 
 crossbar.hop:
-  note: a crossbar's own time per entry and promise
+  note: Crossbar processing time per entry or closed timestamp.
   distribution: lognormal(p50 0.3ms, p99 1.5ms)
   ideal: 0ms
   plausible: 0.1ms to lognormal(p50 0.3ms, p99 15ms)
@@ -510,39 +517,40 @@ crossbar.hop:
 # Storage replicas
 
 storage.read-time:
+  note: Time for a storage replica to serve a read.
   distribution: 0.4ms
   ideal: 0ms
   plausible: 0.1ms to 2ms
   calibrated: SELECT p99 of 2.1 / 1.8 / 1.4 ms
 
 storage.apply-time:
-  note: one entry's rows of one partition
+  note: Time to apply the rows of one journal entry to one partition.
   distribution: 0.05ms
   ideal: 0ms
   plausible: 0.01ms to 1ms
 
 storage.capacity:
-  note: reads that a replica works on at once
+  note: Concurrent reads per storage replica.
   number: 16
   or: unlimited
   ideal: unlimited
   plausible: 4 to 64
 
 storage.retention:
-  note: how long replaced versions are kept; a read below is refused
+  note: Time for which old row versions are kept. Reads of older snapshots are rejected.
   duration: 5m
   plausible: 10s to 10m
   engineer: <paper>, section 5.3
 
 storage.replacement-time:
-  note: to a new replica restored from a snapshot; catching up comes on top
+  note: Time to restore a new storage replica from a snapshot, excluding catch-up.
   distribution: 5s
   ideal: 0ms
   plausible: 1s to 300s
-  engineer: seconds, <paper>, section 7
+  engineer: <paper>, section 7, which says seconds
 
 storage.snapshot-age:
-  note: how much journal a new replica must replay
+  note: Age of the snapshot that a new replica starts from. The replica replays the journal from that point.
   duration: 5m
   ideal: 0ms
   plausible: 1m to 60m
@@ -551,74 +559,77 @@ storage.snapshot-age:
 # The control plane: which regions are members
 
 membership.heartbeat:
+  note: Interval between membership heartbeats.
   duration: 500ms
   plausible: 50ms to 1s
 
 membership.detect:
-  note: "silence of a full region before the other proposes its eviction: the largest part of RTO"
+  note: Time without a heartbeat from a full region before the other region proposes to evict it. This is the largest part of the RTO.
   duration: 3s
   plausible: 1s to 60s
   recovery-part: detect
-  inferred: unpublished; very quickly, <talk>
+  inferred: unpublished; <talk> says only that detection is very quick
 
 membership.vote-time:
+  note: Processing time of a membership vote.
   distribution: 200ms
   ideal: 0ms
   plausible: 10ms to 10s
   recovery-part: evict
 
 membership.stable-time:
-  note: how long a returning region must be well before it is voted in again
+  note: Time for which a returning region must be healthy before it is readmitted.
   duration: 60s
   plausible: 0s to 600s
   recovery-part: readmit
 
 membership.eviction:
-  note: "off: a lost region is never voted out (for tests)"
+  note: With 'off', a failed region is never evicted. Used in tests.
   choice: on, off
   engineer: <cap>
 
 control-plane.refuse-after:
-  note: without a quorum for this long a region refuses quickly instead of letting clients wait
+  note: Time without a quorum after which a region rejects requests immediately instead of letting clients wait.
   duration: 5s
   or: never
   plausible: 500ms to 60s
 
 
-# Databases with one writer and row locks: what Aurora's and a self-managed one have in common
+# Single-writer engine with row locks, shared by Aurora and the self-managed database
 
 engine.isolation:
-  note: "read-committed: writes wait and go on with the newest version; repeatable-read: the first updater wins, later ones get 40001"
+  note: Isolation level. With read-committed, a blocked write continues on the newest row version. With repeatable-read, the first updater wins and later ones fail with 40001.
   choice: read-committed, repeatable-read
   documented: <postgresql>, transaction isolation
 
 engine.statement-time:
-  note: own work per statement; the same as a query processor's, so that designs compare
+  note: Processing time per statement. Equal to the DSQL query processor's, so that architectures are comparable.
   distribution: 0.4ms
   ideal: 0ms
   plausible: 0.1ms to 2ms
 
 engine.write-time:
-  note: beside it, for a statement that writes
+  note: Additional processing time for a statement that writes.
   distribution: 0.4ms
   ideal: 0ms
   plausible: 0ms to 2ms
 
 engine.capacity:
-  note: "processors: statements that are worked on at once"
+  note: Concurrent statements per instance, which is its number of processors.
   number: 16
   or: unlimited
   ideal: unlimited
   plausible: 2 to 128
-  inferred: 16 vCPUs, as of a db.r6g.4xlarge
+  inferred: 16 vCPUs, as in a db.r6g.4xlarge
 
 engine.connect-time:
-  note: a new process, and authentication
+  note: Time to open a connection, including process start and authentication.
   distribution: lognormal(p50 10ms, p99 60ms)
   ideal: 0ms
   plausible: 2ms to 200ms
 
 engine.max-connections:
+  note: Maximum number of open connections per instance.
   number: 5000
   or: unlimited
   ideal: unlimited
@@ -626,20 +637,20 @@ engine.max-connections:
   documented: "Aurora PostgreSQL, max_connections: at most 5000 by default"
 
 engine.deadlock-timeout:
-  note: "how long a statement waits for a lock before it looks for a deadlock, whose victim it then is; 0ms: at once"
+  note: Time that a statement waits for a lock before it checks for a deadlock. If it finds one, that statement is aborted. With 0ms it checks immediately.
   duration: 1s
   plausible: 0ms to 5s
   documented: <postgresql>, deadlock_timeout
 
 engine.lock-timeout:
-  note: then a statement that waits for a lock fails
+  note: Time after which a statement that waits for a lock fails.
   duration: never
   or: never
   plausible: 1s to 60s
   documented: <postgresql>, lock_timeout
 
 engine.keepalive:
-  note: how long a client that holds locks may be out of reach before its session is ended
+  note: Time after which the session of an unreachable client is closed and its locks are released.
   duration: 300s
   or: never
   ideal: never
@@ -647,129 +658,132 @@ engine.keepalive:
   documented: Amazon RDS, tcp_keepalives_idle
 
 engine.retention:
-  note: how long replaced versions are kept for readers that lag
+  note: Time for which old row versions are kept for lagging readers.
   duration: 5m
   plausible: 10s to 60m
 
 
-# A database on machines of one's own, and the people who run it
+# Self-managed database and its operators
 
 self-managed.persist:
-  note: a commit on the local disk
+  note: Time to write a commit to the local disk.
   distribution: lognormal(p50 1ms, p99 5ms)
   ideal: 0ms
   plausible: 0.1ms to 10ms
 
 self-managed.restart-time:
-  note: after a crash of the process, until it serves again with what its disk holds
+  note: Time from a process crash until the database serves again from its local disk.
   distribution: lognormal(p50 30s, p99 5m)
   ideal: 0ms
   plausible: 1s to 30m
 
 self-managed.standby:
-  note: "in another zone; sync: a commit waits for the standby's disk, and for ever if it is gone"
+  note: Replication to a standby in another zone. With 'sync', commits wait for the standby's disk and block while the standby is down.
   choice: none, async, sync
   documented: <postgresql>, log-shipping standby servers
 
 self-managed.resend-after:
-  note: without a confirmation by the standby
+  note: Time after which log records that the standby has not acknowledged are resent.
   duration: 1s
   plausible: 0.1s to 30s
 
 self-managed.failover:
-  note: "to the standby; automatic: a program outside notices and decides"
+  note: Failover to the standby. With 'automatic', an external monitor detects the failure and promotes the standby.
   choice: manual, automatic
 
 self-managed.failover-after:
-  note: "automatic failover: how long the primary must have been silent"
+  note: Time for which the primary must be unresponsive before an automatic failover.
   distribution: 30s
   plausible: 10s to 5m
   inferred: Patroni's default lease (ttl)
 
 self-managed.promote-time:
+  note: Time to promote the standby.
   distribution: 10s
   ideal: 0ms
   plausible: 1s to 5m
 
 self-managed.backup-every:
+  note: Interval between backups.
   duration: 24h
   or: never
   plausible: 1h to 168h
   engineer: <talk>
 
 self-managed.backup-phase:
-  note: from the start of the run to the first; drawn once for a run
+  note: Time from the start of the run to the first backup. Sampled once per run.
   distribution: uniform(0h, 24h)
   plausible: 0h to 23h
-  inferred: a run may start at any time of the day
+  inferred: a run may start at any time of day
 
 self-managed.backup-duration:
-  note: a backup holds what was committed when it began, and counts when it is complete
+  note: Duration of a backup. It contains the data committed before it started and is usable once it is complete.
   distribution: 1h
   ideal: 0ms
   plausible: 0h to 8h
   inferred: <custom>
 
 self-managed.backup-failure:
-  note: of the backups that can't be read, which shows when they are restored
+  note: Share of backups that are unreadable. The failure is detected during restore.
   share: 2%
   ideal: 0%
   plausible: 0% to 30%
   inferred: <custom>
 
 self-managed.backup-place:
-  note: another region if the scenario has one
+  note: Location of the backups. 'other-region' applies only if the scenario has another region.
   choice: other-region, other-zone
   inferred: <custom>
 
 self-managed.backups-kept:
+  note: Number of backups retained.
   number: 7
   plausible: 1 to 30
   inferred: <custom>
 
 self-managed.log-every:
-  note: how often the log is shipped to the backups
+  note: Interval at which the log is archived with the backups.
   duration: never
   or: never
   plausible: 30s to 1h
   documented: <postgresql>, continuous archiving (archive_timeout)
 
 self-managed.check-every:
-  note: how often somebody or something looks whether the primary serves
+  note: Interval between health checks of the primary.
   duration: 60s
   ideal: 1s
   plausible: 10s to 10m
   inferred: <custom>
 
 self-managed.detect:
-  note: until the failure is taken for one
+  note: Time until operators recognise the failure.
   distribution: lognormal(p50 10m, p99 2h)
   ideal: 0ms
   plausible: 1m to 8h
   inferred: <custom>
 
 self-managed.decide:
-  note: until somebody decides to give the primary up
+  note: Time until operators decide to abandon the primary.
   distribution: lognormal(p50 20m, p99 3h)
   ideal: 0ms
   plausible: 1m to 8h
   inferred: <custom>
 
 self-managed.provision:
-  note: until a machine is there
+  note: Time to provision a replacement machine.
   distribution: lognormal(p50 1h, p99 24h)
   ideal: 0ms
   plausible: 5m to 72h
   inferred: <custom>
 
 self-managed.data-size:
-  note: what a restore, and a new standby, have to copy
+  note: Amount of data that a restore or a new standby must copy.
   size: 500GB
   plausible: 1GB to 10000GB
   inferred: <custom>
 
 self-managed.restore-bandwidth:
-  note: per second
+  note: Data copied per second during a restore.
   size: 100MB
   or: unlimited
   ideal: unlimited
@@ -777,14 +791,14 @@ self-managed.restore-bandwidth:
   inferred: <custom>
 
 self-managed.validate:
-  note: of what was restored, before it is trusted
+  note: Time to validate the restored data before it is used.
   distribution: lognormal(p50 30m, p99 4h)
   ideal: 0ms
   plausible: 0m to 8h
   inferred: <custom>
 
 self-managed.repoint:
-  note: until clients use the new machine's address
+  note: Time until clients use the address of the new machine.
   distribution: 5m
   ideal: 0ms
   plausible: 10s to 2h
@@ -794,289 +808,291 @@ self-managed.repoint:
 # Active-active with asynchronous replication
 
 active-active-lww.resolver:
-  note: "which of two versions stays; order-merge: the greater quantity"
+  note: Rule that resolves conflicting versions of a row. 'order-merge' keeps the greater quantity.
   choice: last-writer-wins, vector-clock, vector-clock-total-order, order-merge
   documented: <global-tables>
 
 active-active-lww.clock:
-  note: "hybrid: never below a timestamp that its writer has seen"
+  note: Source of write timestamps. A hybrid clock never falls below a timestamp that the writer has seen.
   choice: wall, hybrid
   engineer: <about-time>
 
 active-active-lww.lag:
-  note: before a durable write may leave for other regions; with the way, mostly below 1 s
+  note: Delay before a durable write is sent to other regions. Including network time, the lag is usually below 1 s.
   distribution: lognormal(p50 300ms, p99 900ms)
   ideal: 0ms
   plausible: 50ms to 5s
   documented: <global-tables>
 
 active-active-lww.bandwidth:
-  note: per second, of each replica's stream to another region; rows are of limits.row-size
+  note: Data per second in each replica's stream to another region. Rows have the size limits.row-size.
   size: 16MiB
   or: unlimited
   ideal: unlimited
   plausible: 64KiB to 256MiB
 
 active-active-lww.apply-delay:
-  note: from arrival in another region to visible; drawn for each, so they may overtake
+  note: Time from arrival in another region until a write is visible. Sampled per write, so writes can be reordered.
   distribution: 0ms
   plausible: 0ms to exponential(500ms)
 
 active-active-lww.persist:
-  note: an entry, or several that came together, on one replica's disk
+  note: Time for one replica to write an entry or a batch to disk.
   distribution: lognormal(p50 1ms, p99 4ms)
   ideal: 0ms
   plausible: 0.2ms to 10ms
   inferred: <usual>
 
 active-active-lww.write-quorum:
-  note: replicas of the region with the write on disk before it is acknowledged
+  note: Replicas in the region that must persist a write before it is acknowledged.
   number: 2
   ideal: 1
   plausible: 1 to 3
   inferred: <usual>
 
 active-active-lww.read-quorum:
-  note: replicas of the region that a statement reads from
+  note: Replicas in the region that a statement reads from.
   number: 2
   ideal: 1
   plausible: 1 to 3
   inferred: <usual>
 
 active-active-lww.read-time:
+  note: Time for a replica to serve a read.
   distribution: 0.4ms
   ideal: 0ms
   plausible: 0.1ms to 5ms
   inferred: <usual>
 
 active-active-lww.read-timeout:
-  note: then all replicas of the region are asked
+  note: Time after which a read is sent to all replicas in the region.
   duration: 50ms
   plausible: 5ms to 500ms
   inferred: <usual>
 
 active-active-lww.request-time:
-  note: own work per request
+  note: Processing time per request.
   distribution: 0.3ms
   ideal: 0ms
   plausible: 0.1ms to 2ms
   inferred: <usual>
 
 active-active-lww.connect-time:
+  note: Time to open a connection.
   distribution: 5ms
   ideal: 0ms
   plausible: 1ms to 50ms
   inferred: <usual>
 
 active-active-lww.give-up:
-  note: "without a quorum: a statement fails, the outcome of a commit is unknown"
+  note: Time without a quorum after which a statement fails or the outcome of a commit is reported as unknown.
   duration: 2s
   plausible: 0.5s to 10s
   inferred: <usual>
 
 active-active-lww.resend-after:
-  note: without a confirmation
+  note: Time after which an unacknowledged write is resent.
   duration: 1s
   plausible: 0.5s to 10s
   inferred: <usual>
 
 active-active-lww.heartbeat:
-  note: between the replicas of a region; the endpoint leaves one out after three
+  note: Interval between heartbeats of a region's replicas. The endpoint stops using a replica after three missed heartbeats.
   duration: 500ms
   plausible: 100ms to 5s
   inferred: <usual>
 
 active-active-lww.takeover-timeout:
-  note: silence after which a neighbour sends a replica's writes on to other regions
+  note: Time without a heartbeat after which a neighbouring replica forwards a failed replica's writes to other regions.
   duration: 3s
   plausible: 1s to 60s
   inferred: <usual>
 
 active-active-lww.rebuild-time:
-  note: of a replica that lost its disk, from another
+  note: Time to rebuild a replica from another one after disk loss.
   distribution: 5m
   plausible: 10s to 1h
   inferred: <usual>
 
 active-active-lww.decrements:
-  note: of the writes that lower the quantity they read, by 1, and do not raise it
+  note: Share of writes that decrement the quantity they read by 1. The other writes increment it.
   share: 50%
   plausible: 0% to 100%
-  inferred: as a counter of stock; a proposal
+  inferred: assumed; models a stock counter
 
 
 # Aurora in one region: six copies of storage, readers, failover
 
 aurora.persist:
-  note: a storage copy makes a log record durable; as a DSQL journal does, so that designs compare
+  note: Time for a storage copy to persist a log record. Similar to a DSQL journal's, so that architectures are comparable.
   distribution: lognormal(p50 1.2ms, p99 2.5ms)
   ideal: 0ms
   plausible: 0.3ms to 5ms
 
 aurora.storage-resend:
-  note: then what a copy has not acknowledged is sent to it again
+  note: Time after which records that a storage copy has not acknowledged are resent.
   duration: 200ms
   plausible: 50ms to 2s
 
 aurora.segment-repair:
-  note: to a new copy of a lost segment, from the others
+  note: Time to rebuild a lost storage segment from the other copies.
   distribution: 10s
   ideal: 0ms
   plausible: 5s to 120s
   documented: "Amazon Aurora (SIGMOD 2017): 10 GB segments, about 10 s on a 10 Gbps link"
 
 aurora.readers:
-  note: "beside the writer, in the next zones; 0: no standby"
+  note: Reader instances in addition to the writer, placed in the following zones. With 0 there is no standby.
   number: 1
   plausible: 0 to 15
   documented: "<aurora-guide>: up to 15"
 
 aurora.reader-tiers:
-  note: promotion tiers of the readers in their order; the lowest is promoted first, of equals the largest
+  note: Promotion tiers of the readers, in order. The lowest tier is promoted first, and the largest instance breaks ties.
   choice: rising, equal, falling
   documented: <aurora-guide>, high availability
 
 aurora.reader-sizes:
-  note: processors of the readers in their order; each next has twice or half as many
+  note: Processor counts of the readers, in order. With 'rising' or 'falling', each has twice or half as many as the previous one.
   choice: equal, rising, falling
 
 aurora.reader-lag:
-  note: from commit to a reader that shows it, beside the network
+  note: Time from a commit until a reader shows it, excluding network time.
   distribution: lognormal(p50 20ms, p99 100ms)
   ideal: 0ms
   plausible: 1ms to 1s
   documented: "<aurora-guide>: usually much less than 100 ms"
 
 aurora.reader-lag-per:
-  note: "commit: each commit is shown after its lag, in order; read: each read has its own lag"
+  note: Whether the lag is sampled per commit, with commits becoming visible in order, or per read.
   choice: commit, read
-  inferred: "read: as in probabilistically bounded staleness (VLDB 2012)"
+  inferred: "'read' follows probabilistically bounded staleness (VLDB 2012)"
 
 aurora.heartbeat:
-  note: from instances to the control plane
+  note: Interval between heartbeats from instances to the control plane.
   duration: 1s
   plausible: 100ms to 10s
 
 aurora.failover-detect:
-  note: silence of the writer after which a reader is promoted
+  note: Time without a heartbeat from the writer after which a reader is promoted.
   duration: 3s
   plausible: 1s to 30s
   recovery-part: detect
-  inferred: what is left of the 6 s of <talk> with a topology-aware driver
+  inferred: the remainder of the 6 s failover with a topology-aware driver in <talk>
 
 aurora.promotion-time:
-  note: a reader restarts as writer; taking the volume over comes on top
+  note: Time for a reader to restart as the writer, excluding the takeover of the volume.
   distribution: lognormal(p50 2s, p99 5s)
   ideal: 0ms
   plausible: 0.5s to 30s
   documented: "<aurora-guide>, high availability: a few seconds"
 
 aurora.restart-time:
-  note: of an instance that is back
+  note: Time for a recovered instance to restart.
   distribution: lognormal(p50 3s, p99 10s)
   ideal: 0ms
   plausible: 1s to 60s
   documented: "<aurora-guide>: crash recovery in seconds"
 
 aurora.recreation-time:
-  note: of a writer that has no reader to take over
+  note: Time to recreate a writer when no reader can take over.
   distribution: uniform(10m, 15m)
   ideal: 0ms
   plausible: 5m to 20m
   engineer: "<talk>: 10 to 15 min; <aurora-guide>, high availability: typically under 10"
 
 aurora.instance-creation:
-  note: of an instance that an operator adds
+  note: Time to create an instance that an operator adds.
   distribution: uniform(5m, 15m)
   ideal: 0ms
   plausible: 3m to 20m
   engineer: <talk>
 
 aurora.driver:
-  note: "how clients find the writer: by DNS, or by a driver that knows the topology"
+  note: "Method by which clients find the writer: DNS, or a topology-aware driver (wrapper)."
   choice: dns, wrapper
   documented: <jdbc-wrapper>
 
 aurora.dns-update:
-  note: from promotion to the new answer of DNS; in all about 30 s of failover, as AWS re:Invent 2025, DAT442 says
+  note: Time from promotion until DNS returns the new writer. The whole failover then takes about 30 s, as stated in AWS re:Invent 2025, DAT442.
   distribution: uniform(15s, 20s)
   ideal: 0ms
   plausible: 3s to 40s
   documented: <aurora-guide>, DNS propagation
 
 aurora.dns-ttl:
-  note: how long a client's resolver uses an answer
+  note: Time for which a client caches a DNS answer.
   duration: 5s
   ideal: 0ms
   plausible: 1s to 60s
   documented: <aurora-guide>, cluster endpoints
 
 aurora.topology-poll:
-  note: how often a topology-aware driver looks for the new writer during a failover
+  note: Interval at which a topology-aware driver polls for the new writer during a failover.
   duration: 100ms
   ideal: 0ms
   plausible: 50ms to 30s
   documented: <jdbc-wrapper>
 
 aurora.driver-detect:
-  note: how soon a topology-aware driver finds that a silent writer is gone
+  note: Time for a topology-aware driver to detect an unresponsive writer.
   duration: 5s
   plausible: 3s to 45s
   documented: TCP keep-alive 1/1/5, as the wrapper's documentation advises
 
 
-# Aurora Global Database: secondary regions, fed by the storage, and what operators do with them
+# Aurora Global Database: storage replication, failover and switchover
 
 aurora-global.lag:
-  note: from durable in the primary to arrived in a secondary region, network included, without load
+  note: Replication lag from the primary to a secondary region without load, including network time.
   distribution: lognormal(p50 200ms, p99 900ms)
   ideal: 0ms
   plausible: 20ms to 5s
   documented: "<aurora-guide>, global databases: typically less than a second"
 
 aurora-global.lag-for:
-  note: "how long a lag lasts before another is drawn; 0ms: each commit has its own, and waits for those before it"
+  note: Time for which one sampled lag applies. With 0ms each commit has its own lag and waits for earlier commits.
   duration: 0ms
   ideal: 60s
   plausible: 0ms to 10m
 
 aurora-global.bandwidth:
-  note: a second, of the stream to each secondary; more load makes a queue, and the lag grows
+  note: Data per second in the stream to each secondary. Higher load queues up and increases the lag.
   size: 100MiB
   or: unlimited
   ideal: unlimited
   plausible: 1MiB to 1000MiB
 
 aurora-global.record-size:
-  note: of the log, per row written
+  note: Log size per row written.
   size: 1KiB
   plausible: 100B to 64KiB
 
 aurora-global.resend:
-  note: without an acknowledgement, after which the stream begins again where it was
+  note: Time without an acknowledgement after which the stream restarts from the last acknowledged position.
   duration: 2s
   plausible: 500ms to 10s
 
 aurora-global.apply-interval:
-  note: how often a secondary's agent writes what has arrived to its storage copies
+  note: Interval at which a secondary's replication agent writes received records to its storage copies.
   duration: 10ms
   ideal: 0ms
   plausible: 1ms to 100ms
 
 aurora-global.db-rpo:
-  note: "rds.global_db_rpo: while every secondary lags by more, the primary's commits wait"
+  note: The setting rds.global_db_rpo. Commits on the primary block while every secondary lags by more than this.
   duration: never
   or: never
   plausible: 20s to 3600s
   documented: "<aurora-guide>, global databases: off by default, at least 20 s"
 
 aurora-global.headless:
-  note: "on: secondary regions have storage and no instance"
+  note: With 'on', secondary regions have storage but no instance.
   choice: off, on
   engineer: <talk>
 
 aurora-global.failover-time:
-  note: the service's own work in an unplanned failover, before the promotion
+  note: Time that the service needs for an unplanned failover, before the promotion.
   distribution: lognormal(p50 60s, p99 180s)
   ideal: 0ms
   plausible: 20s to 10m
@@ -1084,47 +1100,47 @@ aurora-global.failover-time:
   documented: "<aurora-guide>, global databases: on the order of minutes"
 
 aurora-global.switchover-time:
-  note: the service's own work in a switchover, beside the lag and the promotion
+  note: Time that the service needs for a switchover, excluding the lag and the promotion.
   distribution: lognormal(p50 20s, p99 40s)
   ideal: 0ms
   plausible: 5s to 120s
-  engineer: "<talk>: about 30 s in all"
+  engineer: "<talk>: about 30 s in total"
 
 aurora-global.switchover-timeout:
-  note: a switchover whose target has not caught up by then is given up
+  note: Time after which a switchover is abandoned if its target has not caught up.
   duration: 5m
   plausible: 30s to 30m
 
 aurora-global.rebuild-time:
-  note: of a secondary that has to begin anew from another primary
+  note: Time to rebuild a secondary from a new primary.
   distribution: uniform(10m, 60m)
   ideal: 0ms
   plausible: 5m to 6h
   documented: "<aurora-guide>, global databases: minutes to hours"
 
 aurora-global.dns-update:
-  note: of the global writer endpoint, by the data plane of Route 53
+  note: Time for the Route 53 data plane to update the global writer endpoint.
   distribution: 5s
   ideal: 0ms
   plausible: 1s to 60s
   engineer: <talk>
 
 aurora-global.write-forwarding:
-  note: "whether a secondary forwards writes to the primary, and what its reads wait for: nothing, the session's own writes, or everything committed before the read"
+  note: "Whether secondaries forward writes to the primary, and what their reads wait for: nothing (eventual), the session's own writes (session), or all earlier commits (global)."
   choice: off, eventual, session, global
   documented: <aurora-guide>, global databases, write forwarding
 
 aurora-global.forwarding-idle:
-  note: after which the primary ends a forwarded session whose secondary is out of reach
+  note: Time after which the primary closes a forwarded session whose secondary is unreachable.
   duration: 60s
   plausible: 5s to 300s
   documented: <aurora-guide>, global databases, aurora_fwd_writer_idle_timeout
 
 
-# The search of clients for an endpoint that serves, and their patience with a connection
+# Client connections and routing
 
 connections.wait:
-  note: "how long a transaction waits for a connection; a workload's `connections: {wait: ...}` wins"
+  note: "Maximum time that a transaction waits for a connection. A workload's `connections: {wait: ...}` overrides it."
   duration: 30s
   or: never
   ideal: never
@@ -1132,168 +1148,168 @@ connections.wait:
   documented: "HikariCP README: connectionTimeout, 30 seconds"
 
 routing.failures:
-  note: failures in a row that make clients turn to the next endpoint
+  note: Consecutive failures after which clients switch to the next endpoint.
   number: 3
   plausible: 1 to 10
 
 routing.retry-home-after:
-  note: how often clients that are elsewhere try their home endpoint
+  note: Interval at which clients that have switched away retry their home endpoint.
   duration: 10s
   plausible: 1s to 300s
 
 routing.dns-ttl:
-  note: how long a DNS answer is used
+  note: Time for which clients cache a DNS answer.
   duration: 60s
   plausible: 1s to 300s
   documented: "<route53>: 60 s or less with health checks"
 
 
-# Health checks of regional endpoints, and how soon name servers act on them
+# Route 53 health checks and DNS failover
 
 route53.interval:
-  note: "between the probes of one checker: 30s as standard, 10s fast"
+  note: "Interval between the probes of one health checker: 30s (standard) or 10s (fast)."
   duration: 10s
   plausible: 10s to 30s
   documented: <route53>
 
 route53.failure-threshold:
-  note: probes in a row after which a checker changes its mind
+  note: Consecutive probe results needed to change a health checker's status.
   number: 3
   plausible: 1 to 10
   documented: <route53>
 
 route53.checkers:
-  note: "how many probe an endpoint, in turn over all regions of the topology; 0: nobody, and it counts as healthy"
+  note: Health checkers per endpoint, spread over all regions of the topology. With 0, the endpoint always counts as healthy.
   number: 16
   plausible: 1 to 32
-  inferred: at 30s an endpoint sees a probe about every 2 s, <route53>
+  inferred: "<route53>: at a 30s interval, an endpoint receives a probe about every 2 s"
 
 route53.healthy-share:
-  note: an endpoint is unhealthy when no larger share of the checkers calls it healthy
+  note: An endpoint is unhealthy when at most this share of the health checkers reports it healthy.
   share: 18%
   plausible: 5% to 50%
   documented: <route53>
 
 route53.probe:
-  note: "what a health page tries: a transaction that reads a row, or only a connection"
+  note: "Operation that the health check page performs: a transaction that reads a row, or only a connection."
   choice: read, connect
 
 route53.connect-timeout:
-  note: until a health page accepts the probe
+  note: Time allowed for the health check page to accept a probe.
   duration: 4s
   plausible: 1s to 4s
   documented: <route53>
 
 route53.response-timeout:
-  note: from then until it answers
+  note: Time allowed for the response after a probe is accepted.
   duration: 2s
   plausible: 1s to 4s
   documented: <route53>
 
 route53.propagation:
-  note: until all name servers answer by a changed health; documented is at most 60 s
+  note: Time until all DNS servers reflect a change in health. The documented maximum is 60 s.
   distribution: uniform(0s, 1s)
   ideal: 0ms
   plausible: 0s to 60s
 
 
-# List prices of us-east-1 in US dollars, and what a request uses of what is billed; none changes what happens in a run
+# List prices of us-east-1 in US dollars, and billed usage per request. They do not affect simulated behaviour
 
 cost.month:
-  note: a month of the bill
+  note: Length of a billing month.
   duration: 30d
   plausible: 28d to 31d
   documented: <dsql-prices>
 
 cost.row-size:
-  note: bytes of a row, in storage and on its way
+  note: Size of a row in storage and in transit.
   size: 1KiB
   plausible: 100B to 10KiB
 
 cost.transfer-price:
-  note: a GB from one region to another
+  note: Price per GB transferred between regions.
   number: 0.02
   plausible: 0.01 to 0.09
   unit: USD
   documented: <ec2-prices>
 
 cost.dpu-price:
-  note: a million DPU
+  note: Price per million DPU (distributed processing units).
   number: 8
   plausible: 8 to 10
   unit: USD
   documented: <dsql-prices>
 
 cost.dpu-per-transaction:
-  note: a small transaction, with the first row that it writes
+  note: DPU used by a small transaction, including the first row that it writes.
   number: 0.03
   plausible: 0.029 to 0.032
   unit: DPU
   measured: <dollar>; <seoul>
 
 cost.dpu-per-row:
-  note: "each further row that a transaction writes: 7.6 DPU for an insert of 1,000"
+  note: DPU used by each additional row written. An insert of 1,000 rows used 7.6 DPU.
   number: 0.0076
   plausible: 0.0072 to 0.0076
   unit: DPU
   measured: <dollar>
 
 cost.dpu-write-share:
-  note: of a writing transaction's DPU, what a second region bills again; 100% is the most
+  note: Share of a writing transaction's DPU that is billed again in the second region. 100% is the upper bound.
   share: 100%
   plausible: 25% to 100%
-  inferred: how requests divide into compute, read and write DPU is unpublished
+  inferred: the split of a request into compute, read and write DPU is unpublished
 
 cost.dsql-storage-price:
-  note: a GB a month, in each region
+  note: DSQL storage price per GB-month in each region.
   number: 0.33
   plausible: 0.33 to 0.40
   unit: USD
   documented: <dsql-prices>
 
 cost.acu-price:
-  note: an hour of an Aurora capacity unit
+  note: Price per hour of an Aurora capacity unit (ACU).
   number: 0.12
   plausible: 0.12 to 0.156
   unit: USD
   documented: <aurora-prices>
 
 cost.acu-least:
-  note: capacity of an idle instance
+  note: Capacity of an idle Aurora instance.
   number: 0.5
   plausible: 0 to 2
   unit: ACU
   documented: <aurora-prices>
 
 cost.acu-per-statement:
-  note: 0.3 ms of a processor, of which a unit has a quarter, at half load
+  note: Capacity used per statement. Assumes 0.3 ms of CPU time, a quarter of a processor per ACU and 50% utilisation.
   number: 0.0024
   plausible: 0.0004 to 0.01
   unit: ACU s
 
 cost.aurora-storage-price:
-  note: a GB a month, in each region
+  note: Aurora storage price per GB-month in each region.
   number: 0.10
   plausible: 0.10 to 0.225
   unit: USD
   documented: <aurora-prices>
 
 cost.aurora-io-price:
-  note: a million I/Os of 4 KiB, and as much for each region that they are replicated to
+  note: Price per million 4 KiB I/Os, charged again for each region that they are replicated to.
   number: 0.20
   plausible: 0 to 0.20
   unit: USD
   documented: <aurora-prices>
 
 cost.instance-price:
-  note: an hour of a machine (m5.xlarge)
+  note: Price per hour of a machine (m5.xlarge).
   number: 0.192
   plausible: 0.096 to 0.768
   unit: USD
   documented: <ec2-prices>
 
 cost.disk-price:
-  note: a GB a month of a machine's disk (gp3)
+  note: Price per GB-month of a machine's disk (gp3).
   number: 0.08
   plausible: 0.08 to 0.125
   unit: USD
@@ -1303,157 +1319,159 @@ cost.disk-price:
 # The life cycle of clusters, and the duration of each step
 
 lifecycle.create-time:
-  note: create to ACTIVE, or to PENDING_SETUP
+  note: Time from cluster creation to ACTIVE or PENDING_SETUP.
   distribution: 32s
   ideal: 0ms
   plausible: 10s to 300s
   measured: <seoul>
 
 lifecycle.peer-time:
-  note: peering to ACTIVE
+  note: Time from peering to ACTIVE.
   distribution: 30s
   ideal: 0ms
   plausible: 10s to 300s
 
 lifecycle.update-time:
-  note: the cluster is UPDATING, and serves
+  note: Time that a cluster spends in UPDATING. It keeps serving requests.
   distribution: 60s
   ideal: 0ms
   plausible: 10s to 600s
 
 lifecycle.delete-time:
+  note: Time to delete a cluster.
   distribution: 120s
   ideal: 0ms
   plausible: 30s to 600s
   measured: <seoul>
 
 lifecycle.waiter-every:
-  note: how often who waits for a state asks
+  note: Interval at which an SDK waiter polls the cluster status.
   duration: 10s
   plausible: 1s to 60s
   documented: <sdk-waiter>
 
 lifecycle.waiter-tries:
+  note: Polls after which an SDK waiter gives up.
   number: 30
   plausible: 1 to 100
   documented: <sdk-waiter>
 
 lifecycle.idle-after:
-  note: without a connection or transaction a cluster becomes IDLE
+  note: Time without a connection or transaction after which a cluster becomes IDLE.
   duration: never
   or: never
   plausible: 60s to 3600s
   inferred: <no-times>
 
 lifecycle.inactive-after:
-  note: and then INACTIVE, counted from its last use
+  note: Time since its last use after which a cluster becomes INACTIVE.
   duration: never
   or: never
   plausible: 600s to 86400s
   inferred: <no-times>
 
 lifecycle.idle-wake-time:
-  note: the first connection to an IDLE cluster waits so much longer
+  note: Extra delay of the first connection to an IDLE cluster.
   distribution: 200ms
   ideal: 0ms
   plausible: 10ms to 5s
 
 lifecycle.wake-time:
-  note: the first connection to an INACTIVE cluster is slow
+  note: Extra delay of the first connection to an INACTIVE cluster.
   distribution: 10s
   ideal: 0ms
   plausible: 1s to 60s
   inferred: <no-times>
 
 lifecycle.refusal-time:
-  note: until a client learns that an endpoint does not exist
+  note: Time until a client learns that an endpoint does not exist.
   duration: 5ms
   plausible: 1ms to 100ms
 
 
-# From a failure to somebody who acts: schedules, functions, metrics, alarms and people
+# Monitoring: schedules, probes, metrics, alarms and operators
 
 monitoring.every:
-  note: of a schedule; at least a minute
+  note: Interval of a scheduled probe. Must be at least one minute.
   duration: 2m
   plausible: 60s to 300s
   documented: <recipe>
 
 monitoring.lateness:
-  note: schedules have no precision in seconds
+  note: Delay of a scheduled invocation. Schedules are not precise to the second.
   distribution: uniform(0s, 10s)
   ideal: 0ms
   plausible: 0s to 60s
   documented: <eventbridge>
 
 monitoring.tries:
-  note: of a probe before it says unhealthy
+  note: Attempts before a probe reports the endpoint as unhealthy.
   number: 3
   plausible: 1 to 5
   documented: <recipe>
 
 monitoring.backoff:
-  note: after the first try, then twice as long
+  note: Backoff after a probe's first attempt. It doubles after each further attempt.
   duration: 2s
   plausible: 0s to 10s
   documented: <recipe>
 
 monitoring.probe-timeout:
-  note: of one try
+  note: Timeout of one probe attempt.
   duration: 10s
   plausible: 1s to 60s
 
 monitoring.function-timeout:
-  note: then the run is killed and stores nothing
+  note: Time after which the probe function is killed without storing a data point.
   duration: 60s
   or: never
   plausible: 10s to 900s
   documented: <recipe>
 
 monitoring.period:
-  note: of an alarm
+  note: Length of an alarm's evaluation period.
   duration: 5m
   plausible: 60s to 300s
   documented: <recipe>
 
 monitoring.breaching:
-  note: M of M-of-N periods
+  note: Breaching periods that trigger an alarm (M in M out of N).
   number: 2
   plausible: 1 to 5
   documented: <recipe>
 
 monitoring.periods:
-  note: N of M-of-N periods
+  note: Periods that an alarm evaluates (N in M out of N).
   number: 2
   plausible: 1 to 5
   documented: <recipe>
 
 monitoring.missing:
-  note: what a period without data counts as
+  note: Treatment of a period without data.
   choice: missing, ignore, breaching, not-breaching
   documented: <cloudwatch>
 
 monitoring.evaluation-every:
-  note: of alarms with periods of a minute or more
+  note: Evaluation interval of alarms whose period is one minute or longer.
   duration: 60s
   plausible: 10s to 60s
   documented: <cloudwatch>
 
 monitoring.metric-delay:
-  note: until a datapoint can be read for certain; alarms look at periods that ended so long ago
+  note: Time until a data point is certain to be readable. Alarms evaluate periods that ended at least this long ago.
   duration: 2m
   ideal: 0s
   plausible: 0s to 120s
   documented: "<cloudwatch>: up to two minutes"
 
 monitoring.notification:
-  note: from an alarm to a person
+  note: Time from an alarm until an operator is notified.
   distribution: uniform(1s, 30s)
   ideal: 0ms
   plausible: 1s to 300s
 
 monitoring.reaction:
-  note: until that person has understood, decided and acted
+  note: Time for a notified operator to diagnose the problem, decide and act.
   distribution: lognormal(p50 5m, p99 30m)
   ideal: 0ms
   plausible: 0s to 3600s
@@ -1462,102 +1480,105 @@ monitoring.reaction:
 # A cache in front of the database
 
 cache.ttl:
-  note: how long an entry lives after it was stored
+  note: Lifetime of a cache entry after it is stored.
   duration: 5m
   or: never
   plausible: 1s to 3600s
 
 cache.read-time:
-  note: of a node, for all rows of a transaction
+  note: Time for a cache node to read all rows of a transaction.
   distribution: 0.1ms
   ideal: 0ms
   plausible: 50us to 1ms
 
 cache.timeout:
-  note: then an application asks the database instead
+  note: Time after which the application reads from the database instead of the cache.
   duration: 50ms
   plausible: 5ms to 1s
 
 cache.replication-lag:
-  note: from the primary region to a secondary, beside the way
+  note: Replication lag from the primary region to a secondary, excluding network time.
   distribution: lognormal(p50 200ms, p99 900ms)
   ideal: 0ms
   plausible: 50ms to 5s
   documented: "<elasticache>, Global Datastore: typically under 1 s"
 
 cache.failover-time:
-  note: until a replica in the region takes the place of a lost node
+  note: Time until a replica in the same region replaces a failed cache node.
   distribution: uniform(3s, 6s)
   ideal: 0ms
   plausible: 1s to 30s
   documented: "<elasticache>, Multi-AZ: a few seconds"
 
 cache.promotion-time:
-  note: from the operator's action to a secondary that takes writes
+  note: Time from the operator's action until a secondary cache accepts writes.
   distribution: 60s
   ideal: 0ms
   plausible: 30s to 300s
   documented: "AWS disaster recovery workshop: about a minute"
 
 
-# What a comparison of designs assumes about people
+# Operator behaviour in comparisons
 
 compare.decision-time:
-  note: from a fault to somebody's order to fail over or to restore, where a scenario names none
+  note: Time from a fault until an operator orders a failover or restore, if the scenario has no such action.
   duration: 60s
   plausible: 10s to 4h
-  inferred: somebody who is awake, watches, and may decide
+  inferred: assumes an operator who is on duty, is watching and has the authority to decide
 
 
-# How often places fail: for `risk`, where a scenario does not say it. Headlines alone were counted, each with the exposure of all places
+# Default failure rates for `risk`. Only widely reported incidents were counted, and divided by the exposure of all zones or regions
 
 risk.zone-outages:
-  note: a year, in each zone
+  note: Outages per zone per year.
   number: 0.01
   plausible: 0.003 to 0.3
   inferred: "<incidents>: 5 in about 600 zone-years (Tokyo February 2021, Frankfurt June 2021, Virginia December 2021 and May 2026, Ohio July 2022)"
 
 risk.zone-outage-time:
+  note: Duration of a zone outage.
   distribution: lognormal(p50 6h, p99 2d)
   plausible: 20m to 2d
-  inferred: "<incidents>: 3 h, 3 h, 5 h, 10 h and 20 h until most machines of the zone were back"
+  inferred: "<incidents>: 3 h, 3 h, 5 h, 10 h and 20 h until most machines in the zone had recovered"
 
 risk.region-outages:
-  note: a year, in each region; also by software that all its zones share
+  note: Outages per region per year, including those caused by software that all its zones share.
   number: 0.03
   plausible: 0.005 to 0.5
   inferred: "<incidents>: 5 in about 190 region-years (Virginia, Oregon and N. California December 2021, Virginia October 2025, UAE March 2026)"
 
 risk.region-outage-time:
+  note: Duration of a region outage.
   distribution: lognormal(p50 4h, p99 4d)
   plausible: 30m to 4d
   inferred: "<incidents>: 30 min, 30 min, 7 h, 15 h and more than two days"
 
 risk.link-cuts:
-  note: a year, between each two full regions, while both are well
+  note: Network partitions per year between each pair of healthy full regions.
   number: 0.02
   plausible: 0.001 to 1
-  inferred: "<incidents>: none in about 190 region-years, which allows 3 (rule of three)"
+  inferred: "<incidents>: none in about 190 region-years, which gives an upper bound of 3 (rule of three)"
 
 risk.link-cut-time:
+  note: Duration of a network partition between regions.
   distribution: lognormal(p50 30m, p99 8h)
   plausible: 1m to 8h
-  inferred: as long as the regions of December 2021 were out of reach; none has been published
+  inferred: unpublished; based on how long regions were unreachable in December 2021
 
 risk.settled-after:
-  note: so long a failure is simulated at least once; if users are away then, they are taken to be so until something changes
+  note: Minimum time for which a failure is simulated at least once. An outage that still persists then is assumed to last until the next change.
   duration: 5m
   plausible: 2m to 12h
 
 
-# The measures by which a run is judged, and settings for tests of the simulator
+# Measurement, and settings for testing the simulator
 
 measure.served-within:
-  note: "beyond its usual time, for an answer to count as service: what a person bears without losing the thread"
+  note: Delay beyond the usual latency within which a response still counts as served. The default is the limit for keeping a user's flow of thought.
   duration: 1s
   plausible: 250ms to 10s
   documented: "J. Nielsen, Response times: the three important limits (1993)"
 
 faults.planted-bug:
-  note: a mistake put into the protocol on purpose, to see that the checks find it
+  note: Deliberate protocol bug, used to verify that the safety checks detect it.
   choice: <planted-bugs>

@@ -1,9 +1,9 @@
-# Regions of one part of the world that a DSQL cluster of two regions and a witness may be made of.
+# Region sets. The two regions and the witness of a DSQL cluster must belong to the same set.
 #
-#   documented   may be combined at will
-#   assumed      have such clusters, or are about to, but nobody has published with which others; taken for members, too
+#   documented   regions that AWS documents as freely combinable
+#   assumed      regions that have or will have multi-region clusters, with unpublished peers; treated as members
 #
-# <availability> is a source of ledger.yaml.
+# <availability> refers to a source in ledger.yaml.
 
 North America:
   documented: us-east-1, us-east-2, us-west-2

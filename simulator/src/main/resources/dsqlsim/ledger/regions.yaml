@@ -1,5 +1,5 @@
-# The regions of AWS, each with its city and roughly where that is: degrees north and east. Round trips that nobody has published are
-# assumed from the distance. `dsqlsim regions` prints them.
+# AWS regions with their location and approximate coordinates (degrees north and east). Unpublished round-trip times are
+# estimated from the distance. `dsqlsim regions` prints them.
 
 regions:
   us-east-1: Northern Virginia, 38.9, -77.5

@@ -94,7 +94,7 @@ class LedgerTest {
                 """;
         Map<String, Assumption> read = new LedgerReader().read(FactFile.of("ledger.yaml", text));
         assertThat(read.get("a.b").standard(Preset.IDEAL, true)).isEqualTo("5ms");
-        assertThat(read.get("a.b").source()).isEqualTo("unpublished; a proposal");
+        assertThat(read.get("a.b").source()).isEqualTo("unpublished; assumed");
         assertThat(read.get("a.b").confidence()).isEqualTo(Assumption.Confidence.INFERRED);
         assertThat(read.get("a.b").unit()).isEqualTo("s");
         assertThat(read.get("a.c").words()).containsExactly("on", "off");
