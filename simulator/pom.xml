@@ -34,6 +34,11 @@
         <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>api</id>
+      <activation><property><name>!quick</name></property></activation>
+      <build><plugins><plugin><groupId>jakarta.tck</groupId><artifactId>sigtest-maven-plugin</artifactId></plugin></plugins></build>
+    </profile>
   </profiles>
   <build>
     <resources>
