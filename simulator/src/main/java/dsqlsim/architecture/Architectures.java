@@ -7,6 +7,7 @@ import dsqlsim.architecture.lww.Lww;
 import dsqlsim.architecture.selfmanaged.SelfManaged;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Every architecture that a scenario can be run against, one line each. */
@@ -34,14 +35,23 @@ public final class Architectures {
     }
 
     public static Optional<Architecture> find(String name) {
-        return ALL.stream().filter(each -> each.name().equals(name)).findFirst();
+        return ALL.stream().filter(each -> each.name().equals(spelled(name))).findFirst();
     }
 
     /** The design of a name, or of a part of it such as {@code dsql} or {@code global}; of several the one for so many regions. */
     public static Optional<Architecture> find(String part, int regions) {
         return find(part)
                 .or(() -> ALL.stream()
-                        .filter(each -> ("-" + each.name() + "-").contains("-" + part + "-"))
+                        .filter(each -> ("-" + each.name() + "-").contains("-" + spelled(part) + "-"))
                         .min(Comparator.comparing(each -> each.span().several() != regions > 1)));
+    }
+
+    /** Names are found in any letter case, and with '_' or a space for '-'. */
+    private static String spelled(String name) {
+        return String.valueOf(name)
+                .strip()
+                .toLowerCase(Locale.ROOT)
+                .replace('_', '-')
+                .replace(' ', '-');
     }
 }

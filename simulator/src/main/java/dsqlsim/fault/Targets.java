@@ -3,6 +3,7 @@ package dsqlsim.fault;
 import dsqlsim.architecture.Topology;
 import dsqlsim.world.Geography;
 import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Shape;
 import dsqlsim.yaml.Suggestion;
 import java.util.List;
@@ -15,7 +16,7 @@ public final class Targets {
     /** A place, one selection of nodes, or a list of either. */
     public static List<Target> parse(Cursor yaml, FaultScope scope) {
         return yaml.byForm(
-                "a place or nodes",
+                "a region, a zone or a node selector",
                 each -> List.of(place(each, scope)),
                 each -> notEmpty(each, each.<Target>list(element -> one(element, scope))),
                 each -> selections(each, scope));
@@ -32,7 +33,9 @@ public final class Targets {
 
     /** A place or nodes inside a record that has other fields, too: under {@code target}, or its fields right here. */
     static List<Target> among(Cursor fields, FaultScope scope) {
-        Cursor target = fields.optional("target", "a place, nodes, or a list of them; or their fields right here");
+        Cursor target = fields.optional(
+                "target",
+                "A region, a zone, a node selector or a list of them. The fields of one selector can also be given directly.");
         List<Target> here = List.of(selection(fields, scope, target.present()));
         return target.or(here, each -> parse(each, scope));
     }
@@ -40,7 +43,7 @@ public final class Targets {
     /** One place or one selection of nodes. */
     static Target one(Cursor yaml, FaultScope scope) {
         return yaml.byForm(
-                "a place or nodes",
+                "a region, a zone or a node selector",
                 each -> place(each, scope),
                 null,
                 each -> each.<Target>record(fields -> selection(fields, scope)));
@@ -48,11 +51,12 @@ public final class Targets {
 
     /** The name of a region or a zone. */
     public static Target place(Cursor yaml, FaultScope scope) {
-        String name = yaml.value(Shape.TEXT);
+        String given = yaml.value(Shape.TEXT);
+        List<String> known = scope.topology().places().placeNames();
+        String name = Keywords.match(given, known).orElse(given);
         Optional<Target> found = find(name, scope.topology().places());
         if (found.isEmpty()) {
-            List<String> known = scope.topology().places().placeNames();
-            yaml.reject("unknown place '" + name + "'" + Suggestion.of(name, known) + known(known));
+            yaml.refuseReference("unknown region or zone '" + name + "'" + Suggestion.of(name, known) + known(known));
         }
         return found.orElse(Target.region(name));
     }
@@ -67,9 +71,9 @@ public final class Targets {
     }
 
     private static Target selection(Cursor fields, FaultScope scope, boolean elsewhere) {
-        Cursor zoneField = fields.optional("zone", "only in this zone");
-        Cursor regionField = fields.optional("region", "only in this region");
-        Cursor roleField = fields.optional("role", "nodes of this role");
+        Cursor zoneField = fields.optional("zone", "Selects the nodes of this zone.");
+        Cursor regionField = fields.optional("region", "Selects the nodes of this region.");
+        Cursor roleField = fields.optional("role", "Selects the nodes of this role.");
         Target in = zoneField.or(
                 regionField.or(new Target(null, null, null, -1, -1, 1), each -> region(each, scope)),
                 each -> zone(each, scope));
@@ -78,15 +82,17 @@ public final class Targets {
         if (!elsewhere && !zoneField.present() && !regionField.present() && !roleField.present()) {
             fields.reject("expected a role, a region or a zone");
         }
-        Cursor shardField = fields.optional("shard", "only of this shard, counted from 0");
+        Cursor shardField = fields.optional("shard", "Selects the nodes of this shard, numbered from 0.");
         int shard = shardField.or(-1L, Shape.integer(0, 1_000)).intValue();
         if (shard >= scope.topology().shards()) {
-            shardField.reject("there are " + scope.topology().shards() + " shards, counted from 0; no shard " + shard);
+            shardField.reject("there is no shard " + shard + "; shards are numbered from 0 to "
+                    + (scope.topology().shards() - 1));
         }
-        int pick = fields.optional("pick", "only this one of those that fit, counted from 0")
+        int pick = fields.optional("pick", "Selects one of the matching nodes by its index, from 0.")
                 .or(-1L, Shape.integer(0, 1_000_000))
                 .intValue();
-        double share = fields.optional("share", "of those that fit").or(1.0, Shape.SHARE);
+        double share = fields.optional("share", "Share of the matching nodes to select. Default: 100%.")
+                .or(1.0, Shape.SHARE);
         return new Target(in.region(), in.zone(), role, shard, pick, share);
     }
 
@@ -125,7 +131,7 @@ public final class Targets {
 
     private static <T> List<T> notEmpty(Cursor yaml, List<T> list) {
         if (list.isEmpty()) {
-            yaml.reject("expected at least one place or selection of nodes");
+            yaml.reject("expected at least one region, zone or node selector");
         }
         return list;
     }
@@ -143,7 +149,7 @@ public final class Targets {
 
         /** Its name; null, when the field is left out, is all of them. */
         static String parse(Cursor fields, FaultScope scope) {
-            return fields.optional("workload", "its name; left out: every workload")
+            return fields.optional("workload", "Name of the affected workload. Default: all workloads.")
                     .or(null, Shape.known(scope.workloads()));
         }
     }

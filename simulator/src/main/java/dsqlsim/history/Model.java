@@ -1,5 +1,6 @@
 package dsqlsim.history;
 
+import dsqlsim.yaml.Keywords;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ public enum Model {
     /** The model of a name, or nothing. */
     public static Optional<Model> find(String label) {
         return Arrays.stream(values())
-                .filter(each -> each.label().equals(label))
+                .filter(each -> each.label().equals(Keywords.fold(label)))
                 .findFirst();
     }
 }

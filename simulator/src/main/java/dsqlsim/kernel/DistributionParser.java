@@ -3,6 +3,7 @@ package dsqlsim.kernel;
 import dsqlsim.kernel.Distribution.Constant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Reads a distribution as the scenario language writes it: {@code 20ms}, {@code 30ms..60ms}, {@code 11ms + exponential(0.5ms)},
@@ -21,7 +22,7 @@ public final class DistributionParser {
     private int depth;
 
     private DistributionParser(String text, boolean unitless) {
-        this.scanner = new Scanner(text);
+        this.scanner = new Scanner(Numeral.ascii(text));
         this.unitless = unitless;
     }
 
@@ -62,13 +63,14 @@ public final class DistributionParser {
     }
 
     private Distribution term() {
-        if (scanner.atNumber()) {
+        if (scanner.atNumber() || scanner.atDuration()) {
             return constantOrRange();
         }
         int offset = scanner.offset();
         String name = scanner.word();
         if (name.isEmpty() || ++depth > DEPTH_MAX) {
-            throw scanner.unexpected(name.isEmpty() ? A_LAW : "mixtures at most " + DEPTH_MAX + " deep", offset);
+            throw scanner.unexpected(
+                    name.isEmpty() ? A_LAW : "at most " + DEPTH_MAX + " levels of nested mixtures", offset);
         }
         scanner.expect("(", "'(' after '" + name + "'");
         Distribution law = named(name, offset);
@@ -79,7 +81,7 @@ public final class DistributionParser {
 
     private Distribution constantOrRange() {
         double from = duration();
-        if (!scanner.accept("..")) {
+        if (!scanner.acceptRangeMark()) {
             return Distribution.constant(from);
         }
         return Distribution.uniform(from, durationFrom(from));
@@ -88,12 +90,12 @@ public final class DistributionParser {
     private Distribution named(String name, int offset) {
         return switch (name) {
             case "constant" -> Distribution.constant(duration());
-            case "exponential" -> Distribution.exponential(duration());
+            case "exponential", "exp" -> Distribution.exponential(duration());
             case "uniform" -> uniform();
-            case "lognormal" -> lognormal();
+            case "lognormal", "log-normal" -> lognormal();
             case "weibull" -> weibull();
             case "pareto" -> pareto();
-            case "abs-normal" -> absNormal();
+            case "abs-normal", "absnormal" -> absNormal();
             case "mix" -> mix();
             default -> throw scanner.unexpected(A_NAME, offset);
         };
@@ -118,16 +120,18 @@ public final class DistributionParser {
     }
 
     private Distribution lognormal() {
-        if (scanner.accept("mean")) {
+        if (label("mean")) {
             double mean = durationAboveZero();
             comma();
-            scanner.expect("scv", "'scv'");
+            expectLabel("scv", "'scv'");
             return Distribution.lognormalByMean(mean, scanner.number("a squared coefficient of variation such as 4"));
         }
-        scanner.expect("p50", "'p50' or 'mean'");
+        if (!label("median")) {
+            expectLabel("p50", "'p50' or 'mean'");
+        }
         double p50 = durationAboveZero();
         comma();
-        scanner.expect("p99", "'p99'");
+        expectLabel("p99", "'p99'");
         return Distribution.lognormal(p50, durationFrom(p50));
     }
 
@@ -163,6 +167,21 @@ public final class DistributionParser {
         return Distribution.mix(shares, parts);
     }
 
+    /** Passes the name of a parameter, and an optional '=' or ':' after it. */
+    private boolean label(String name) {
+        boolean found = scanner.accept(name);
+        if (found && !scanner.accept("=")) {
+            scanner.accept(":");
+        }
+        return found;
+    }
+
+    private void expectLabel(String name, String what) {
+        if (!label(name)) {
+            throw scanner.unexpected(what);
+        }
+    }
+
     private void comma() {
         scanner.expect(",", "','");
     }
@@ -196,11 +215,12 @@ public final class DistributionParser {
 
     private double duration() {
         int offset = scanner.offset();
-        double nanos = 0;
-        do {
-            nanos += nanos(scanner.number(A_DURATION), scanner.suffix(), offset);
-        } while (scanner.goesOn());
-        return nanos;
+        // Without units, "1,100" is two arguments.
+        boolean plain = unitless && scanner.atNumberWithoutUnit();
+        WrittenDuration written = plain ? null : scanner.duration();
+        return written == null
+                ? nanos(scanner.number(A_DURATION), scanner.suffix(), offset)
+                : withinLimit(written.nanos(), offset);
     }
 
     private double nanos(double number, String unit, int offset) {
@@ -208,7 +228,10 @@ public final class DistributionParser {
         if (factor == 0) {
             throw scanner.unexpected(A_DURATION + " (units: ns, us, ms, s, m, h, d)", offset);
         }
-        double nanos = number * factor;
+        return withinLimit(number * factor, offset);
+    }
+
+    private double withinLimit(double nanos, int offset) {
         if (!(nanos <= Distribution.MAX_NANOS)) {
             throw scanner.unexpected(
                     "a duration of at most " + Distribution.MAX_NANOS / 86_400_000_000_000L + "d", offset);
@@ -238,7 +261,7 @@ public final class DistributionParser {
         /** Passes a mark such as "(" or ".." if it comes next. */
         boolean accept(String mark) {
             skipSpace();
-            if (!text.startsWith(mark, at)) {
+            if (!text.regionMatches(true, at, mark, 0, mark.length())) {
                 return false;
             }
             at += mark.length();
@@ -251,10 +274,10 @@ public final class DistributionParser {
             }
         }
 
-        /** A lower-case word, which may contain digits and hyphens; empty if none comes next. */
+        /** A word in lower case, which may contain digits and hyphens; empty if none comes next. */
         String word() {
             skipSpace();
-            return letters(true);
+            return letters(true).toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         /** The letters that come next; empty if there are none. */
@@ -264,28 +287,39 @@ public final class DistributionParser {
         }
 
         boolean atNumber() {
-            skipSpace();
-            return goesOn();
+            return Numeral.at(text, offset(), false) != null;
         }
 
-        /** True if a number comes next, without a space. */
-        boolean goesOn() {
-            return at < text.length() && isDigit(text.charAt(at));
+        boolean atNumberWithoutUnit() {
+            Numeral number = Numeral.at(text, offset(), false);
+            return number != null && ",.)+".indexOf(Numeral.charAt(text, number.end())) >= 0;
         }
 
-        /** A number such as 2, 0.5 or 1e3. */
+        boolean atDuration() {
+            return WrittenDuration.at(text, offset()) != null;
+        }
+
+        /** Passes a duration; null if none comes next. */
+        WrittenDuration duration() {
+            WrittenDuration duration = WrittenDuration.at(text, offset());
+            at = duration == null ? at : duration.end();
+            return duration;
+        }
+
+        boolean acceptRangeMark() {
+            int after = WrittenDuration.afterRangeMark(text, at);
+            at = Math.max(at, after);
+            return after >= 0;
+        }
+
+        /** A number such as 2, 0.5 or 1e3. A comma after it separates arguments. */
         double number(String what) {
-            if (!atNumber()) {
+            Numeral number = Numeral.at(text, offset(), false);
+            if (number == null) {
                 throw unexpected(what);
             }
-            int start = at;
-            digits();
-            if (at + 1 < text.length() && text.charAt(at) == '.' && isDigit(text.charAt(at + 1))) {
-                at++;
-                digits();
-            }
-            exponent();
-            return Double.parseDouble(text.substring(start, at));
+            at = number.end();
+            return number.value();
         }
 
         MalformedDistribution unexpected(String expected) {
@@ -299,31 +333,10 @@ public final class DistributionParser {
                     "expected " + expected + ", not " + (rest.isEmpty() ? "the end" : "'" + shown + "'"), offset);
         }
 
-        private void exponent() {
-            int start = at;
-            if (at < text.length() && text.charAt(at) == 'e') {
-                at++;
-                if (at < text.length() && (text.charAt(at) == '-' || text.charAt(at) == '+')) {
-                    at++;
-                }
-                if (!digits()) {
-                    at = start;
-                }
-            }
-        }
-
-        private boolean digits() {
-            int start = at;
-            while (at < text.length() && isDigit(text.charAt(at))) {
-                at++;
-            }
-            return at > start;
-        }
-
         private String letters(boolean more) {
             int start = at;
             while (at < text.length()
-                    && (isLetter(text.charAt(at)) || (more && at > start && isInner(text.charAt(at))))) {
+                    && (Numeral.isLetter(text.charAt(at)) || (more && at > start && isInner(text.charAt(at))))) {
                 at++;
             }
             return text.substring(start, at);
@@ -336,15 +349,7 @@ public final class DistributionParser {
         }
 
         private static boolean isInner(char c) {
-            return isDigit(c) || c == '-';
-        }
-
-        private static boolean isDigit(char c) {
-            return c >= '0' && c <= '9';
-        }
-
-        private static boolean isLetter(char c) {
-            return c >= 'a' && c <= 'z';
+            return Numeral.isDigit(c) || c == '-' || c == '_';
         }
     }
 

@@ -2,6 +2,7 @@ package dsqlsim.kernel;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Locale;
 
 /** Durations as the scenario language writes them: {@code 250us}, {@code 11.5ms}, {@code 2m}. */
 public final class Durations {
@@ -11,14 +12,21 @@ public final class Durations {
 
     private Durations() {}
 
-    /** The nanoseconds of a unit such as {@code ms}; 0 for what is no unit. */
+    /** The nanoseconds of a unit such as {@code ms}, {@code Sec} or {@code minutes}; 0 for an unknown unit. */
     public static double unit(String name) {
-        for (int i = 0; i < UNITS.length; i++) {
-            if (UNITS[i].equals(name)) {
-                return NANOS[i];
-            }
-        }
-        return 0;
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "ns", "nsec", "nsecs", "nano", "nanos", "nanosec", "nanosecs", "nanosecond", "nanoseconds" -> 1;
+            case "us", "usec", "usecs", "micro", "micros", "microsec", "microsecs", "microsecond", "microseconds" ->
+                1e3;
+            case "ms", "msec", "msecs", "milli", "millis", "millisec", "millisecs", "millisecond", "milliseconds" ->
+                1e6;
+            case "s", "sec", "secs", "second", "seconds" -> 1e9;
+            case "m", "mn", "min", "mins", "minute", "minutes" -> 60e9;
+            case "h", "hr", "hrs", "hour", "hours" -> 3600e9;
+            case "d", "day", "days" -> 86400e9;
+            case "w", "wk", "wks", "week", "weeks" -> 7 * 86400e9;
+            default -> 0;
+        };
     }
 
     /** Nanoseconds in the largest unit that leaves a number of at least 1; minutes and more only where they divide it. */

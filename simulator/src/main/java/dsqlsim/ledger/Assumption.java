@@ -1,7 +1,10 @@
 package dsqlsim.ledger;
 
 import dsqlsim.kernel.Distribution;
+import dsqlsim.yaml.Diagnosis;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Suggestion;
+import dsqlsim.yaml.UserText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,18 +51,33 @@ public record Assumption(
 
     /** The problem with a text as this assumption's value: {@code expected ..., not '...'}; nothing if it is right. */
     public Optional<String> problem(String text) {
-        if (value(text).isPresent()) {
-            return Optional.empty();
+        Optional<Object> value = value(text);
+        if (value.isPresent()) {
+            return SettingBounds.violated(id, value.get())
+                    .map(bounds -> "expected " + bounds + orWords() + ", not " + UserText.quoted(text));
         }
         String problem = kind == Kind.CHOICE
-                ? "expected one of " + String.join(", ", words) + ", not '" + text + "'"
+                ? "expected one of " + String.join(", ", words) + ", not " + UserText.quoted(text)
+                        + Diagnosis.of("one of", text)
                 : kind.problem(text, orWords());
         return Optional.of(problem + Suggestion.of(text, words));
     }
 
     /** The value that a text stands for: its Java type depends on the kind; a word that has no number is itself. */
     Optional<Object> value(String text) {
-        return words.contains(text) ? Optional.of(word(text)) : kind.parse(text);
+        String usual = usualSpelling(text);
+        return words.contains(usual) ? Optional.of(word(usual)) : kind.parse(usual);
+    }
+
+    /** A keyword or region as the model spells it, and a bandwidth without its {@code /s}. Any other text is unchanged. */
+    public String usualSpelling(String text) {
+        if (id.endsWith("bandwidth") && text.contains("/")) {
+            return text.replaceFirst("(?i) ?/ ?(s|sec|second)$", "");
+        }
+        boolean isSwitch = words.size() == 2 && words.contains("on") && words.contains("off");
+        return Keywords.match(text, words)
+                .or(() -> isSwitch ? Keywords.bool(text).map(on -> on ? "on" : "off") : Optional.empty())
+                .orElse(kind == Kind.REGION ? Keywords.fold(text) : text);
     }
 
     private Object word(String word) {

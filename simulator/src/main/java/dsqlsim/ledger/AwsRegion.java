@@ -1,6 +1,7 @@
 package dsqlsim.ledger;
 
 import dsqlsim.yaml.FactFile;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Quantity;
 import dsqlsim.yaml.Suggestion;
 import java.util.ArrayList;
@@ -46,11 +47,35 @@ public record AwsRegion(String name, String city, double latitude, double longit
 
     /** The region of a name, or nothing. */
     public static Optional<AwsRegion> find(String name) {
-        return ALL.stream().filter(each -> each.name.equals(name)).findFirst();
+        String folded = Keywords.fold(name);
+        return ALL.stream().filter(each -> each.name.equals(folded)).findFirst();
     }
 
-    /** The region that a mistyped name was meant to be; nothing for a known name, one with another number, or one's own. */
-    public static Optional<String> meant(String given) {
+    /** The region that a location such as {@code Ohio} or {@code N. Virginia} stands for, or nothing. */
+    public static Optional<AwsRegion> at(String location) {
+        String folded = withoutDirection(location);
+        return ALL.stream()
+                .filter(each -> withoutDirection(each.city).equals(folded))
+                .findFirst();
+    }
+
+    private static String withoutDirection(String location) {
+        return Keywords.fold(location)
+                .replaceFirst("^(northern|north|n\\.?)-", "")
+                .replace('ã', 'a')
+                .replace('é', 'e')
+                .replace('ü', 'u');
+    }
+
+    /**
+     * The region that a mistyped name or a capitalised location probably means. Returns nothing for a known name in any letter case,
+     * a known name with another number, or a user-defined name.
+     */
+    public static Optional<String> meant(String text) {
+        String given = Keywords.fold(text);
+        if (!given.equals(text) && at(text).isPresent()) {
+            return at(text).map(AwsRegion::name);
+        }
         List<String> names = new ArrayList<>();
         ALL.forEach(each -> names.add(each.name));
         boolean another = names.stream().anyMatch(each -> unnumbered(each).equals(unnumbered(given)));

@@ -2,7 +2,10 @@ package dsqlsim.ledger;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.DistributionParser;
+import dsqlsim.yaml.Diagnosis;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Quantity;
+import dsqlsim.yaml.UserText;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -33,7 +36,7 @@ public enum Kind {
     /** The name of a region. */
     REGION("a region such as 'us-east-1'"),
     /** One of the assumption's words. */
-    CHOICE("one of its words");
+    CHOICE("one of the listed values");
 
     private final String expected;
     private final String label;
@@ -71,10 +74,10 @@ public enum Kind {
             try {
                 DistributionParser.parse(text);
             } catch (IllegalArgumentException e) {
-                return e.getMessage();
+                return e.getMessage() + Diagnosis.of(expected, text);
             }
         }
-        return "expected " + expected + orElse + ", not '" + text + "'";
+        return "expected " + expected + orElse + ", not " + UserText.quoted(text) + Diagnosis.of(expected, text);
     }
 
     /** The value that a text stands for, or nothing if it is none of this kind. */
@@ -83,14 +86,16 @@ public enum Kind {
             case DURATION -> box(Quantity.duration(text)).filter(nanos -> (Long) nanos >= 0);
             case OFFSET -> box(Quantity.duration(text));
             case DISTRIBUTION -> distribution(text);
-            case RANGE -> range(text);
+            case RANGE -> Quantity.range(text).map(Object.class::cast);
             case NUMBER -> box(Quantity.number(text)).filter(Kind::notNegative);
             case SHARE -> box(Quantity.share(text));
             case FACTOR -> box(Quantity.factor(text)).filter(Kind::positive);
             case RATE -> box(Quantity.rate(text)).filter(Kind::positive);
             case SIZE -> box(Quantity.size(text)).filter(Kind::notNegative);
             case PPM -> box(Quantity.ppm(text)).filter(Kind::notNegative);
-            case REGION -> text.matches("[a-z][a-z0-9-]{0,40}") ? Optional.of(text) : Optional.empty();
+            case REGION ->
+                Optional.<Object>of(Keywords.fold(text))
+                        .filter(name -> ((String) name).matches("[a-z][a-z0-9-]{0,40}"));
             case CHOICE -> Optional.empty();
         };
     }
@@ -101,15 +106,6 @@ public enum Kind {
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // What is wrong with it, problem(text) says.
         }
-    }
-
-    private static Optional<Object> range(String text) {
-        int dots = text.indexOf("..");
-        OptionalLong from = Quantity.duration(dots < 0 ? text : text.substring(0, dots));
-        OptionalLong to = Quantity.duration(dots < 0 ? text : text.substring(dots + 2));
-        boolean ordered =
-                from.isPresent() && to.isPresent() && from.getAsLong() >= 0 && from.getAsLong() <= to.getAsLong();
-        return ordered ? Optional.of(new long[] {from.getAsLong(), to.getAsLong()}) : Optional.empty();
     }
 
     private static Optional<Object> box(OptionalLong value) {

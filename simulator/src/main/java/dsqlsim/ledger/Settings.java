@@ -38,7 +38,7 @@ public final class Settings {
         asked = null;
         for (Assumption each : Ledger.all()) {
             String own = overrides.get(each.id());
-            String text = own == null ? each.standard(preset, multiRegion) : own;
+            String text = own == null ? each.standard(preset, multiRegion) : each.usualSpelling(own);
             settings.put(each.id(), new Setting(each, text, own != null));
             values.put(
                     each.id(),
@@ -106,7 +106,7 @@ public final class Settings {
     public Settings with(String id, String text) {
         Settings others = new Settings(this);
         Assumption assumption = setting(id).assumption();
-        others.settings.put(id, new Setting(assumption, text, true));
+        others.settings.put(id, new Setting(assumption, assumption.usualSpelling(text), true));
         others.values.put(id, assumption.value(text).orElseThrow(() -> new IllegalArgumentException(id + ": " + text)));
         others.beatOftenEnough();
         return others;

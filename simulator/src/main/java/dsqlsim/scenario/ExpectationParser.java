@@ -3,6 +3,7 @@ package dsqlsim.scenario;
 import dsqlsim.architecture.Topology;
 import dsqlsim.check.Checkers;
 import dsqlsim.fault.Fault;
+import dsqlsim.kernel.Numeral;
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Restriction;
 import dsqlsim.measure.Metric.Unit;
@@ -11,9 +12,12 @@ import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Expectation.Comparator;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Diagnosis;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Quantity;
 import dsqlsim.yaml.Shape;
 import dsqlsim.yaml.Suggestion;
+import dsqlsim.yaml.UserText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +30,8 @@ import java.util.regex.Pattern;
 /** Reads {@code metric [(arguments)] comparator value [during phase]}. */
 final class ExpectationParser {
     private static final Pattern GRAMMAR = Pattern.compile(
-            "([a-z0-9.-]{1,60}) ?(?:\\(([^()]{0,200})\\))? ?(<=|>=|==|!=|<|>) ?(\\S{1,40}?)(?: during (.{1,120}))?");
-    private static final Pattern ASSIGNMENT = Pattern.compile("([^<>=!]*)=([^=].*)");
+            "([a-z0-9._-]{1,60}) ?(?:\\(([^()]{0,200})\\))? ?(<=|>=|==|!=|<>|<|>|=) ?([^<>=].{0,59}?)(?: during (.{1,120}))?",
+            Pattern.CASE_INSENSITIVE);
     private static final Shape<String> TEXT = Shape.of(
             "an expectation such as 'rto(us-east-1, write) < 15s'",
             text -> Optional.of(text).filter(t -> !t.isBlank()),
@@ -52,29 +56,31 @@ final class ExpectationParser {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        Matcher single = ASSIGNMENT.matcher(text);
-        if (single.matches()) {
-            yaml.reject("expected ==, not = in '" + text + "'");
-            text = single.group(1) + "==" + single.group(2);
-        }
-        Matcher matcher = GRAMMAR.matcher(text);
+        Matcher matcher = GRAMMAR.matcher(withAsciiSymbols(text));
         if (!matcher.matches()) {
-            yaml.reject(
-                    "expected 'metric(arguments) comparator value during phase', not '" + text + "'" + quotes(text));
+            yaml.refuse("expected 'metric(arguments) comparator value during phase', not " + UserText.quoted(text)
+                    + cause(text));
             return Optional.empty();
         }
-        Optional<Metric> metric = MetricCatalog.find(matcher.group(1));
+        Optional<Metric> metric =
+                MetricCatalog.find(matcher.group(1)).or(() -> MetricCatalog.find(Keywords.fold(matcher.group(1))));
         if (metric.isEmpty()) {
-            yaml.reject("unknown metric '" + matcher.group(1) + "'" + suggestion(matcher.group(1)));
+            yaml.refuse("unknown metric '" + matcher.group(1) + "'" + suggestion(matcher.group(1)));
             return Optional.empty();
         }
         return Optional.of(expectation(yaml, text, metric.get(), matcher));
     }
 
-    /** A list in brackets takes the comma between two arguments for its own. */
-    private static String quotes(String text) {
-        boolean torn = text.contains("(") != text.contains(")");
-        return torn ? "; in a list in brackets, what has a comma needs quotes: 'rto(us-east-1, write) < 15s'" : "";
+    private static String withAsciiSymbols(String text) {
+        return Numeral.ascii(text)
+                .replaceAll("[≥⩾≧]|=>", ">=")
+                .replaceAll("[≤⩽≦]|=<", "<=")
+                .replace("≠", "!=");
+    }
+
+    private static String cause(String text) {
+        String cause = Diagnosis.of("an expectation", text);
+        return cause.isEmpty() && text.contains("(") != text.contains(")") ? "; a parenthesis is missing" : cause;
     }
 
     /** The nearest metric; for a statistic alone, that of commits. */
@@ -87,8 +93,8 @@ final class ExpectationParser {
     private Expectation expectation(Cursor yaml, String text, Metric metric, Matcher matcher) {
         List<String> arguments = arguments(yaml, metric, matcher.group(2));
         Comparator comparator = comparator(matcher.group(3));
-        String value = matcher.group(4);
         boolean verdict = metric.unit() == Unit.VERDICT;
+        String value = verdict ? spelled(matcher.group(4), MetricCatalog.VERDICTS) : matcher.group(4);
         if (verdict) {
             verdict(yaml, comparator, value);
         }
@@ -106,22 +112,23 @@ final class ExpectationParser {
             }
         }
         if (arguments.size() > metric.arguments().size()) {
-            yaml.reject("expected " + metric.usage() + ", not " + arguments.size() + " arguments");
+            yaml.refuse("expected " + metric.usage() + ", not " + arguments.size() + " arguments");
             return List.of();
         }
         if (arguments.isEmpty() && metric.needsArgument()) {
-            yaml.reject("expected " + metric.usage());
+            yaml.refuse("expected " + metric.usage());
         }
         for (int i = 0; i < arguments.size(); i++) {
             List<String> known = known(metric.arguments().get(i));
+            arguments.set(i, spelled(arguments.get(i), known));
             if (!known.contains(arguments.get(i))) {
                 String kind = metric.arguments()
                         .get(i)
                         .name()
                         .toLowerCase(Locale.ROOT)
                         .replace('_', ' ');
-                yaml.reject("unknown " + kind + " '" + arguments.get(i) + "'" + Suggestion.of(arguments.get(i), known)
-                        + " (known: " + String.join(", ", known) + ")");
+                yaml.refuseReference("unknown " + kind + " '" + arguments.get(i) + "'"
+                        + Suggestion.of(arguments.get(i), known) + " (known: " + String.join(", ", known) + ")");
             }
         }
         return arguments;
@@ -141,10 +148,10 @@ final class ExpectationParser {
 
     private static void verdict(Cursor yaml, Comparator comparator, String value) {
         if (comparator != Comparator.EQUAL && comparator != Comparator.NOT_EQUAL) {
-            yaml.reject("expected == or != before a verdict");
+            yaml.refuse("expected == or != before a verdict");
         }
         if (!MetricCatalog.VERDICTS.contains(value)) {
-            yaml.reject("expected one of " + String.join(", ", MetricCatalog.VERDICTS) + ", not '" + value + "'"
+            yaml.refuse("expected one of " + String.join(", ", MetricCatalog.VERDICTS) + ", not '" + value + "'"
                     + Suggestion.of(value, MetricCatalog.VERDICTS));
         }
     }
@@ -152,8 +159,8 @@ final class ExpectationParser {
     private static double number(Cursor yaml, Metric metric, String text) {
         OptionalDouble value = parse(metric.unit(), text);
         if (value.isEmpty()) {
-            yaml.reject("expected " + example(metric.unit()) + " as the value of " + metric.name() + ", not '" + text
-                    + "'");
+            yaml.refuse("expected " + example(metric.unit()) + " as the value of " + metric.name() + ", not "
+                    + UserText.quoted(text) + Diagnosis.of(example(metric.unit()), text));
         }
         return value.orElse(0);
     }
@@ -163,7 +170,8 @@ final class ExpectationParser {
             case DURATION -> seconds(Quantity.duration(text));
             case SHARE -> Quantity.share(text);
             case RATE -> Quantity.rate(text);
-            case COUNT, RATIO, MONEY -> Quantity.number(text);
+            case COUNT, RATIO -> Quantity.number(text);
+            case MONEY -> Quantity.dollars(text);
             case VERDICT -> OptionalDouble.empty();
         };
     }
@@ -184,14 +192,14 @@ final class ExpectationParser {
     }
 
     private String phase(Cursor yaml, Metric metric, String given) {
-        String phase = given == null ? Expectation.WHOLE : given.strip();
+        String phase = given == null ? Expectation.WHOLE : spelled(given.strip(), phases);
         if (!phases.contains(phase)) {
-            yaml.reject("unknown phase '" + phase + "'" + Suggestion.of(phase, phases) + " (known: "
+            yaml.refuseReference("unknown phase '" + phase + "'" + Suggestion.of(phase, phases) + " (known: "
                     + String.join(", ", phases) + ")");
         } else if (given != null && metric.restriction() == Restriction.NONE) {
-            yaml.reject(metric.name() + " is of the whole run: it can't be restricted to a phase");
+            yaml.refuse(metric.name() + " covers the whole run and cannot be restricted to a phase");
         } else if (given != null && metric.restriction() == Restriction.FAULTS && !isFault(phase)) {
-            yaml.reject(metric.name() + " can only be restricted to a fault, not to '" + phase + "'");
+            yaml.refuse(metric.name() + " can only be restricted to a fault, not to '" + phase + "'");
         }
         return phase;
     }
@@ -200,7 +208,13 @@ final class ExpectationParser {
         return phases.contains("recovery " + phase);
     }
 
-    private static Comparator comparator(String symbol) {
+    /** The known word that a text spells, or else the text. */
+    private static String spelled(String text, List<String> known) {
+        return Keywords.match(text, known).orElse(text);
+    }
+
+    private static Comparator comparator(String given) {
+        String symbol = given.equals("=") ? "==" : given.equals("<>") ? "!=" : given;
         for (Comparator each : Comparator.values()) {
             if (each.symbol().equals(symbol)) {
                 return each;

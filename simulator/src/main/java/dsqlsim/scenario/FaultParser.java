@@ -5,6 +5,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultKind;
 import dsqlsim.fault.Faults;
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
@@ -20,7 +21,7 @@ final class FaultParser {
     /** Phases that are no fault's. */
     private static final List<String> RESERVED = List.of("before", "after", "whole", "recovery");
 
-    private static final int COUNT_MAX = 100_000;
+    private static final int COUNT_MAX = ScenarioLimits.INJECTIONS_PER_FAULT_MAX;
     private static final List<String> DISRUPTIONS =
             Arrays.stream(Disruption.values()).map(Disruption::label).toList();
 
@@ -41,12 +42,14 @@ final class FaultParser {
     }
 
     private Fault fields(Cursor fields) {
-        Cursor idField = fields.optional("id", "names its phase; kind and number if left out");
-        Cursor atField = fields.field("at", "when it is injected");
-        Cursor forField = fields.optional("for", "how long until it heals; left out: it lasts");
-        Cursor everyField = fields.optional("every", "from one injection to the next");
-        Cursor countField = fields.optional("count", "how many injections; left out: to the end");
-        Cursor disruptionField = fields.optional("disruption", "which objective it is judged by");
+        Cursor idField = fields.optional("id", "Name of the fault and of its phase. Default: its kind and a number.");
+        Cursor atField = fields.field("at", "Time of the first injection.");
+        Cursor forField = fields.optional("for", "Duration of each injection. Default: until the run ends.");
+        Cursor everyField = fields.optional("every", "Interval between repeated injections.");
+        Cursor countField =
+                fields.optional("count", "Number of repeated injections. Default: repeat until the run ends.");
+        Cursor disruptionField = fields.optional(
+                "disruption", "Disruption type whose objectives apply. Default: derived from the kind and target.");
         ParsedAction what = fields.exactlyOne("fault kind", alternatives());
         long at = at(atField);
         long lasts = forField.or(Fault.LASTS, Shape.TIME_SPAN);
@@ -57,11 +60,19 @@ final class FaultParser {
             (idField.present() ? idField : fields)
                     .reject(
                             RESERVED.contains(id)
-                                    ? "'" + id + "' is the name of a phase"
-                                    : "there are two faults '" + id + "'");
+                                    ? "'" + id + "' is reserved as the name of a phase"
+                                    : "two faults have the id '" + id + "'");
         }
         if (every > 0 && (lasts == Fault.LASTS || lasts > every)) {
-            everyField.reject("expected a 'for' of at most 'every', so that each injection heals before the next");
+            everyField.reject(
+                    "expected a 'for' of at most 'every', so that each injection ends before the next starts");
+        }
+        long active = Math.min(durationNanos - at, lasts == Fault.LASTS ? Long.MAX_VALUE : lasts);
+        if (what.action instanceof RandomFaults random
+                && isBounded(active)
+                && active / random.mtbfNanos() > COUNT_MAX) {
+            fields.reject("expected at most " + COUNT_MAX + " injections, not about " + active / random.mtbfNanos()
+                    + "; raise 'mtbf'");
         }
         String disruption = disruptionField.or(what.action.disruption().label(), Shape.word(DISRUPTIONS));
         return new Fault(
@@ -86,14 +97,24 @@ final class FaultParser {
 
     private int count(Cursor yaml, Cursor everyField, long at, long every) {
         if (yaml.present() && !everyField.present()) {
-            yaml.reject("means something only with 'every'");
+            yaml.reject("valid only with 'every'");
         }
         if (every == 0) {
             yaml.or(1L, Shape.integer(1, COUNT_MAX));
             return 1;
         }
-        long toTheEnd = Math.min(COUNT_MAX, Math.max(1, (durationNanos - at + every - 1) / every));
-        return yaml.or(toTheEnd, Shape.integer(1, COUNT_MAX)).intValue();
+        long toTheEnd = Math.max(1, (durationNanos - at + every - 1) / every);
+        if (!yaml.present() && isBounded(durationNanos - at) && toTheEnd > COUNT_MAX) {
+            everyField.reject("expected at most " + COUNT_MAX + " injections, not " + toTheEnd
+                    + "; raise 'every' or set 'count'");
+        }
+        return yaml.or(Math.min(COUNT_MAX, toTheEnd), Shape.integer(1, COUNT_MAX))
+                .intValue();
+    }
+
+    /** False for the rest of a run that only a count ends: its length is not known in advance. */
+    private static boolean isBounded(long nanos) {
+        return nanos <= ScenarioLimits.DURATION_MAX_NANOS;
     }
 
     private Map<String, Cursor.Alternative<ParsedAction>> alternatives() {

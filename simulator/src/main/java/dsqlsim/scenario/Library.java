@@ -1,27 +1,27 @@
 package dsqlsim.scenario;
 
 import dsqlsim.yaml.Document;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.Suggestion;
+import dsqlsim.yaml.TextInput;
+import dsqlsim.yaml.TextInput.UnreadableText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The bundled scenarios, and where a scenario of any name comes from. */
 public final class Library {
     /** The bundled scenarios by what they are about, in the order of the reference. */
     public static final List<Group> GROUPS = List.of(
             new Group(
-                    "Losing a region",
+                    "Region failures",
                     List.of(
                             "region-loss",
                             "region-isolation",
@@ -31,17 +31,17 @@ public final class Library {
                             "witness-then-region",
                             "detection-time")),
             new Group(
-                    "As it was reported",
+                    "Published incidents",
                     List.of("github-2018-failover", "gitlab-2017-restore", "staged-region-event")),
             new Group(
-                    "Which design?",
+                    "Architecture comparisons",
                     List.of(
                             "region-outage-compared",
                             "contention-locks-better",
                             "distance-optimism-better",
                             "transfers-deadlock")),
             new Group(
-                    "Losing a zone or a machine",
+                    "Zone and node failures",
                     List.of(
                             "az-power-interruption",
                             "az-application-slowdown",
@@ -56,7 +56,7 @@ public final class Library {
             new Group("Load", List.of("hot-key", "retry-storm", "connection-storm")),
             new Group("Clocks", List.of("clock-sync-loss", "clock-lie")),
             new Group(
-                    "Names, alarms, people and caches",
+                    "DNS, monitoring, operations and caches",
                     List.of(
                             "dns-failover",
                             "cluster-life-cycle",
@@ -66,7 +66,7 @@ public final class Library {
                             "global-database-alarm",
                             "cache-promotion")),
             new Group(
-                    "Other designs",
+                    "Other architectures",
                     List.of(
                             "aurora-zone-outage",
                             "global-database-failover",
@@ -100,8 +100,9 @@ public final class Library {
         if (isFile(argument)) {
             return new Text(argument, file(argument));
         }
-        if (NAMES.contains(argument)) {
-            return text(argument);
+        Optional<String> bundled = Keywords.match(argument, NAMES);
+        if (bundled.isPresent()) {
+            return text(bundled.get());
         }
         throw refusal(
                 argument,
@@ -134,34 +135,12 @@ public final class Library {
     }
 
     private static String file(String path) throws InvalidScenario {
-        byte[] bytes;
-        try (InputStream stream = Files.newInputStream(Path.of(path))) {
-            bytes = stream.readNBytes(Document.LENGTH_MAX + 1);
-        } catch (IOException e) {
-            throw refusal(path, "can't be read: " + e.getMessage());
+        try {
+            return TextInput.read(Path.of(path), Document.LENGTH_MAX);
+        } catch (UnreadableText e) {
+            Problem problem = e.problem();
+            throw new InvalidScenario(List.of(new Problem(path, problem.line(), problem.column(), problem.message())));
         }
-        if (bytes.length > Document.LENGTH_MAX) {
-            throw refusal(path, "expected a file of at most 1 MiB");
-        }
-        return decode(path, bytes);
-    }
-
-    /** UTF-8, and nothing else. */
-    private static String decode(String path, byte[] bytes) throws InvalidScenario {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length + 1);
-        CoderResult result = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT)
-                .decode(in, out, true);
-        String text = out.flip().toString();
-        if (result.isError()) {
-            int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-            int column = text.length() - text.lastIndexOf('\n');
-            throw new InvalidScenario(List.of(new Problem(path, line, column, "expected UTF-8")));
-        }
-        return text;
     }
 
     private static InvalidScenario refusal(String path, String problem) {

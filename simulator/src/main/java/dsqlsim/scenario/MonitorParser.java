@@ -20,9 +20,10 @@ import java.util.regex.Pattern;
 /** Reads the elements of {@code monitoring}; what they leave out is in the ledger. */
 final class MonitorParser {
     private static final long MINUTE = 60_000_000_000L;
-    private static final Pattern SHARE = Pattern.compile("([1-9][0-9]{0,2}) of ([1-9][0-9]{0,2})");
+    private static final Pattern SHARE =
+            Pattern.compile("(?i)([1-9][0-9]{0,2})(?: +of +| +out +of +| */ *)([1-9][0-9]{0,2})");
     private static final Shape<int[]> M_OF_N =
-            Shape.of("how many periods of how many, such as '2 of 3'", MonitorParser::periods, new int[] {1, 1});
+            Shape.of("M of N periods, such as '2 of 3'", MonitorParser::periods, new int[] {1, 1});
 
     private final Topology topology;
     private final Settings settings;
@@ -38,28 +39,31 @@ final class MonitorParser {
     }
 
     private MonitorSpec fields(Cursor fields) {
-        Cursor nameField = fields.optional("name", "for events; numbered if left out");
+        Cursor nameField = fields.optional("name", "Name of the monitor in events. Default: monitor-N.");
         String name = nameField.or("monitor-" + (names.size() + 1), Shape.NAME);
         if (names.contains(name)) {
-            (nameField.present() ? nameField : fields).reject("there are two monitors '" + name + "'");
+            (nameField.present() ? nameField : fields).reject("two monitors have the name '" + name + "'");
         }
         names.add(name);
-        String region = fields.optional("region", "where it runs, and dies with it")
+        String region = fields.optional(
+                        "region",
+                        "Region that hosts the monitor. The monitor fails with it. Default: the first region.")
                 .or(topology.places().fullRegionNames().get(0), this::region);
-        String watches = fields.optional("watches", "the region it asks; its own if left out")
+        String watches = fields.optional("watches", "Region that it probes. Default: its own region.")
                 .or(region, this::region);
-        String probe =
-                fields.optional("probe", "what it asks for").or(Probe.CONTROL_PLANE.word(), Shape.word(Probe.words()));
-        List<String> dimensions = fields.optional("dimensions", "under which its metric is stored")
+        String probe = fields.optional("probe", "Type of probe. Default: control-plane.")
+                .or(Probe.CONTROL_PLANE.word(), Shape.word(Probe.words()));
+        List<String> dimensions = fields.optional(
+                        "dimensions", "Dimensions under which its metric is stored. Default: [cluster, region].")
                 .or(List.of("cluster", "region"), MonitorParser::dimensions);
-        AlarmSpec alarm = fields.optional("alarm", "when it is raised")
+        AlarmSpec alarm = fields.optional("alarm", "Condition that raises the alarm.")
                 .or(usual(dimensions), each -> each.record(rule -> alarm(rule, dimensions)));
         return new MonitorSpec(
                 name,
                 region,
                 watches,
                 Probe.of(probe),
-                every(fields.optional("every", "of its schedule; at least a minute")),
+                every(fields.optional("every", "Probe interval, at least 1m. Default: the setting monitoring.every.")),
                 settings.distribution("monitoring.lateness"),
                 (int) Math.max(1, settings.number("monitoring.tries")),
                 settings.nanos("monitoring.backoff"),
@@ -67,15 +71,19 @@ final class MonitorParser {
                 settings.nanos("monitoring.function-timeout"),
                 dimensions,
                 alarm,
-                delay(fields.optional("notification", "from the alarm to a person"), "monitoring.notification"),
-                delay(fields.optional("reaction", "until that person acts"), "monitoring.reaction"),
-                action(fields.optional("action", "what that person does; nothing if left out")));
+                delay(
+                        fields.optional("notification", "Delay from the alarm until an operator is notified."),
+                        "monitoring.notification"),
+                delay(
+                        fields.optional("reaction", "Delay from the notification until the operator acts."),
+                        "monitoring.reaction"),
+                action(fields.optional("action", "Operation that the operator performs. Default: none.")));
     }
 
     private long every(Cursor yaml) {
         long every = yaml.or(settings.nanos("monitoring.every"), Shape.TIME_SPAN);
-        if (every < MINUTE) {
-            yaml.reject("expected at least 1m: a schedule is no finer");
+        if (every < MINUTE && !yaml.refused()) {
+            yaml.refuse("expected at least 1m, the shortest interval of a schedule");
         }
         return Math.max(MINUTE, every);
     }
@@ -104,14 +112,17 @@ final class MonitorParser {
     private AlarmSpec alarm(Cursor fields, List<String> dimensions) {
         AlarmSpec usual = usual(dimensions);
         return alarm(
-                fields.optional("period", "over which datapoints are taken together")
+                fields.optional("period", "Period over which datapoints are aggregated.")
                         .or(usual.periodNanos(), Shape.TIME_SPAN),
-                fields.optional("breaching", "M of N periods").or(new int[] {usual.breaching(), usual.of()}, M_OF_N),
-                fields.optional("missing", "what a period without data counts as")
+                fields.optional("breaching", "Breaching periods that raise the alarm, as `M of N`.")
+                        .or(new int[] {usual.breaching(), usual.of()}, M_OF_N),
+                fields.optional("missing", "Treatment of a period without data.")
                         .or(word(usual.missing()), Shape.word(words(AlarmSpec.Missing.values()))),
-                fields.optional("statistic", "how datapoints become a period's value; below 0.5 is breaching")
+                fields.optional("statistic", "Statistic that aggregates a period. A value below 0.5 is breaching.")
                         .or(word(usual.statistic()), Shape.word(words(AlarmSpec.Statistic.values()))),
-                fields.optional("dimensions", "of the metric it looks at; the metric's own if left out")
+                fields.optional(
+                                "dimensions",
+                                "Dimensions of the metric that the alarm evaluates. Default: the monitor's dimensions.")
                         .or(dimensions, MonitorParser::dimensions));
     }
 

@@ -2,14 +2,17 @@ package dsqlsim.scenario;
 
 import dsqlsim.architecture.Topology;
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.Numeral;
 import dsqlsim.ledger.Shapes;
 import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.world.Geography;
 import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Shape;
 import dsqlsim.yaml.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Reads {@code network}: one-way delays by pair of places or roles. */
@@ -22,18 +25,19 @@ final class NetworkParser {
     }
 
     private static Optional<LinkDelay> link(Cursor key, Cursor value, Topology topology) {
-        String text = key.value(Shape.TEXT);
+        String given = key.value(Shape.TEXT);
+        String text = Numeral.ascii(given).toLowerCase(Locale.ROOT);
         Distribution delay = value.value(Shapes.DISTRIBUTION);
         if (text.equals("local") || text.equals("zone")) {
             LinkDelay.DelayKind kind = text.equals("local") ? LinkDelay.DelayKind.LOCAL : LinkDelay.DelayKind.ZONE;
             return Optional.of(new LinkDelay(kind, null, null, delay));
         }
-        String[] ends = text.split(" - ", -1);
+        String[] ends = text.split(" - |<->|↔", -1);
         if (ends.length != 2) {
-            key.reject("expected local, zone or a pair such as 'us-east-1 - us-east-2', not '" + text + "'");
+            key.refuse("expected local, zone or a pair such as 'us-east-1 - us-east-2', not '" + given + "'");
             return Optional.empty();
         }
-        return pair(key, ends[0].strip(), ends[1].strip(), delay, topology);
+        return pair(key, Keywords.fold(ends[0]), Keywords.fold(ends[1]), delay, topology);
     }
 
     private static Optional<LinkDelay> pair(Cursor key, String a, String b, Distribution delay, Topology topology) {
@@ -56,7 +60,7 @@ final class NetworkParser {
         List<String> known = new ArrayList<>(places.placeNames());
         known.addAll(roles);
         String unknown = known.contains(a) ? b : a;
-        key.reject(
+        key.refuseReference(
                 known.contains(unknown)
                         ? "expected two regions, two zones of one region or two roles"
                         : "unknown region, zone or role '" + unknown + "'" + Suggestion.of(unknown, known));

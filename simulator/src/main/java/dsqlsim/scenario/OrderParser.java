@@ -33,25 +33,26 @@ final class OrderParser {
         add(
                 all,
                 "create",
-                "creates the cluster of a region; without one of these all exist at the start",
+                "Creates the cluster of a region. Without any `create`, all clusters exist from the start.",
                 this::create);
-        add(all, "peer", "joins the clusters of two regions that are PENDING_SETUP", this::peer);
-        region(all, "update", "changes a cluster: UPDATING for a while");
-        region(all, "protect", "turns deletion protection on");
-        region(all, "unprotect", "turns deletion protection off");
-        region(all, "delete", "deletes a cluster; of two peers the first waits for the other, PENDING_DELETE");
-        to(all, "failover", "promotes a secondary, whatever had not arrived there");
-        to(all, "switchover", "changes roles without loss");
-        to(all, "promote-reader", "Aurora: makes a reader of the region its writer");
-        to(all, "add-instance", "Aurora: adds an instance to a region that has only storage");
+        add(all, "peer", "Peers the clusters of two regions that are in state PENDING_SETUP.", this::peer);
+        region(all, "update", "Updates a cluster, which is temporarily in state UPDATING.");
+        region(all, "protect", "Enables deletion protection.");
+        region(all, "unprotect", "Disables deletion protection.");
+        region(all, "delete", "Deletes a cluster. A peered cluster stays in PENDING_DELETE until its peer is deleted.");
+        to(all, "failover", "Promotes a secondary region. Unreplicated commits are lost.");
+        to(all, "switchover", "Swaps the primary and a secondary region without data loss.");
+        to(all, "promote-reader", "Aurora: promotes a reader in the region to writer.");
+        to(all, "add-instance", "Aurora: adds an instance to a region that has only storage.");
         add(
                 all,
                 "restore",
-                Architectures.of(Family.SELF_MANAGED, false).name() + ": people repair, or restore a backup",
+                Architectures.of(Family.SELF_MANAGED, false).name()
+                        + ": operators repair the database or restore a backup.",
                 this::restore);
-        region(all, "take-out", "name servers do not answer this region's endpoint any more");
-        region(all, "put-back", "name servers answer it again when it is healthy");
-        region(all, "promote-cache", "makes the cache of a region the one that takes writes");
+        region(all, "take-out", "Removes the region's endpoint from DNS.");
+        region(all, "put-back", "Returns the region's endpoint to DNS once it is healthy.");
+        region(all, "promote-cache", "Makes the region's cache the primary.");
         return all;
     }
 
@@ -70,12 +71,12 @@ final class OrderParser {
                 action,
                 meaning,
                 yaml -> yaml.record(fields ->
-                        new Order(action, Map.of("to", region(fields.field("to", "the region it is about"))))));
+                        new Order(action, Map.of("to", region(fields.field("to", "Target region."))))));
     }
 
     private Order restore(Cursor yaml) {
         return yaml.record(fields -> {
-            String to = fields.optional("to", "where; the database's own region if left out")
+            String to = fields.optional("to", "Region to restore into. Default: the database's region.")
                     .or(null, Shape.known(regions));
             return new Order("restore", to == null ? Map.of() : Map.of("to", to));
         });
@@ -88,8 +89,8 @@ final class OrderParser {
                 null,
                 each -> each.record(fields -> {
                     Map<String, String> parameters = new LinkedHashMap<>();
-                    parameters.put(Order.REGION, region(fields.field("region", "where")));
-                    boolean on = fields.optional("deletion-protection", "false if left out")
+                    parameters.put(Order.REGION, region(fields.field("region", "Region of the cluster.")));
+                    boolean on = fields.optional("deletion-protection", "Enables deletion protection. Default: false.")
                             .or(false, Shape.SWITCH);
                     parameters.put("deletion-protection", Boolean.toString(on));
                     return new Order("create", parameters);
@@ -99,13 +100,16 @@ final class OrderParser {
     private Order peer(Cursor yaml) {
         return yaml.record(fields -> {
             Map<String, String> parameters = new LinkedHashMap<>();
-            Cursor with = fields.field("with", "the other region");
-            parameters.put(Order.REGION, region(fields.field("region", "whose cluster is asked")));
+            Cursor with = fields.field("with", "Region of the peer cluster.");
+            parameters.put(
+                    Order.REGION, region(fields.field("region", "Region of the cluster that receives the request.")));
             parameters.put("with", region(with));
             if (parameters.get("with").equals(parameters.get(Order.REGION))) {
                 with.reject("expected another region");
             }
-            String wanted = fields.optional("wait-for", "asks until the cluster is in this state; at once if left out")
+            String wanted = fields.optional(
+                            "wait-for",
+                            "Polls until the cluster is in this state before peering. Default: do not wait.")
                     .or(null, Shape.word(STATES));
             if (wanted != null) {
                 parameters.put("wait-for", wanted);
@@ -135,12 +139,12 @@ final class OrderParser {
         }
 
         private ScheduledOrder step(Cursor fields) {
-            Cursor atField = fields.field("at", "when");
+            Cursor atField = fields.field("at", "Time of the operation.");
             long at = atField.value(Shape.DURATION);
             if (at >= durationNanos) {
                 atField.reject("the operation begins after the end of the run");
             } else if (at < reached) {
-                atField.reject("expected the operations in the order of time");
+                atField.reject("expected the operations in chronological order");
             } else {
                 reached = at;
             }

@@ -37,23 +37,22 @@ public record Precision(Map<String, Double> margins, int least, int most) {
             return name;
         });
         if (margins.isEmpty()) {
-            yaml.reject("expected a metric and how far its interval may reach to either side, such as 'rto: 5%'");
+            yaml.reject("expected a metric and the relative half-width of its confidence interval, such as 'rto: 5%'");
         }
         if (bounds[0] > bounds[1]) {
-            yaml.reject("expected at most as many replications at least (" + bounds[0] + ") as at most (" + bounds[1]
-                    + ")");
+            yaml.reject("'least' (" + bounds[0] + ") must not exceed 'most' (" + bounds[1] + ")");
         }
         return new Precision(margins, (int) bounds[0], (int) bounds[1]);
     }
 
     private static double margin(String metric, Cursor key, Cursor value) {
         if (MetricCatalog.ofValue(metric).isEmpty()) {
-            key.reject("expected least, most or a metric, not '" + metric + "'"
+            key.refuse("expected least, most or a metric, not '" + metric + "'"
                     + Suggestion.of(metric, MetricCatalog.names()));
         }
         double margin = value.value(Shape.SHARE.otherwise(1.0));
         if (margin <= 0) {
-            value.reject("no number of runs makes an interval as narrow as that");
+            value.reject("expected a half-width above 0");
         }
         return margin;
     }

@@ -43,20 +43,23 @@ final class RiskParser {
     }
 
     private List<FailureRate> entry(Cursor fields) {
-        Cursor rateField =
-                fields.optional("per-year", "how often each place fails; zones, regions and links: see ledger");
-        Cursor timeField = fields.optional("for", "how long it lasts, mostly a distribution; likewise");
+        Cursor rateField = fields.optional(
+                "per-year",
+                "Failures per year of each target. Default for zones, regions and links: the risk.* settings.");
+        Cursor timeField = fields.optional(
+                "for",
+                "Duration of a failure, usually a distribution. Default for zones, regions and links: the risk.* settings.");
         Failing what = fields.exactlyOne("fault kind", alternatives());
         boolean known = FailureRate.OF_PLACES.contains(what.kind);
         if (!known && !(rateField.present() && timeField.present())) {
-            fields.reject("expected 'per-year' and 'for': the ledger has them of zones, regions and links alone");
+            fields.reject("expected 'per-year' and 'for': defaults exist only for zones, regions and links");
         }
         double usual = known ? settings.number(FailureRate.rate(what.kind)) : 0;
         double perYear = rateField.or(usual, Shape.number(0, MOST_PER_YEAR));
         Distribution time = known ? settings.distribution(FailureRate.time(what.kind)) : Distribution.ZERO;
         Distribution lasts = timeField.or(time, Shapes.DISTRIBUTION);
         if (timeField.present() && !(lasts.mean() > 0 && lasts.mean() < Double.POSITIVE_INFINITY)) {
-            timeField.reject("expected a duration above 0 that has a mean, not '" + lasts + "'");
+            timeField.reject("expected a duration above 0 with a finite mean, not '" + lasts + "'");
         }
         int line = fields.line();
         return what.actions.stream()
@@ -82,9 +85,9 @@ final class RiskParser {
         Function<Cursor, List<Action>> own = each -> List.of(kind.parser().apply(each, scope));
         boolean named = !kind.name().equals(FailureRate.LINK);
         return yaml.byForm(
-                "'any', or what " + kind.name() + " takes",
+                "'any' or a target of " + kind.name(),
                 each -> each.value(named ? Shape.TEXT : Shape.word(List.of(ANY)))
-                                        .equals(ANY)
+                                        .equalsIgnoreCase(ANY)
                                 || !named
                         ? FailureRate.everywhere(kind.name(), topology)
                         : own.apply(each),

@@ -3,6 +3,7 @@ package dsqlsim.scenario;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.kernel.Durations;
+import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.RegionLatency;
 import dsqlsim.ledger.RegionSet;
@@ -33,8 +34,9 @@ final class Rules {
                 .unknownPair()
                 .ifPresent(pair -> broken.add(new BrokenRule(
                         false,
-                        "no latency is known for '" + pair + "', which aren't both regions of AWS; give it, one way,"
-                                + " under 'network'")));
+                        "no latency is known for '" + pair
+                                + "', because one of them is not an AWS region; set the one-way delay under 'network'"
+                                + regionCode())));
         if (dsql) {
             journals(scenario.settings());
             lease(scenario.settings());
@@ -51,16 +53,25 @@ final class Rules {
         return broken.stream().map(BrokenRule::message).toList();
     }
 
+    /** Suggests the code of a region that was given by its location. */
+    private String regionCode() {
+        return topology.places().regionNames().stream()
+                .flatMap(name -> AwsRegion.at(name).stream())
+                .map(region -> ", or did you mean '" + region.name() + "'?")
+                .findFirst()
+                .orElse("");
+    }
+
     private void lease(Settings settings) {
         long shortest = new LeaseRule(topology, settings, scenario.network(), scenario.clocks()).shortestNanos();
         if (settings.nanos("adjudicator.lease") < shortest) {
-            broken.add(new BrokenRule(
-                    true,
-                    "the lease of " + settings.text("adjudicator.lease")
-                            + " is too short for this topology: expected at least "
-                            + (shortest + 999_999) / 1_000_000
-                            + "ms for lead, round trip to the farthest member, renewal, promise timeout and clock"
-                            + " bounds"));
+            broken.add(
+                    new BrokenRule(
+                            true,
+                            "the lease of " + settings.text("adjudicator.lease")
+                                    + " is too short for this topology: expected at least "
+                                    + (shortest + 999_999) / 1_000_000
+                                    + "ms to cover the timestamp lead, the round trip to the farthest replica, the lease renewal, the promise timeout and the clock error bounds"));
         }
     }
 
@@ -70,8 +81,8 @@ final class Rules {
         if (2 * quorum <= replicas || quorum > replicas) {
             broken.add(new BrokenRule(
                     true,
-                    "expected a journal.quorum of more than half of the journal.replicas, not "
-                            + settings.text("journal.quorum") + " of " + settings.text("journal.replicas")));
+                    "journal.quorum must be a majority of journal.replicas, not " + settings.text("journal.quorum")
+                            + " of " + settings.text("journal.replicas")));
         }
         boolean multi = topology.multiRegion();
         int places =
@@ -79,8 +90,8 @@ final class Rules {
         if (replicas > places) {
             broken.add(new BrokenRule(
                     true,
-                    "expected a place for each of " + settings.text("journal.replicas") + " journal replicas, not "
-                            + places + (multi ? " regions" : " zones")));
+                    settings.text("journal.replicas") + " journal replicas need as many "
+                            + (multi ? "regions" : "zones") + ", and the topology has " + places));
         }
     }
 
@@ -228,8 +239,8 @@ final class Rules {
             List<String> all = new ArrayList<>();
             boolean cluster = scenario.topology().design().span().witness();
             if (cluster && scenario.preset() == Preset.AWS && !RegionSet.isDocumented(regions)) {
-                all.add("assumed: a DSQL cluster may be made of " + String.join(", ", regions)
-                        + "; no published set of regions has them all ('dsqlsim regions' lists the sets)");
+                all.add("assumed: a DSQL cluster can span " + String.join(", ", regions)
+                        + "; AWS has not published this combination ('dsqlsim regions' lists the published sets)");
             }
             List<String> guessed = pairs.stream()
                     .flatMap(each -> latency(each).stream())
@@ -237,9 +248,10 @@ final class Rules {
                     .map(each -> each.from() + " - " + each.to() + " " + Durations.format(tenths(each.p50Nanos())))
                     .toList();
             if (!guessed.isEmpty()) {
-                all.add("assumed from the distance (" + RegionLatency.DETOUR + " " + settings.text(RegionLatency.DETOUR)
-                        + "), since nobody has published them: the round trips " + String.join(", ", guessed)
-                        + "; state your own, one way, under 'network'");
+                all.add("round-trip times assumed from the distance (" + RegionLatency.DETOUR + " "
+                        + settings.text(RegionLatency.DETOUR)
+                        + "), because no measurement is published: " + String.join(", ", guessed)
+                        + "; set your own one-way delays under 'network'");
             }
             return all;
         }

@@ -52,31 +52,49 @@ final class ScenarioParser {
     }
 
     private Scenario fields(Cursor yaml) {
-        format(yaml.field("dsqlsim", "version of the language: 1"));
-        String name =
-                yaml.optional("name", "for results; the file's own if left out").or(usualName, Shape.NAME);
-        String question =
-                yaml.optional("question", "what the experiment answers").or("", Shape.TEXT);
-        long stop = yaml.optional("stop", "ends the run by count").or(0L, ScenarioParser::stop);
-        long duration = duration(yaml.optional("duration", "end of the run; needed unless stop is given"), yaml, stop);
-        long warmup = warmup(yaml.optional("warmup", "simulated, left out of the statistics"), duration);
-        long seed = yaml.optional("seed", "governs every draw; 1 if left out").or(1L, Shape.integer(0, Long.MAX_VALUE));
-        Preset preset = preset(yaml.optional("preset", "calibrated defaults, or a laboratory"));
-        Cursor topologyField = yaml.optional("topology", "the system; Virginia, Ohio and Oregon if left out");
+        format(yaml.field("dsqlsim", "Version of the scenario format: 1."));
+        String name = yaml.optional("name", "Name of the scenario in results. Default: the file name.")
+                .or(usualName, Shape.NAME);
+        String question = yaml.optional("question", "The question that the scenario answers.")
+                .or("", Shape.TEXT);
+        long stop = yaml.optional("stop", "Ends the run after a number of attempts.")
+                .or(0L, ScenarioParser::stop);
+        long duration = duration(
+                yaml.optional("duration", "Simulated length of the run. Required unless `stop` is given."), yaml, stop);
+        long warmup = warmup(
+                yaml.optional(
+                        "warmup", "Initial period that is simulated but excluded from the statistics. Default: 0s."),
+                duration);
+        long seed =
+                yaml.optional("seed", "Seed for all randomness. Default: 1.").or(1L, Shape.integer(0, Long.MAX_VALUE));
+        Preset preset = preset(
+                yaml.optional(
+                        "preset",
+                        "Default parameters: `aws` is calibrated to published figures; `ideal` has no delays or limits. Default: aws."));
+        Cursor topologyField = yaml.optional(
+                "topology",
+                "The architecture and its regions. Default: DSQL in us-east-1 and us-east-2, with a witness in us-west-2.");
         Topology topology = topologyField.or(TopologyParser.usual(), TopologyParser::parse);
-        Cursor settingsField = yaml.optional("settings", "entries of the assumption ledger, by id");
+        if (topologyField.refused()) {
+            yaml.markIncomplete();
+        }
+        Cursor settingsField = yaml.optional("settings", "Overrides of model parameters, by id.");
         Map<String, String> overrides =
                 settingsField.or(new LinkedHashMap<>(), each -> SettingsParser.parse(each, topology));
         boolean multi = topology.multiRegion();
         Settings settings = Settings.of(preset, multi, overrides);
-        List<LinkDelay> network = yaml.optional("network", "one-way delays: a pair of regions or roles, zone, local")
-                .or(List.of(), each -> NetworkParser.parse(each, topology));
-        List<ClockSpec> clocks = yaml.optional("clocks", "clocks that are not as the ledger has them")
+        Cursor networkField =
+                yaml.optional("network", "One-way delays for `local`, `zone`, or a pair of regions, zones or roles.");
+        List<LinkDelay> network = networkField.or(List.of(), each -> NetworkParser.parse(each, topology));
+        List<ClockSpec> clocks = yaml.optional(
+                        "clocks", "Overrides of clock offset, drift and error bound for selected nodes.")
                 .or(List.of(), each -> each.list(clock -> ClockParser.parse(clock, topology)));
-        List<WorkloadSpec> workloads = workloads(yaml, topology, preset, settings);
-        List<Fault> faults = faults(yaml, topology, workloads, duration);
+        Cursor workloadField = yaml.field("workload", "The groups of clients, each with its load and transactions.");
+        List<WorkloadSpec> workloads = workloads(workloadField, topology, preset, settings);
+        Cursor faultsField = yaml.optional("faults", "The faults to inject.");
+        List<Fault> faults = faults(faultsField, topology, workloads, duration);
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
-        Cursor repeat = yaml.optional("repeat", "independent replications; 1 if left out");
+        Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
         Scenario scenario = new Scenario(
                 FORMAT,
                 name,
@@ -87,29 +105,42 @@ final class ScenarioParser {
                 topology,
                 workloads,
                 faults,
-                yaml.optional("objectives", "by disruption type").or(List.of(), ObjectivesParser::parse),
+                yaml.optional("objectives", "RTO and RPO objectives, by disruption type.")
+                        .or(List.of(), ObjectivesParser::parse),
                 expectations(
-                        yaml.optional("expect", "what must hold: metric comparator value during phase"), expectations),
+                        yaml.optional(
+                                "expect",
+                                "Conditions that must hold, each as `metric comparator value [during phase]`."),
+                        expectations),
                 preset,
                 settings,
-                isolation(yaml.optional("isolation", "what adjudicators check")),
+                isolation(yaml.optional("isolation", "Isolation level. Default: snapshot.")),
                 network,
                 clocks,
                 stop,
                 repeat.or(1L, Shape.integer(1, REPEAT_MAX)).intValue(),
-                precision(yaml.optional("precision", "repeats until intervals are narrow enough: {rto: 5%}"), repeat),
-                yaml.optional("sweep", "a parameter study").or(null, sweeps::parse),
-                yaml.optional("risk", "what fails by itself, how often a year, and for how long")
+                precision(
+                        yaml.optional(
+                                "precision",
+                                "Repeats the run until the confidence intervals are narrow enough, such as {rto: 5%}."),
+                        repeat),
+                yaml.optional("sweep", "A parameter study.").or(null, sweeps::parse),
+                yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.")
                         .or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)),
                 around(yaml, topology, settings, duration),
                 source);
-        new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
+        if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
+            new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
+        }
+        if (!yaml.refused()) {
+            new ScenarioLimits(scenario).check(workloadField, faultsField, settingsField);
+        }
         return scenario;
     }
 
     private static Precision precision(Cursor yaml, Cursor repeat) {
         if (yaml.present() && repeat.present()) {
-            yaml.reject("'repeat' says how many runs there are already; only one of the two can");
+            yaml.reject("expected either 'repeat' or 'precision', not both");
         }
         return yaml.or(null, Precision::parse);
     }
@@ -118,15 +149,15 @@ final class ScenarioParser {
         OperationsParser operations = new OperationsParser(topology, duration);
         MonitorParser monitors = new MonitorParser(topology, settings);
         return new Surroundings(
-                yaml.optional("operations", "what operators do, and when").or(List.of(), operations::parse),
-                yaml.optional("monitoring", "how failures get known, and who then does what")
+                yaml.optional("operations", "Scheduled operator actions.").or(List.of(), operations::parse),
+                yaml.optional("monitoring", "Monitors, their alarms and the operator actions that follow.")
                         .or(List.of(), each -> each.list(monitors::parse)),
-                yaml.optional("cache", "in front of the database, in each region; none if left out")
+                yaml.optional("cache", "A cache in front of the database in each region. Default: none.")
                         .or(null, each -> CacheParser.parse(each, topology)));
     }
 
     private static List<Expectation> expectations(Cursor yaml, ExpectationParser parser) {
-        List<Optional<Expectation>> read = yaml.or(List.of(), each -> each.list(parser::parse));
+        List<Optional<Expectation>> read = yaml.or(List.of(), each -> each.values(parser::parse));
         return read.stream().flatMap(Optional::stream).toList();
     }
 
@@ -138,21 +169,24 @@ final class ScenarioParser {
     }
 
     private static long stop(Cursor yaml) {
-        return yaml.record(fields -> fields.field("attempts", "after warm-up, over all workloads")
-                .value(Shape.integer(1, 1_000_000_000_000L)));
+        return yaml.record(
+                fields -> fields.field("attempts", "Number of attempts after the warm-up, over all workloads.")
+                        .value(Shape.integer(1, 1_000_000_000_000L)));
     }
 
     private static long duration(Cursor yaml, Cursor whole, long stop) {
         if (!yaml.present() && stop == 0) {
-            whole.reject("'duration' is missing");
+            whole.refuse("'duration' is missing");
         }
-        return yaml.or(Scenario.UNBOUNDED, Shape.TIME_SPAN.otherwise(Scenario.UNBOUNDED));
+        return yaml.or(
+                Scenario.UNBOUNDED,
+                stop == 0 ? ScenarioLimits.RUN_LENGTH : Shape.TIME_SPAN.otherwise(Scenario.UNBOUNDED));
     }
 
     private static long warmup(Cursor yaml, long duration) {
         long warmup = yaml.or(0L, Shape.DURATION);
         if (warmup >= duration) {
-            yaml.reject("the warm-up leaves nothing of the run");
+            yaml.reject("the warm-up must be shorter than 'duration'");
         }
         return warmup;
     }
@@ -167,15 +201,17 @@ final class ScenarioParser {
         return Isolation.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
-    private static List<WorkloadSpec> workloads(Cursor yaml, Topology topology, Preset preset, Settings settings) {
+    private static List<WorkloadSpec> workloads(Cursor field, Topology topology, Preset preset, Settings settings) {
         WorkloadParser parser = new WorkloadParser(topology, preset, settings);
-        Cursor field = yaml.field("workload", "who asks, how often, for what");
         List<WorkloadSpec> read = field.list(parser::parse);
         if (read.isEmpty() && field.present()) {
             field.reject("expected at least one workload");
         }
         if (read.size() > Ids.WORKLOADS_MAX) {
             field.reject("expected at most " + Ids.WORKLOADS_MAX + " workloads, not " + read.size());
+        }
+        if (read.isEmpty() || read.stream().anyMatch(Objects::isNull)) {
+            field.markIncomplete();
         }
         return read.stream().filter(Objects::nonNull).toList();
     }
@@ -184,7 +220,7 @@ final class ScenarioParser {
         List<String> names = new ArrayList<>();
         workloads.forEach(each -> names.add(each.name()));
         FaultParser parser = new FaultParser(new FaultScope(topology, names), duration);
-        return yaml.optional("faults", "what goes wrong").or(List.of(), each -> each.list(parser::parse));
+        return yaml.or(List.of(), each -> each.list(parser::parse));
     }
 
     /** Reads {@code cache}. */
@@ -194,16 +230,18 @@ final class ScenarioParser {
         static CacheSpec parse(Cursor yaml, Topology topology) {
             return yaml.record(fields -> {
                 List<String> regions = topology.places().fullRegionNames();
-                String primary = fields.optional("primary", "the region that takes writes; the first if left out")
+                String primary = fields.optional(
+                                "primary", "Region whose cache accepts writes. Default: the first region.")
                         .or(regions.get(0), Shape.known(regions));
                 List<String> usual = regions.stream()
                         .filter(each -> !each.equals(primary))
                         .limit(CacheSpec.SECONDARIES_MAX)
                         .toList();
-                Cursor field = fields.optional("secondaries", "the regions that follow; the others if left out");
+                Cursor field = fields.optional(
+                        "secondaries", "Regions whose caches replicate the primary. Default: the other regions.");
                 List<String> secondaries = field.or(usual, each -> each.list(one -> one.value(Shape.known(regions))));
                 if (secondaries.contains(primary)) {
-                    field.reject("'" + primary + "' is the primary");
+                    field.reject("'" + primary + "' is the primary and cannot be a secondary");
                 }
                 if (secondaries.size() > CacheSpec.SECONDARIES_MAX) {
                     field.reject("expected at most " + CacheSpec.SECONDARIES_MAX + " secondaries");
@@ -221,7 +259,7 @@ final class ScenarioParser {
             return yaml.record("disruption type", fields -> {
                 List<Objective> objectives = new ArrayList<>();
                 for (Disruption each : Disruption.values()) {
-                    fields.optional(each.label(), "after disruptions of this type")
+                    fields.optional(each.label(), "Objectives for faults of this disruption type.")
                             .or(false, yes -> objectives.add(yes.record(type -> objective(each, type))));
                 }
                 return objectives;
@@ -231,12 +269,13 @@ final class ScenarioParser {
         private static Objective objective(Disruption disruption, Cursor fields) {
             return new Objective(
                     disruption,
-                    fields.optional("rto", "how fast service is back").or(-1L, Shape.DURATION),
-                    fields.optional("rpo", "how much may be lost").or(-1L, Shape.DURATION),
+                    fields.optional("rto", "Recovery time objective: the longest acceptable downtime.")
+                            .or(-1L, Shape.DURATION),
+                    fields.optional("rpo", "Recovery point objective: the longest acceptable window of lost commits.")
+                            .or(-1L, Shape.DURATION),
                     fields.optional(
                                     "within",
-                                    "how much longer than usual an answer may take to count as service; by default"
-                                            + " measure.served-within")
+                                    "Extra latency up to which a request still counts as served. Default: the setting measure.served-within.")
                             .or(-1L, Shape.TIME_SPAN));
         }
     }
@@ -248,16 +287,19 @@ final class ScenarioParser {
         static ClockSpec parse(Cursor yaml, Topology topology) {
             FaultScope scope = new FaultScope(topology, java.util.List.of());
             return yaml.record(fields -> {
-                Target place = fields.optional("region", "only there; left out: everywhere")
+                Target place = fields.optional("region", "Selects the nodes of this region. Default: all regions.")
                         .or(new Target(null, null, null, -1, -1, 1), each -> Targets.place(each, scope));
-                place = fields.optional("zone", "only there").or(place, each -> Targets.place(each, scope));
-                String role = fields.optional("role", "only nodes of this role")
+                place = fields.optional("zone", "Selects the nodes of this zone.")
+                        .or(place, each -> Targets.place(each, scope));
+                String role = fields.optional("role", "Selects the nodes of this role.")
                         .or(null, Shape.known(topology.design().roles()));
                 return new ClockSpec(
                         new Target(place.region(), place.zone(), role, -1, -1, 1),
-                        fields.optional("offset", "true offset").or(null, Shape.OFFSET),
-                        fields.optional("bound", "constant, or a sawtooth").or(null, ClockParser::bound),
-                        fields.optional("drift", "true drift").or(null, Shape.PPM));
+                        fields.optional("offset", "Actual offset from true time.")
+                                .or(null, Shape.OFFSET),
+                        fields.optional("bound", "Error bound: a constant duration or a sawtooth.")
+                                .or(null, ClockParser::bound),
+                        fields.optional("drift", "Actual drift rate.").or(null, Shape.PPM));
             });
         }
 
@@ -267,10 +309,11 @@ final class ScenarioParser {
                     constant -> new ClockSpec.SawtoothBound(constant.value(Shape.DURATION), 0, 0),
                     null,
                     sawtooth -> sawtooth.<ClockSpec.SawtoothBound>record(fields -> new ClockSpec.SawtoothBound(
-                            fields.field("base", "right after a synchronisation")
+                            fields.field("base", "Error bound immediately after a synchronisation.")
                                     .value(Shape.DURATION),
-                            fields.field("growth", "between synchronisations").value(Shape.PPM),
-                            fields.field("every", "from one synchronisation to the next")
+                            fields.field("growth", "Growth rate of the bound between synchronisations.")
+                                    .value(Shape.PPM),
+                            fields.field("every", "Interval between synchronisations.")
                                     .value(Shape.TIME_SPAN))));
         }
     }
@@ -295,15 +338,19 @@ final class ScenarioParser {
         }
 
         private static Optional<String> value(Assumption assumption, Cursor yaml, Topology topology) {
-            String text = yaml.value(Shape.of(assumption.kind().expected(), Optional::of, ""));
-            Optional<String> problem = assumption.problem(text);
+            String given = yaml.value(Shape.of(assumption.kind().expected(), Optional::of, ""));
+            if (yaml.refused()) {
+                return Optional.empty();
+            }
+            String text = assumption.usualSpelling(given);
+            Optional<String> problem = assumption.problem(given);
             boolean placement = assumption.id().equals("adjudicator.leader-placement") && !text.equals("spread");
             if (problem.isPresent()) {
-                yaml.reject(problem.get());
+                yaml.refuse(problem.get());
                 return Optional.empty();
             }
             if (placement && !topology.places().isFullRegion(text)) {
-                yaml.reject("expected spread or one of "
+                yaml.refuseReference("expected spread or one of "
                         + String.join(", ", topology.places().fullRegionNames()) + ", not '" + text + "'");
                 return Optional.empty();
             }

@@ -4,6 +4,7 @@ import dsqlsim.json.JsonObject;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.yaml.Describing;
 import dsqlsim.yaml.Document;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Overrides;
 import dsqlsim.yaml.Problem;
 import java.nio.charset.StandardCharsets;
@@ -25,10 +26,15 @@ public final class ScenarioReader {
     /** Ledger entries that 'network' may state, too. */
     private static final List<String> NETWORK_IDS = List.of("network.local", "network.zone");
 
+    private static final SweepParser UNTRIED = new SweepParser((path, value) -> Optional.empty());
+
     private final String path;
     private final String text;
     private final List<String> overrides;
     private final boolean trials;
+
+    /** The problems of the scenario without its sweep; null until the first trial. */
+    private List<Problem> untried;
 
     private ScenarioReader(String path, String text, List<String> overrides, boolean trials) {
         this.path = path;
@@ -65,12 +71,11 @@ public final class ScenarioReader {
     /** The JSON Schema of scenario files, from the same declarations that read them. */
     public static JsonObject schema() {
         Scenario.Source none = new Scenario.Source("", "", "", List.of());
-        SweepParser sweeps = new SweepParser((path, value) -> Optional.empty());
         JsonObject whole = new JsonObject()
                 .with("$schema", "https://json-schema.org/draft/2020-12/schema")
                 .with("title", "dsqlsim scenario, format " + ScenarioParser.FORMAT);
-        whole.putAll(Describing.schemaOf(new ScenarioParser("scenario", none, sweeps)::parse));
-        return whole;
+        whole.putAll(Describing.schemaOf(new ScenarioParser("scenario", none, UNTRIED)::parse));
+        return whole.with("patternProperties", new JsonObject().with("^x-", new JsonObject()));
     }
 
     private Optional<Scenario> read(List<Problem> problems) {
@@ -79,9 +84,10 @@ public final class ScenarioReader {
             return Optional.empty();
         }
         overrides.forEach(each -> override(document, each, problems));
-        ScenarioParser parser = new ScenarioParser(
-                usualName(), new Scenario.Source(path, text, sha256(), overrides), new SweepParser(this::trial));
-        return Optional.of(document.read(parser::parse));
+        Scenario.Source source = new Scenario.Source(path, text, sha256(), overrides);
+        SweepParser sweeps = new SweepParser(
+                (where, value) -> trials ? trial(document, source, where + "=" + value) : Optional.empty());
+        return Optional.of(document.read(new ScenarioParser(usualName(), source, sweeps)::parse));
     }
 
     private static void override(Document document, String override, List<Problem> problems) {
@@ -91,7 +97,8 @@ public final class ScenarioReader {
             problems.add(new Problem(label, 0, 0, "expected path=value such as seed=7"));
             return;
         }
-        String given = override.substring(0, equals).strip();
+        boolean inserts = override.charAt(equals - 1) == '+';
+        String given = override.substring(0, inserts ? equals - 1 : equals).strip();
         List<String> path = path(given);
         String value = override.substring(equals + 1);
         if (isMistypedSetting(given)) {
@@ -99,6 +106,10 @@ public final class ScenarioReader {
             return;
         }
         Overrides overrides = new Overrides(document, label, problems);
+        if (inserts) {
+            overrides.prepend(path, value);
+            return;
+        }
         overrides.set(path, value);
         String id = path.get(path.size() - 1);
         if (path.get(0).equals("settings") && NETWORK_IDS.contains(id)) {
@@ -109,7 +120,7 @@ public final class ScenarioReader {
 
     /** True if something begins as ids of the ledger do, and as no field of a scenario. */
     private static boolean isMistypedSetting(String given) {
-        String group = given.substring(0, given.indexOf('.') + 1);
+        String group = Keywords.fold(given.substring(0, given.indexOf('.') + 1));
         return Ledger.find(given).isEmpty()
                 && !group.isEmpty()
                 && !FIELDS_AND_GROUPS.contains(group)
@@ -128,25 +139,42 @@ public final class ScenarioReader {
         return List.of(given.split("\\.", -1));
     }
 
-    /** The problem with setting a value by a sweep, if there is one. A trial does not look at the sweep again. */
-    private Optional<String> trial(String where, String value) {
-        if (!trials) {
-            return Optional.empty();
+    /** The first problem that an override of a sweep adds to the scenario. */
+    private Optional<String> trial(Document document, Scenario.Source source, String override) {
+        if (untried == null) {
+            untried = problemsWith(document, source, List.of());
         }
-        List<String> all = new ArrayList<>(overrides);
-        all.add(where + "=" + value);
-        List<Problem> without = new ArrayList<>();
-        List<Problem> with = new ArrayList<>();
-        new ScenarioReader(path, text, overrides, false).read(without);
-        new ScenarioReader(path, text, all, false).read(with);
-        with.removeAll(without);
-        return with.stream().findFirst().map(Problem::message);
+        List<Problem> problems = problemsWith(document, source, List.of(override));
+        problems.removeAll(untried);
+        return problems.stream().findFirst().map(Problem::message);
     }
 
+    private List<Problem> problemsWith(Document document, Scenario.Source source, List<String> more) {
+        List<Problem> problems = new ArrayList<>();
+        Document copy = document.without("sweep", problems);
+        more.forEach(each -> override(copy, each, problems));
+        copy.read(new ScenarioParser(usualName(), source, UNTRIED)::parse);
+        return problems;
+    }
+
+    /** The file's name without its extension. Letters and digits of every script are kept. */
     private String usualName() {
         String file = path.substring(path.replace('\\', '/').lastIndexOf('/') + 1);
-        String stem = file.replaceFirst("\\.ya?ml$", "").replaceAll("[^A-Za-z0-9._-]", "-");
-        return stem.isEmpty() ? "scenario" : stem;
+        StringBuilder name = new StringBuilder();
+        file.replaceFirst("(?i)\\.ya?ml$", "")
+                .codePoints()
+                .forEach(c -> name.appendCodePoint(isPartOfName(c) ? c : '-'));
+        return name.toString().matches("[.-]*") ? "scenario" : name.toString();
+    }
+
+    private static boolean isPartOfName(int c) {
+        if (c < 0x80) {
+            return Character.isLetterOrDigit(c) || c == '.' || c == '_';
+        }
+        int type = Character.getType(c);
+        return Character.isLetterOrDigit(c)
+                || type == Character.NON_SPACING_MARK
+                || type == Character.COMBINING_SPACING_MARK;
     }
 
     private String sha256() {

@@ -32,29 +32,37 @@ final class ScheduleParser {
 
     /** Null if it is none. */
     private static ArrivalsSpec.Scheduled scheduled(Cursor fields, int number) {
-        long at = fields.field("at", "when it is offered").value(Shape.DURATION);
-        int ownNumber = fields.optional("number", "on which its draws hang; its place in the order of time if left out")
+        Cursor atField = fields.field("at", "Start time of the transaction.");
+        int ownNumber = fields.optional(
+                        "number", "Number that determines its random samples. Default: its position in time order.")
                 .or((long) ArrivalsSpec.Scheduled.BY_TIME, Shape.integer(0, ArrivalsSpec.Schedule.COUNT_MAX - 1))
                 .intValue();
-        String name = fields.optional("name", "").or("transaction-" + number, Shape.NAME);
-        List<Integer> reads = rows(fields, "reads", "the rows that are only read, from 0");
-        List<Integer> writes = rows(fields, "writes", "the rows that are written, after reading them");
-        int statements = count(fields, "statements", "round trips that the rows are spread over; 1 if left out", 1);
-        boolean blind =
-                fields.optional("blind", "writes don't read their row first").or(false, Shape.SWITCH);
-        Distribution work = fields.optional("work", "the client's own time before COMMIT")
+        String name =
+                fields.optional("name", "Name of the transaction in results.").or("transaction-" + number, Shape.NAME);
+        List<Integer> reads = rows(fields, "reads", "Rows that are read but not written, numbered from 0.");
+        List<Integer> writes = rows(fields, "writes", "Rows that are read and then written.");
+        int statements = count(
+                fields,
+                "statements",
+                "Number of statements (round trips) that the rows are spread over. Default: 1.",
+                1);
+        boolean blind = fields.optional("blind", "Writes rows without reading them first. Default: false.")
+                .or(false, Shape.SWITCH);
+        Distribution work = fields.optional("work", "Client processing time before COMMIT. Default: 0s.")
                 .or(Distribution.ZERO, Shapes.DISTRIBUTION);
-        int forUpdate = count(fields, "for-update", "how many of the reads are FOR UPDATE; 0 if left out", 0);
+        int forUpdate = count(fields, "for-update", "Number of reads that use FOR UPDATE. Default: 0.", 0);
         List<Integer> rows = new ArrayList<>(reads);
         rows.addAll(writes);
-        return fields.build(
+        ArrivalsSpec.Scheduled untimed = fields.build(
                 () -> new ArrivalsSpec.Scheduled(
-                        at,
+                        0,
                         ownNumber,
                         new TransactionSpec(
                                 name, 1, reads.size(), writes.size(), statements, blind, work, forUpdate, 0),
                         rows),
                 null);
+        long at = atField.value(Shape.DURATION); // Read last: a refused time must not hide a problem with the rows.
+        return untimed == null ? null : new ArrivalsSpec.Scheduled(at, ownNumber, untimed.what(), rows);
     }
 
     private static int count(Cursor fields, String name, String meaning, long least) {
@@ -81,20 +89,23 @@ final class ScheduleParser {
 
         /** Null if it is none. */
         static TransactionSpec parse(Cursor fields, int index, Topology topology) {
-            String name = fields.optional("name", "").or("transaction-" + (index + 1), Shape.NAME);
-            double weight = fields.optional("weight", "relative to the others'; 1 if left out")
+            String name = fields.optional("name", "Name of the transaction in results.")
+                    .or("transaction-" + (index + 1), Shape.NAME);
+            double weight = fields.optional("weight", "Relative frequency in the transaction mix. Default: 1.")
                     .or(1.0, WEIGHT);
-            int reads = rows(fields, "reads", "rows that are only read");
-            int writes = rows(fields, "writes", "rows that are written, after reading them");
-            int statements = fields.optional("statements", "round trips that the rows are spread over; 1 if left out")
+            int reads = rows(fields, "reads", "Number of rows that are read but not written.");
+            int writes = rows(fields, "writes", "Number of rows that are read and then written.");
+            int statements = fields.optional(
+                            "statements",
+                            "Number of statements (round trips) that the rows are spread over. Default: 1.")
                     .or(1L, Shape.integer(1, ROWS_MAX))
                     .intValue();
-            boolean blind = fields.optional("blind", "writes don't read their row first")
+            boolean blind = fields.optional("blind", "Writes rows without reading them first. Default: false.")
                     .or(false, Shape.SWITCH);
-            Distribution work = fields.optional("work", "the client's own time before COMMIT")
+            Distribution work = fields.optional("work", "Client processing time before COMMIT. Default: 0s.")
                     .or(Distribution.ZERO, Shapes.DISTRIBUTION);
-            int forUpdate = rows(fields, "for-update", "how many of the reads are FOR UPDATE");
-            Cursor shardsField = fields.optional("shards", "the writes are spread over exactly so many shards");
+            int forUpdate = rows(fields, "for-update", "Number of reads that use FOR UPDATE.");
+            Cursor shardsField = fields.optional("shards", "Spreads the writes over exactly this many shards.");
             int shards = shardsField.or(0L, Shape.integer(1, 1_000)).intValue();
             if (shards > topology.shards()) {
                 shardsField.reject("the topology has " + topology.shards() + " shards, not " + shards);
@@ -105,9 +116,7 @@ final class ScheduleParser {
         }
 
         private static int rows(Cursor fields, String name, String meaning) {
-            return fields.optional(name, meaning + "; 0 if left out")
-                    .or(0L, ROWS)
-                    .intValue();
+            return fields.optional(name, meaning + " Default: 0.").or(0L, ROWS).intValue();
         }
     }
 }

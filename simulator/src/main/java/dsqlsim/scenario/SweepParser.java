@@ -24,10 +24,12 @@ final class SweepParser {
 
     SweepSpec parse(Cursor yaml) {
         return yaml.record(fields -> {
+            int[] tried = {0};
             Map<String, List<String>> vary = new LinkedHashMap<>();
-            fields.field("vary", "paths of the scenario or ledger ids, each with the values it takes")
-                    .entries((key, values) -> vary.put(key.value(Shape.TEXT), values(key.value(Shape.TEXT), values)));
-            int repeat = fields.optional("repeat", "replications at each point; 1 if left out")
+            fields.field("vary", "Scenario paths or parameter ids, each with a list of values.")
+                    .entries((key, values) ->
+                            vary.put(key.value(Shape.TEXT), values(key.value(Shape.TEXT), values, tried)));
+            int repeat = fields.optional("repeat", "Number of runs at each point. Default: 1.")
                     .or(1L, Shape.integer(1, REPEAT_MAX))
                     .intValue();
             return new SweepSpec(vary, design(fields), repeat);
@@ -39,9 +41,10 @@ final class SweepParser {
         PointDesign drawn = null;
         for (String kind : PointDesign.KINDS) {
             Cursor samples = fields.optional(
-                    kind, "draws so many samples between the values of each path, in place of every combination");
+                    kind,
+                    "Samples this many points from the range of each path, instead of running every combination.");
             if (samples.present() && drawn != null) {
-                samples.reject("the points are drawn by '" + drawn.kind() + "' already");
+                samples.reject("expected either '" + drawn.kind() + "' or '" + kind + "', not both");
             }
             drawn = samples.or(
                     drawn,
@@ -51,12 +54,16 @@ final class SweepParser {
         return drawn;
     }
 
-    private List<String> values(String path, Cursor yaml) {
+    private List<String> values(String path, Cursor yaml, int[] tried) {
         Shape<String> any = Shape.of("a value", Optional::of, "");
         List<String> values = new ArrayList<>();
-        yaml.list(each -> {
+        yaml.values(each -> {
             String value = each.value(any);
-            trial.apply(path, value).ifPresent(each::reject);
+            if (++tried[0] == ScenarioLimits.SWEEP_VALUES_MAX + 1) {
+                each.refuse("expected at most " + ScenarioLimits.SWEEP_VALUES_MAX + " values in a sweep");
+            } else if (tried[0] <= ScenarioLimits.SWEEP_VALUES_MAX && !each.refused()) {
+                trial.apply(path, value).ifPresent(each::refuse);
+            }
             return values.add(value);
         });
         if (values.isEmpty()) {

@@ -10,6 +10,7 @@ import dsqlsim.ledger.RegionSet;
 import dsqlsim.world.Geography;
 import dsqlsim.world.Geography.Region;
 import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Shape;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +22,9 @@ final class TopologyParser {
     private static final int ZONES_MAX = 9;
     private static final Shape<String> REGION = new Shape<>(
             "the name of a region such as 'us-east-1'",
-            text -> Optional.of(text).filter(each -> each.matches("[a-z][a-z0-9-]{0,40}")),
+            text -> Optional.of(text)
+                    .filter(each -> Keywords.fold(each).matches("[a-z][a-z0-9-]{0,40}")
+                            || AwsRegion.at(each).isPresent()),
             "us-east-1",
             Shape.NAME.schema());
 
@@ -29,21 +32,26 @@ final class TopologyParser {
 
     static Topology parse(Cursor yaml) {
         return yaml.record(fields -> {
-            Cursor architectureField = fields.optional("architecture", "the design; `compare` replaces it");
+            Cursor architectureField = fields.optional(
+                    "architecture",
+                    "Architecture to simulate; `compare` replaces it. Default: DSQL for the given number of regions.");
             String given = architectureField.or("", Shape.word(Architectures.names()));
             boolean single = given.equals(dsql(false).name());
-            Cursor regionsField = fields.optional("regions", "the full regions: names, or names with their zones");
+            Cursor regionsField = fields.optional(
+                    "regions", "Regions that serve clients: a list of names, or a mapping from name to zone count.");
             List<Region> regions = regionsField.or(usual(single), TopologyParser::regions);
             Architecture design = Architectures.find(given).orElseGet(() -> dsql(regions.size() != 1));
-            Cursor witnessField = fields.optional("witness", "the region that holds only journal replicas");
+            Cursor witnessField = fields.optional(
+                    "witness",
+                    "Region that holds only journal replicas. Default: a region that DSQL can combine with the others.");
             String witness = witnessField.or(usualWitness(design, regions), TopologyParser::name);
             Topology topology = new Topology(
                     design,
                     Geography.of(regions.isEmpty() ? usual(true) : regions, witness),
-                    fields.optional("shards", "adjudicators, each with its journal; 1 if left out")
+                    fields.optional("shards", "Number of shards, each with an adjudicator and a journal. Default: 1.")
                             .or(1L, Shape.integer(1, 64))
                             .intValue(),
-                    fields.optional("partitions", "of storage; 1 if left out")
+                    fields.optional("partitions", "Number of storage partitions. Default: 1.")
                             .or(1L, Shape.integer(1, 256))
                             .intValue());
             validate(fields, regionsField.present() ? regionsField : fields, witnessField, topology);
@@ -78,15 +86,19 @@ final class TopologyParser {
     }
 
     private static List<Region> regions(Cursor yaml) {
-        return yaml.byForm(
+        List<Region> regions = yaml.byForm(
                 "a list of regions",
                 null,
                 list -> list.list(each -> Region.of(name(each), ZONES_USUAL)),
                 mapping -> mapping.entries(TopologyParser::region));
+        if (regions.isEmpty() && !yaml.refused()) {
+            yaml.refuse("expected at least one region");
+        }
+        return regions;
     }
 
     private static Region region(Cursor name, Cursor yaml) {
-        int zones = yaml.record(fields -> fields.optional("zones", "how many; 3 if left out")
+        int zones = yaml.record(fields -> fields.optional("zones", "Number of availability zones. Default: 3.")
                 .or((long) ZONES_USUAL, Shape.integer(1, ZONES_MAX))
                 .intValue());
         return Region.of(name(name), zones);
@@ -96,8 +108,8 @@ final class TopologyParser {
     private static String name(Cursor yaml) {
         String given = yaml.value(REGION);
         Optional<String> meant = AwsRegion.meant(given);
-        meant.ifPresent(each -> yaml.reject("unknown region '" + given + "'; did you mean '" + each + "'?"));
-        return meant.orElse(given);
+        meant.ifPresent(each -> yaml.refuse("unknown region '" + given + "'; did you mean '" + each + "'?"));
+        return meant.orElse(Keywords.fold(given));
     }
 
     private static void validate(Cursor yaml, Cursor regions, Cursor witness, Topology topology) {
@@ -117,10 +129,10 @@ final class TopologyParser {
             regions.reject("expected " + inWords(span) + " for " + design.name() + ", not " + names.size());
         }
         if (span.witness() && witnessName == null) {
-            yaml.reject("'witness' is missing, and no region is known that goes with " + names.get(0));
+            yaml.reject("'witness' is missing, and there is no default witness for " + names.get(0));
         }
         if (exact && !span.several() && witnessName != null) {
-            witness.reject("a single region has no witness");
+            witness.reject("a single-region architecture has no witness");
         }
     }
 

@@ -94,7 +94,7 @@ final class WorkloadParser {
                 field.or(List.of(), each -> each.byForm("transactions", null, this::mix, this::only));
         if (arrivals instanceof ArrivalsSpec.Schedule schedule) {
             if (field.present()) {
-                field.reject("a schedule states itself what its transactions do");
+                field.refuse("a schedule states itself what its transactions do");
             }
             return schedule.specs();
         }
@@ -202,13 +202,7 @@ final class WorkloadParser {
 
     /** A value, or a word for the largest. */
     static Shape<Long> endless(String word, long most, Shape<Long> shape) {
-        return new Shape<>(
-                shape.expected() + " or '" + word + "'",
-                text -> text.equals(word)
-                        ? java.util.Optional.of(most)
-                        : shape.read().apply(text),
-                shape.fallback(),
-                Shape.of("", java.util.Optional::of, "").schema());
+        return shape.orKeyword(word, most);
     }
 
     private String region(Cursor yaml) {

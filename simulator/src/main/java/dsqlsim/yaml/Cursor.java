@@ -39,12 +39,38 @@ public abstract class Cursor {
     public abstract <T> T byForm(
             String expected, Function<Cursor, T> scalar, Function<Cursor, T> list, Function<Cursor, T> mapping);
 
-    /** Notes a problem with what stands here. */
+    /**
+     * Reports that the values here break a rule. Nothing is reported if a value of the same record was refused, because the rule
+     * may have judged its substitute.
+     */
     public abstract void reject(String problem);
 
     /** Notes a problem at a character of the scalar that stands here, counted from 0. */
     public void rejectAt(int offset, String problem) {
         reject(problem);
+    }
+
+    /** Reports that the value here cannot be read, whatever the other values are. */
+    public void refuse(String problem) {
+        reject(problem);
+    }
+
+    /** Reports an unknown name, unless the definitions of names could not be read. */
+    public void refuseReference(String problem) {
+        reject(problem);
+    }
+
+    /** True if the value here, or one inside it, was refused. */
+    public boolean refused() {
+        return false;
+    }
+
+    /** Suppresses rules and unknown names in the rest of the document, because the definitions they need could not be read. */
+    public void markIncomplete() {}
+
+    /** A list of single values. Unlike {@link #list}, it reads {@code [1,000/s, 2,000/s]} as two elements. */
+    public <T> List<T> values(Function<Cursor, T> parser) {
+        return list(parser);
     }
 
     /** The line of the file, from 1; 0 where there is none. */

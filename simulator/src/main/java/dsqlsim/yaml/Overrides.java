@@ -3,6 +3,7 @@ package dsqlsim.yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -29,14 +30,35 @@ public final class Overrides {
 
     /** Sets the value at a path of names; an element of a list is found by its {@code name}, its {@code id} or its number. */
     public void set(List<String> path, String value) {
+        change(path, value, (old, replacement) -> replacement);
+    }
+
+    /** Inserts an element at the start of the list at a path. An absent or empty section becomes a list. */
+    public void prepend(List<String> path, String element) {
+        change(path, element, this::prepended);
+    }
+
+    private Node prepended(Node list, Node element) {
+        List<Node> elements = new ArrayList<>(List.of(element));
+        if (list instanceof SequenceNode sequence) {
+            elements.addAll(sequence.getValue());
+        } else if (list != null && !YamlTree.isNull(list)) {
+            problems.add(new Problem(label, 0, 0, "'+=' needs the path of a list"));
+            return list;
+        }
+        return new SequenceNode(Tag.SEQ, true, elements, FlowStyle.BLOCK, element.getStartMark(), element.getEndMark());
+    }
+
+    /** The change receives the old value, which is null if there is none, and the parsed text. */
+    private void change(List<String> path, String value, BinaryOperator<Node> change) {
         if (path.isEmpty() || path.size() > DEEPEST) {
-            problems.add(new Problem(label, 0, 0, "expected the path of a value, of at most " + DEEPEST + " names"));
+            problems.add(new Problem(label, 0, 0, "expected a path of at most " + DEEPEST + " names"));
             return;
         }
         Optional<Node> replacement = Document.of(label, value, problems).root();
         Optional<Node> root = document.root();
         if (replacement.isPresent() && root.isPresent()) {
-            set(root.get(), path, replacement.get());
+            set(root.get(), path, replacement.get(), change);
         }
     }
 
@@ -53,7 +75,7 @@ public final class Overrides {
         }
         if (node instanceof MappingNode mapping) {
             for (NodeTuple entry : mapping.getValue()) {
-                if (Reading.key(entry).equals(path.get(0))) {
+                if (YamlTree.key(entry).equals(path.get(0))) {
                     return present(entry.getValueNode(), path.subList(1, path.size()));
                 }
             }
@@ -61,9 +83,9 @@ public final class Overrides {
         return false;
     }
 
-    private void set(Node node, List<String> path, Node value) {
+    private void set(Node node, List<String> path, Node value, BinaryOperator<Node> change) {
         if (node instanceof MappingNode mapping) {
-            setIn(mapping, path, value);
+            setIn(mapping, path, value, change);
         } else if (node instanceof SequenceNode sequence) {
             int index = indexOf(sequence, path.get(0));
             if (index < 0) {
@@ -76,12 +98,12 @@ public final class Overrides {
                                         .map(each -> "; did you mean '" + each + "'?")
                                         .orElse(known(sequence))));
             } else if (path.size() == 1) {
-                sequence.getValue().set(index, value);
+                sequence.getValue().set(index, change.apply(sequence.getValue().get(index), value));
             } else {
-                set(sequence.getValue().get(index), path.subList(1, path.size()), value);
+                set(sequence.getValue().get(index), path.subList(1, path.size()), value, change);
             }
         } else {
-            problems.add(new Problem(label, 0, 0, "there is nothing that could have a '" + path.get(0) + "'"));
+            problems.add(new Problem(label, 0, 0, "cannot set '" + path.get(0) + "': its parent is a single value"));
         }
     }
 
@@ -90,28 +112,28 @@ public final class Overrides {
                 names(sequence).stream().filter(each -> !each.isEmpty()).toList();
         int size = sequence.getValue().size();
         return names.isEmpty()
-                ? " (its elements have no names, but numbers from 0 to " + (size - 1) + ")"
+                ? " (the elements have no names: use an index from 0 to " + (size - 1) + ")"
                 : " (known: " + String.join(", ", names) + ")";
     }
 
-    private void setIn(MappingNode mapping, List<String> path, Node value) {
+    private void setIn(MappingNode mapping, List<String> path, Node value, BinaryOperator<Node> change) {
         List<NodeTuple> entries = new ArrayList<>(mapping.getValue());
         int index = 0;
-        while (index < entries.size() && !Reading.key(entries.get(index)).equals(path.get(0))) {
+        while (index < entries.size() && !YamlTree.key(entries.get(index)).equals(path.get(0))) {
             index++;
         }
+        Node child = index < entries.size() ? entries.get(index).getValueNode() : null;
+        Node key = child != null && path.size() > 1 ? entries.get(index).getKeyNode() : scalar(path.get(0), value);
         if (path.size() > 1) {
-            if (index == entries.size()) {
-                entries.add(new NodeTuple(scalar(path.get(0), value), emptyMapping(value)));
-            }
-            set(entries.get(index).getValueNode(), path.subList(1, path.size()), value);
+            child = child == null || YamlTree.isNull(child) ? emptyMapping(value) : child;
+            set(child, path.subList(1, path.size()), value, change);
         } else {
-            NodeTuple entry = new NodeTuple(scalar(path.get(0), value), value);
-            if (index == entries.size()) {
-                entries.add(entry);
-            } else {
-                entries.set(index, entry);
-            }
+            child = change.apply(child, value);
+        }
+        if (index == entries.size()) {
+            entries.add(new NodeTuple(key, child));
+        } else {
+            entries.set(index, new NodeTuple(key, child));
         }
         mapping.setValue(entries);
     }
@@ -138,8 +160,8 @@ public final class Overrides {
     private static String name(Node element) {
         if (element instanceof MappingNode mapping) {
             for (NodeTuple entry : mapping.getValue()) {
-                boolean names =
-                        Reading.key(entry).equals("name") || Reading.key(entry).equals("id");
+                boolean names = YamlTree.key(entry).equals("name")
+                        || YamlTree.key(entry).equals("id");
                 if (names && entry.getValueNode() instanceof ScalarNode scalar) {
                     return scalar.getValue();
                 }

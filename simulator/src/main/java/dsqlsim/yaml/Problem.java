@@ -9,6 +9,11 @@ public record Problem(String file, int line, int column, String message) impleme
             .thenComparingInt(Problem::column)
             .thenComparing(Problem::message);
 
+    /** Control characters in the message are replaced, because it may quote the user's text. */
+    public Problem {
+        message = UserText.printable(message);
+    }
+
     @Override
     public int compareTo(Problem other) {
         return ORDER.compare(this, other);
@@ -17,6 +22,6 @@ public record Problem(String file, int line, int column, String message) impleme
     /** {@code file:line:column: message}; without line and column where the problem is the file itself. */
     @Override
     public String toString() {
-        return line == 0 ? file + ": " + message : file + ":" + line + ":" + column + ": " + message;
+        return UserText.printable(file) + (line == 0 ? "" : ":" + line + ":" + column) + ": " + message;
     }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -17,34 +16,46 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** A cursor that reads a file. */
 final class Reading extends Cursor {
-    private final String file;
+    /** Top-level keys with this prefix are ignored. They hold anchors for merge keys. */
+    private static final String EXTENSION = "x-";
+
+    private final Findings findings;
+    /** Null at the root. */
+    private final Reading parent;
+
     private final String name;
     private final Optional<Node> node;
-    private final List<Problem> problems;
     private final Set<String> asked = new LinkedHashSet<>();
     private String unknownNoun = "field";
-    /** The alternatives of which one is missing; an unknown field may be what was meant for it. */
+    /** The alternatives, if none of them is given. An unknown field may be a misspelling of one. */
     private String missing = "";
+    /** True if this value, or one inside it, could not be read. */
+    private boolean refused;
 
-    Reading(String file, String name, Optional<Node> node, List<Problem> problems) {
-        this.file = file;
+    Reading(Findings findings, Optional<Node> root) {
+        this(findings, null, "", root);
+    }
+
+    private Reading(Findings findings, Reading parent, String name, Optional<Node> node) {
+        this.findings = findings;
+        this.parent = parent;
         this.name = name;
         this.node = node;
-        this.problems = problems;
     }
 
     @Override
     public Cursor field(String field, String meaning) {
         Reading found = find(field);
         if (!found.present()) {
-            reject("'" + field + "' is missing");
+            refuse("'" + field + "' is missing");
         }
         return found;
     }
 
     @Override
     public Cursor optional(String field, String meaning) {
-        return find(field);
+        Reading found = find(field);
+        return parent == null && found.isNull() ? nothing(field) : found; // A section without entries.
     }
 
     @Override
@@ -58,63 +69,55 @@ final class Reading extends Cursor {
             return shape.fallback();
         }
         if (!(node.get() instanceof ScalarNode scalar)) {
-            reject("expected " + shape.expected() + ", not a " + form(node.get()));
+            refuse("expected " + shape.expected() + ", not a " + form(node.get()));
             return shape.fallback();
         }
         try {
-            Optional<T> value = shape.read().apply(scalar.getValue());
-            if (value.isEmpty()) {
-                reject(shape.problem(scalar.getValue()));
-            }
-            return value.orElse(shape.fallback());
+            return shape.parse(scalar.getValue());
         } catch (IllegalArgumentException e) {
-            reject(e.getMessage());
-            return shape.fallback();
+            if (shape.isReference()) {
+                refuseReference(e.getMessage());
+            } else {
+                refuse(e.getMessage());
+            }
+            return shape.substitute(scalar.getValue());
         }
     }
 
     @Override
     public <T> T record(String noun, Function<Cursor, T> parser) {
-        if (node.isPresent() && !(node.get() instanceof MappingNode)) {
-            reject("expected fields with values, not a " + form(node.get()));
+        if (node.isPresent() && !(node.get() instanceof MappingNode) && !isNull()) {
+            refuse("expected fields with values, not a " + form(node.get()));
             return parser.apply(nothing(name));
         }
         unknownNoun = noun;
         T value = parser.apply(this);
-        List<NodeTuple> unknown =
-                entries().stream().filter(entry -> !asked.contains(key(entry))).toList();
-        for (NodeTuple entry : unknown) {
-            String key = key(entry);
-            String near = Suggestion.of(key, asked);
-            String hint = near.isEmpty() && !missing.isEmpty() ? "; expected one of " + missing : near;
-            at("", entry.getKeyNode()).reject("unknown " + unknownNoun + " '" + key + "'" + hint);
-        }
+        List<NodeTuple> unknown = entries().stream().filter(this::isUnknown).toList();
+        unknown.forEach(this::refuseKey);
         if (unknown.isEmpty() && !missing.isEmpty()) {
-            reject("expected one " + unknownNoun + ": " + missing);
+            refuse("expected one " + unknownNoun + ": " + missing);
         }
         return value;
     }
 
     @Override
     public <T> List<T> list(Function<Cursor, T> parser) {
-        if (node.isPresent() && !(node.get() instanceof SequenceNode)) {
-            reject("expected a list, not a " + form(node.get()));
-        }
-        List<T> elements = new ArrayList<>();
-        if (node.isPresent() && node.get() instanceof SequenceNode sequence) {
-            sequence.getValue().forEach(element -> elements.add(parser.apply(at(name, element))));
-        }
-        return elements;
+        return elements(SequenceNode::getValue, parser);
+    }
+
+    @Override
+    public <T> List<T> values(Function<Cursor, T> parser) {
+        return elements(YamlTree::values, parser);
     }
 
     @Override
     public <T> List<T> entries(BiFunction<Cursor, Cursor, T> parser) {
-        if (node.isPresent() && !(node.get() instanceof MappingNode)) {
-            reject("expected names with values, not a " + form(node.get()));
+        if (node.isPresent() && !(node.get() instanceof MappingNode) && !isNull()) {
+            refuse("expected names with values, not a " + form(node.get()));
         }
         List<T> values = new ArrayList<>();
         for (NodeTuple entry : entries()) {
-            values.add(parser.apply(at(name, entry.getKeyNode()), at(key(entry), entry.getValueNode())));
+            values.add(parser.apply(at(name, entry.getKeyNode()), at(findings.key(entry), entry.getValueNode())));
         }
         return values;
     }
@@ -130,13 +133,14 @@ final class Reading extends Cursor {
         if (given.isEmpty()) {
             unknownNoun = noun;
             missing = String.join(", ", alternatives.keySet());
+            markRefused();
             Map.Entry<String, Alternative<T>> first =
                     alternatives.entrySet().iterator().next();
             return first.getValue().parser().apply(nothing(first.getKey()));
         }
         if (given.size() > 1) {
             find(given.get(1))
-                    .reject("expected one " + noun + ", not both '" + given.get(0) + "' and '" + given.get(1) + "'");
+                    .refuse("expected one " + noun + ", not both '" + given.get(0) + "' and '" + given.get(1) + "'");
         }
         return alternatives.get(given.get(0)).parser().apply(find(given.get(0)));
     }
@@ -147,38 +151,55 @@ final class Reading extends Cursor {
         Function<Cursor, T> parser = node.isEmpty()
                 ? null
                 : node.get() instanceof ScalarNode ? scalar : node.get() instanceof SequenceNode ? list : mapping;
+        if (isNull() && mapping != null) {
+            return mapping.apply(this);
+        }
         if (parser != null) {
             return parser.apply(this);
         }
-        node.ifPresent(each -> reject("expected " + expected + ", not a " + form(each)));
+        node.ifPresent(each -> refuse("expected " + expected + ", not a " + form(each)));
         Function<Cursor, T> any = scalar != null ? scalar : mapping != null ? mapping : list;
         return any.apply(nothing(name));
     }
 
     @Override
     public void reject(String problem) {
-        String subject = name.isEmpty() ? "" : name + ": ";
-        Optional<Mark> mark = node.flatMap(Node::getStartMark);
-        boolean elsewhere = mark.isPresent() && !mark.get().getName().equals(file);
-        if (elsewhere) {
-            problems.add(new Problem(mark.get().getName(), 0, 0, subject + problem));
-        } else {
-            int column = mark.map(each -> each.getColumn() + 1).orElse(0);
-            problems.add(new Problem(file, line(), column, subject + problem));
+        boolean inRecord = parent != null && parent.parent != null && !parent.asked.isEmpty();
+        if (!refused && !(inRecord && parent.refused) && !findings.isIncomplete()) {
+            report(problem);
         }
     }
 
     @Override
     public void rejectAt(int offset, String problem) {
-        int index = problems.size();
-        reject(problem);
-        Problem whole = problems.get(index);
-        Optional<Mark> end = node.flatMap(Node::getEndMark);
-        boolean oneLine = end.isPresent() && end.get().getLine() + 1 == whole.line();
-        if (oneLine && node.get() instanceof ScalarNode scalar) {
-            int column = end.get().getColumn() + 1 - scalar.getValue().length() - (scalar.isPlain() ? 0 : 1) + offset;
-            problems.set(index, new Problem(whole.file(), whole.line(), column, whole.message()));
+        if (node.isPresent()) {
+            findings.addAt(node.get(), offset, withSubject(problem));
         }
+        markRefused();
+    }
+
+    @Override
+    public void refuse(String problem) {
+        report(problem);
+        markRefused();
+    }
+
+    @Override
+    public void refuseReference(String problem) {
+        if (!refused && !findings.isIncomplete()) {
+            report(problem);
+        }
+        markRefused();
+    }
+
+    @Override
+    public boolean refused() {
+        return refused;
+    }
+
+    @Override
+    public void markIncomplete() {
+        findings.markIncomplete();
     }
 
     @Override
@@ -186,10 +207,61 @@ final class Reading extends Cursor {
         return node.flatMap(Node::getStartMark).map(mark -> mark.getLine() + 1).orElse(0);
     }
 
+    /** Nothing is reported where the file has nothing: the absence itself was reported, or is allowed. */
+    private void report(String problem) {
+        node.ifPresent(each -> findings.add(each, withSubject(problem)));
+    }
+
+    private String withSubject(String problem) {
+        return name.isEmpty() ? problem : name + ": " + problem;
+    }
+
+    private void markRefused() {
+        for (Reading each = this; each != null && each.present(); each = each.parent) {
+            each.refused = true;
+        }
+    }
+
+    private boolean isUnknown(NodeTuple entry) {
+        String key = findings.key(entry);
+        return !asked.contains(key) && !(parent == null && key.startsWith(EXTENSION));
+    }
+
+    private void refuseKey(NodeTuple entry) {
+        String key = findings.key(entry);
+        Optional<String> near = Suggestion.nearest(key, asked);
+        String hint = Suggestion.of(key, near.stream().toList());
+        if (key.matches("[^:= ]+[:=].+")) {
+            hint = "; write 'name: value', with a space after the colon";
+        } else if (hint.isEmpty() && !missing.isEmpty()) {
+            hint = "; expected one of " + missing;
+        }
+        findings.addUnknownKey(
+                entry.getKeyNode(),
+                "unknown " + unknownNoun + " " + UserText.quoted(key) + hint,
+                near.filter(field -> !find(field).present()));
+        markRefused();
+    }
+
+    private <T> List<T> elements(Function<SequenceNode, List<Node>> nodes, Function<Cursor, T> parser) {
+        if (node.isPresent() && !(node.get() instanceof SequenceNode) && !isNull()) {
+            refuse("expected a list, not a " + form(node.get()));
+        }
+        List<T> elements = new ArrayList<>();
+        if (node.isPresent() && node.get() instanceof SequenceNode sequence) {
+            nodes.apply(sequence).forEach(element -> elements.add(parser.apply(at(name, element))));
+        }
+        return elements;
+    }
+
+    private boolean isNull() {
+        return node.isPresent() && YamlTree.isNull(node.get());
+    }
+
     private Reading find(String field) {
         asked.add(field);
         for (NodeTuple entry : entries()) {
-            if (key(entry).equals(field)) {
+            if (findings.key(entry).equals(field)) {
                 return at(field, entry.getValueNode());
             }
         }
@@ -197,20 +269,15 @@ final class Reading extends Cursor {
     }
 
     private Reading at(String child, Node childNode) {
-        return new Reading(file, child, Optional.of(childNode), problems);
+        return new Reading(findings, this, child, Optional.of(childNode));
     }
 
-    /** Where the file has nothing. One problem about it is enough, so that others are not noted. */
     private Reading nothing(String child) {
-        return new Reading(file, child, Optional.empty(), new ArrayList<>());
+        return new Reading(findings, this, child, Optional.empty());
     }
 
     private List<NodeTuple> entries() {
         return node.isPresent() && node.get() instanceof MappingNode mapping ? mapping.getValue() : List.of();
-    }
-
-    static String key(NodeTuple entry) {
-        return entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "?";
     }
 
     private static String form(Node node) {

@@ -25,9 +25,16 @@ public record Shape<T>(
         this(expected, read, fallback, schema, List.of());
     }
 
-    private static final String DECIMAL = "[0-9]+(\\.[0-9]+)?";
-    private static final String SPAN = DECIMAL + " ?(ns|us|ms|s|m|h|d)";
-    private static final String DURATION_PATTERN = "(" + SPAN + ")+";
+    /** The highest rate, per second. */
+    public static final long RATE_MAX = 1_000_000;
+
+    /** The highest factor. */
+    public static final long FACTOR_MAX = 1_000_000;
+
+    // The schema checks that a quantity has a number and a unit. The parsers check the rest.
+    private static final String NUMBER_PATTERN = "[-+\u2212]?[0-9.][0-9.,_' eE+-]*";
+    private static final String WITH_UNIT = "^" + NUMBER_PATTERN + "[^0-9.,_' eE+-].*$";
+    private static final String DURATION_PATTERN = WITH_UNIT + "|^-?[Pp].+$|^0$";
 
     /** Any text that is not empty. */
     public static final Shape<String> TEXT = new Shape<>(
@@ -35,7 +42,7 @@ public record Shape<T>(
 
     /** A name for results and the command line. */
     public static final Shape<String> NAME = new Shape<>(
-            "a name of letters, digits, '-', '_' and '.'",
+            "a name of ASCII letters, digits, '-', '_' and '.'",
             text -> Optional.of(text).filter(each -> each.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}")),
             "name",
             schema("string", "^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$"));
@@ -48,51 +55,47 @@ public record Shape<T>(
 
     /** Nanoseconds of either sign. */
     public static final Shape<Long> OFFSET = new Shape<>(
-            "a duration such as '20ms' or '-10ms'",
-            text -> box(Quantity.duration(text)),
-            0L,
-            schema("string", "^-?" + DURATION_PATTERN + "$"));
+            "a duration such as '20ms' or '-10ms'", text -> box(Quantity.duration(text)), 0L, durationSchema());
 
     /** Per second, above 0. */
     public static final Shape<Double> RATE = new Shape<>(
             "a rate such as '300/s' or '2/min'",
-            text -> box(Quantity.rate(text)).filter(rate -> rate > 0 && rate <= 1e9),
+            text -> box(Quantity.rate(text)).filter(rate -> rate > 0 && rate <= RATE_MAX),
             1.0,
-            schema("string", "^" + DECIMAL + " ?/ ?(ms|s|m|min|h|d)$"));
+            schema("string", WITH_UNIT));
 
     /** 0 to 1. */
-    public static final Shape<Double> SHARE = new Shape<>(
-            "a share such as '2%' or '0.02'", text -> box(Quantity.share(text)), 0.0, numberOr("^" + DECIMAL + " ?%$"));
+    public static final Shape<Double> SHARE =
+            new Shape<>("a share such as '2%' or '0.02'", text -> box(Quantity.share(text)), 0.0, numberOr(WITH_UNIT));
 
     /** A multiplier above 0. */
     public static final Shape<Double> FACTOR = new Shape<>(
             "a factor such as 'x3'",
-            text -> box(Quantity.factor(text)).filter(factor -> factor > 0 && factor <= 1e6),
+            text -> box(Quantity.factor(text)).filter(factor -> factor > 0 && factor <= FACTOR_MAX),
             1.0,
-            schema("string", "^x ?" + DECIMAL + "$"));
+            schema("string", "^[xX\u00d7].+$|" + WITH_UNIT));
 
     /** Parts per million, of either sign. */
     public static final Shape<Double> PPM = new Shape<>(
-            "a drift such as '50ppm' or '200us/s'",
-            text -> box(Quantity.ppm(text)),
-            0.0,
-            schema("string", "^-?" + DECIMAL + " ?(ppm|(ns|us|ms) ?/ ?s)$"));
+            "a drift such as '50ppm' or '200us/s'", text -> box(Quantity.ppm(text)), 0.0, schema("string", WITH_UNIT));
 
     /** Yes or no. */
     public static final Shape<Boolean> SWITCH = new Shape<>(
             "true or false",
-            text -> text.equals("true") || text.equals("false") ? Optional.of(text.equals("true")) : Optional.empty(),
+            Keywords::bool,
             false,
-            schema("boolean", null));
+            anyOf(
+                    schema("boolean", null),
+                    schema("string", "^([YyNn]|[Yy]es|YES|[Nn]o|NO|[Oo]n|ON|[Oo]ff|OFF|True|TRUE|False|FALSE)$")));
 
     /** A whole number within limits; the fallback is the lower one. */
     public static Shape<Long> integer(long minimum, long maximum) {
         JsonObject schema = schema("integer", null).with("minimum", minimum).with("maximum", maximum);
         return new Shape<>(
                 "a whole number from " + minimum + " to " + maximum,
-                text -> whole(text).filter(value -> value >= minimum && value <= maximum),
+                text -> box(Quantity.whole(text)).filter(value -> value >= minimum && value <= maximum),
                 minimum,
-                schema);
+                anyOf(schema, schema("string", "^" + NUMBER_PATTERN + "[kKMG]?$")));
     }
 
     /** A number without a unit within limits; the fallback is the lower one. */
@@ -102,7 +105,7 @@ public record Shape<T>(
                 "a number from " + plain(minimum) + " to " + plain(maximum),
                 text -> box(Quantity.number(text)).filter(value -> value >= minimum && value <= maximum),
                 minimum,
-                schema);
+                anyOf(schema, schema("string", "^" + NUMBER_PATTERN + "[kKMG]?$")));
     }
 
     /** One of some words of the language; the fallback is the first. */
@@ -118,7 +121,7 @@ public record Shape<T>(
     private static Shape<String> oneOf(Collection<String> words, JsonObject schema) {
         return new Shape<>(
                 "one of " + String.join(", ", words),
-                text -> Optional.of(text).filter(words::contains),
+                text -> Keywords.match(text, words),
                 words.isEmpty() ? "" : words.iterator().next(),
                 schema,
                 List.copyOf(words));
@@ -131,13 +134,56 @@ public record Shape<T>(
 
     /** A text that only its own reader understands; an editor can't check it. */
     public static <T> Shape<T> of(String expected, Function<String, Optional<T>> read, T fallback) {
-        return new Shape<>(expected, read, fallback, new JsonObject().with("type", JsonArray.of("string", "number")));
+        return new Shape<>(expected, read, fallback, anySchema());
     }
 
-    /** The problem with a text that this can't read. */
-    String problem(String text) {
-        String found = text.length() <= 60 ? text : text.substring(0, 57) + "...";
-        return "expected " + expected + ", not '" + found + "'" + Suggestion.of(text, words);
+    /** The same shape with a keyword, such as {@code never}, that stands for a value. */
+    public Shape<T> orKeyword(String keyword, T value) {
+        List<String> keywords = List.of(keyword);
+        return new Shape<>(
+                expected + " or '" + keyword + "'",
+                text -> Keywords.match(text, keywords).isPresent() ? Optional.of(value) : read.apply(text),
+                fallback,
+                anySchema(),
+                keywords);
+    }
+
+    /**
+     * Parses a text, such as the value of a command-line option.
+     *
+     * @throws IllegalArgumentException with a printable message that names the expected form, the text and any known cause
+     */
+    public T parse(String text) {
+        Optional<T> value = read.apply(text);
+        if (value.isEmpty()) {
+            String cause = Diagnosis.of(expected, text);
+            throw new IllegalArgumentException("expected " + expected + ", not " + UserText.quoted(text)
+                    + (cause.isEmpty() ? Suggestion.of(text, words) : cause));
+        }
+        return value.get();
+    }
+
+    /** True if the words are names that the scenario defines, and not keywords of the language. */
+    boolean isReference() {
+        return expected.startsWith("one of ") && !schema.containsKey("enum");
+    }
+
+    /**
+     * The value with which reading continues after a text was refused: the suggested word, or a refused name itself, so that
+     * references to it still resolve.
+     */
+    @SuppressWarnings("unchecked") // The fallback shows that T is String.
+    T substitute(String text) {
+        if (!(fallback instanceof String usual)) {
+            return fallback;
+        }
+        return expected.equals(NAME.expected) && !text.isBlank()
+                ? (T) text
+                : (T) Suggestion.nearest(text, words).orElse(usual);
+    }
+
+    private static JsonObject anySchema() {
+        return new JsonObject().with("type", JsonArray.of("string", "number"));
     }
 
     private static Shape<Long> durations(String expected, long minimum) {
@@ -145,19 +191,7 @@ public record Shape<T>(
                 expected,
                 text -> box(Quantity.duration(text)).filter(nanos -> nanos >= minimum),
                 minimum,
-                schema("string", "^" + DURATION_PATTERN + "$"));
-    }
-
-    private static Optional<Long> whole(String text) {
-        return text.matches("-?[0-9][0-9_]{0,22}") ? parseLong(text.replace("_", "")) : Optional.empty();
-    }
-
-    private static Optional<Long> parseLong(String digits) {
-        try {
-            return Optional.of(Long.parseLong(digits));
-        } catch (NumberFormatException e) {
-            return Optional.empty(); // Beyond a long: out of every range.
-        }
+                durationSchema());
     }
 
     private static String plain(double value) {
@@ -181,6 +215,14 @@ public record Shape<T>(
 
     private static JsonObject numberOr(String pattern) {
         JsonObject share = schema("number", null).with("minimum", 0).with("maximum", 1);
-        return new JsonObject().with("anyOf", JsonArray.of(schema("string", pattern), share));
+        return anyOf(schema("string", pattern), share);
+    }
+
+    private static JsonObject durationSchema() {
+        return anyOf(schema("string", DURATION_PATTERN), new JsonObject().with("const", 0));
+    }
+
+    private static JsonObject anyOf(JsonObject usual, JsonObject other) {
+        return new JsonObject().with("anyOf", JsonArray.of(usual, other));
     }
 }

@@ -18,16 +18,18 @@ public final class Suggestion {
                 .orElse("");
     }
 
-    /** The known word closest to the one given, if one is close: about a third of it may differ. */
+    /** The known word closest to the given one, ignoring letter case. About a third of the word may differ. */
     public static Optional<String> nearest(String given, Collection<String> known) {
         if (given.isEmpty() || given.length() > LENGTH_MAX) {
             return Optional.empty();
         }
+        String folded = Keywords.fold(given);
         int allowed = Math.max(1, given.length() / 3);
         return known.stream()
-                .min(Comparator.<String>comparingInt(word -> distance(given, word))
-                        .thenComparingInt(word -> Math.abs(word.length() - given.length())))
-                .filter(word -> distance(given, word) <= allowed);
+                .filter(word -> Math.abs(word.length() - folded.length()) <= allowed)
+                .filter(word -> distance(folded, Keywords.fold(word)) <= allowed)
+                .min(Comparator.<String>comparingInt(word -> distance(folded, Keywords.fold(word)))
+                        .thenComparingInt(word -> Math.abs(word.length() - given.length())));
     }
 
     /** Levenshtein's edit distance, in which two neighbours that changed places cost as much as one letter. */

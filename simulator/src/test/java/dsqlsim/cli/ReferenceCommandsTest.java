@@ -133,8 +133,8 @@ class ReferenceCommandsTest {
     void theListIsInGroupsAndEachOutageInTheWordsOfItsDesign() {
         assertThat(run("list")).isZero();
         assertThat(out.toString())
-                .startsWith("Losing a region\n  region-loss  ")
-                .contains("\n\nWhich design?\n");
+                .startsWith("Region failures\n  region-loss  ")
+                .contains("\n\nArchitecture comparisons\n");
         assertThat(run("faults", "region-outage")).isZero();
         assertThat(out.toString()).contains("dsql-single-region  out until the region is back\n");
     }

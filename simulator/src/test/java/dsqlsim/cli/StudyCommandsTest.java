@@ -162,7 +162,7 @@ class StudyCommandsTest {
         assertThat(run("run", tiny, "--set", "precision={rtoo: 5%, least: 9, most: 3}"))
                 .isEqualTo(2);
         assertThat(err.toString())
-                .contains("only one of the two can", "did you mean 'rto'?", "at most as many replications at least");
+                .contains("either 'repeat' or 'precision'", "did you mean 'rto'?", "must not exceed 'most'");
     }
 
     @Test

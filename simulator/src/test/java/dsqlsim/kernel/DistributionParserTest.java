@@ -74,7 +74,7 @@ class DistributionParserTest {
                     mix(50% 1ms, 40% 2ms)        | 4  | expected shares that add up to 100%, not '50% 1ms, 40% 2ms)'
                     mix(50 1ms)                  | 7  | expected '%', not '1ms)'
                     20ms 30ms                    | 5  | expected the end, '+' or '..', not '30ms'
-                    20sec                        | 0  | expected a duration such as '20ms' (units: ns, us, ms, s, m, h, d), not '20sec'
+                    20sek                        | 0  | expected a duration such as '20ms' (units: ns, us, ms, s, m, h, d), not '20sek'
                     exponential(1ms) + exponential(1ms) | 19 | expected a constant on one side of '+', not 'exponential(1ms)'
                     99999999d                    | 0  | expected a duration of at most 13343d, not '99999999d'
                     ''                           | 0  | expected a duration such as '20ms' or a distribution such as 'exponential(50ms)', not the end

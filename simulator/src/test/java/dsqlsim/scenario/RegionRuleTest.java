@@ -26,11 +26,11 @@ class RegionRuleTest {
                 Experiment.run(scenario, Architectures.find("dsql-multi-region").orElseThrow(), 1, Options.STANDARD);
         assertThat(result.warnings())
                 .containsExactly(
-                        "assumed: a DSQL cluster may be made of eu-north-1, eu-central-1, eu-south-2; no published set of"
-                                + " regions has them all ('dsqlsim regions' lists the sets)",
-                        "assumed from the distance (network.detour x1.5), since nobody has published them: the round trips"
-                                + " eu-north-1 - eu-south-2 41.3ms, eu-central-1 - eu-south-2 23.9ms; state your own, one"
-                                + " way, under 'network'");
+                        "assumed: a DSQL cluster can span eu-north-1, eu-central-1, eu-south-2; AWS has not published"
+                                + " this combination ('dsqlsim regions' lists the published sets)",
+                        "round-trip times assumed from the distance (network.detour x1.5), because no measurement is"
+                                + " published: eu-north-1 - eu-south-2 41.3ms, eu-central-1 - eu-south-2 23.9ms; set your"
+                                + " own one-way delays under 'network'");
         assertThat(result.assumptions()).extracting("id").contains("network.detour", "network.detour-base");
     }
 

@@ -58,7 +58,7 @@ class RiskParserTest {
         assertThat(problems(SHORT + "risk: [{zone-outage: us-east-1x, per-year: 1}]\n"))
                 .singleElement()
                 .asString()
-                .contains("unknown place 'us-east-1x'");
+                .contains("unknown region or zone 'us-east-1x'");
         assertThat(problems(SHORT + "risk: [{crash: {role: storage}, per-year: 1}]\n"))
                 .singleElement()
                 .asString()
@@ -66,7 +66,7 @@ class RiskParserTest {
         assertThat(problems(SHORT + "risk: [{zone-outage: any, for: 'pareto(0.9, 1m)'}]\n"))
                 .singleElement()
                 .asString()
-                .contains("that has a mean");
+                .contains("with a finite mean");
         assertThat(problems(SHORT + "risk: [{zone-outage: any, at: 3s}]\n"))
                 .singleElement()
                 .asString()

@@ -28,7 +28,7 @@ class ScenarioProblemsTest {
                         "case.yaml:3:54: witness: the witness 'us-east-2' is also a full region",
                         "case.yaml:5:58: unknown field 'time-out'; did you mean 'timeout'?",
                         "case.yaml:7:14: unknown fault kind 'partion'; did you mean 'partition'?",
-                        "case.yaml:8:27: zone-outage: unknown place 'us-east-1z'; did you mean 'us-east-1a'? (known:"
+                        "case.yaml:8:27: zone-outage: unknown region or zone 'us-east-1z'; did you mean 'us-east-1a'? (known:"
                                 + " us-east-1, us-east-2, us-east-1a, us-east-1b, us-east-1c, us-east-2a, us-east-2b,"
                                 + " us-east-2c)");
     }
@@ -104,13 +104,13 @@ class ScenarioProblemsTest {
 
     @Test
     void expectationsAreCheckedAgainstTheCatalogue() {
-        assertThat(withExpectation("rpo == 0"))
-                .contains("expected a duration such as '15s' as the value of rpo, not '0'");
+        assertThat(withExpectation("rpo == 5"))
+                .contains("expected a duration such as '15s' as the value of rpo, not '5'");
         assertThat(withExpectation("rppo == 0s")).contains("unknown metric 'rppo'; did you mean 'rpo'?");
         assertThat(withExpectation("rto(us-west-1, write) < 5s"))
                 .contains("unknown region 'us-west-1'; did you mean 'us-east-1'?");
         assertThat(withExpectation("availability >= 99% during outage")).contains("unknown phase 'outage'");
-        assertThat(withExpectation("violations == 0 during before")).contains("can't be restricted to a phase");
+        assertThat(withExpectation("violations == 0 during before")).contains("cannot be restricted to a phase");
         assertThat(withExpectation("availability is good")).contains("expected 'metric(arguments) comparator value");
         assertThat(withExpectation("safety(linearizable-reads) == violatd")).contains("did you mean 'violated'?");
         assertThat(withExpectation("safety(linearizable-reads) == violated")).isEmpty();
@@ -176,12 +176,9 @@ class ScenarioProblemsTest {
     @Test
     void expectationsInAWrongFormAreToldTheRightOne() {
         assertThat(withExpectation("p99 < 3ms")).contains("unknown metric 'p99'; did you mean 'latency.commit.p99'?");
-        assertThat(withExpectation("rpo = 0"))
-                .contains("expected ==, not = in 'rpo = 0'")
-                .contains("expected a duration such as '15s' as the value of rpo, not '0'");
-        assertThat(problems(SHORT + "expect: [rto(us-east-1, write) < 5s]\n"))
-                .hasSize(2)
-                .allMatch(each -> each.endsWith("needs quotes: 'rto(us-east-1, write) < 15s'"));
+        assertThat(withExpectation("rpo = 0")).isEmpty();
+        assertThat(problems(SHORT + "expect: [rto(us-east-1, write) < 5s]\n")).isEmpty();
+        assertThat(withExpectation("rto(us-east-1 < 5s")).endsWith("a parenthesis is missing");
     }
 
     @Test

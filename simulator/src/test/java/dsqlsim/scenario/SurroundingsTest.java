@@ -36,7 +36,7 @@ class SurroundingsTest {
                         "case.yaml:6:10: at: the operation begins after the end of the run",
                         "case.yaml:7:22: delete: expected one of us-east-1, us-east-2, not 'us-east-9'; did you mean"
                                 + " 'us-east-1'?",
-                        "case.yaml:8:10: at: expected the operations in the order of time",
+                        "case.yaml:8:10: at: expected the operations in chronological order",
                         "case.yaml:9:46: with: expected another region",
                         "case.yaml:10:14: unknown operation 'deletee'; did you mean 'delete'?",
                         "case.yaml:13:5: operations: 'create us-east-2' comes after 'update us-east-2' of line 12");
@@ -52,13 +52,12 @@ class SurroundingsTest {
             """))
                 .containsExactly(
                         "case.yaml:6:23: region: expected one of us-east-1, us-east-2, not 'mars'",
-                        "case.yaml:6:36: every: expected at least 1m: a schedule is no finer",
+                        "case.yaml:6:36: every: expected at least 1m, the shortest interval of a schedule",
                         "case.yaml:6:48: probe: expected one of connect, read, control-plane, not 'contrl-plane'; did"
                                 + " you mean 'control-plane'?",
-                        "case.yaml:7:12: name: there are two monitors 'a'",
+                        "case.yaml:7:12: name: two monitors have the name 'a'",
                         "case.yaml:7:31: period: expected a duration above 0 such as '20ms' or '5m', not '0s'",
-                        "case.yaml:7:46: breaching: expected how many periods of how many, such as '2 of 3', not"
-                                + " '3 of 2'",
+                        "case.yaml:7:46: breaching: expected M of N periods, such as '2 of 3', not" + " '3 of 2'",
                         "case.yaml:7:63: missing: expected one of missing, ignore, breaching, not-breaching, not"
                                 + " 'breching'; did you mean 'breaching'?",
                         "case.yaml:8:25: reaction: expected '(' after 'soon', not the end",

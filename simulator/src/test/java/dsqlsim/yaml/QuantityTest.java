@@ -21,7 +21,7 @@ class QuantityTest {
     @Test
     void whatHasNoUnitOrIsTooLongIsNoDuration() {
         for (String text :
-                List.of("5", "", "s", "5 sec", "1e3s", "1..2s", "999999999999999999d", ".5s", "5s ", "1m 5s")) {
+                List.of("5", "", "s", "5 sek", "1e3", "1..2s", "999999999999999999d", "1,5s", "5s 5s", "1m 5")) {
             assertThat(Quantity.duration(text)).as(text).isEmpty();
         }
     }

@@ -1,0 +1,119 @@
+package dsqlsim.ledger;
+
+import dsqlsim.kernel.Durations;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The valid ranges of settings that the model cannot honour for every value of their kind. A value outside its range is refused,
+ * where it would otherwise be clamped, rounded or exhaust memory.
+ */
+public final class SettingBounds {
+    /** The shortest period of a heartbeat, poll or retry timer. */
+    public static final long PERIOD_MIN_NANOS = 100_000;
+
+    private static final Map<String, Bound> BOUNDS = new LinkedHashMap<>();
+
+    private record Bound(String expected, boolean periodic, Predicate<Object> holds) {}
+
+    static {
+        whole(0, 15, "aurora.readers");
+        whole(0, 1_000, "route53.checkers");
+        whole(1, 9, "journal.replicas", "journal.quorum");
+        whole(1, 9, "active-active-lww.write-quorum", "active-active-lww.read-quorum");
+        whole(1, 999, "monitoring.breaching", "monitoring.periods");
+        whole(1, 1_000, "query-processor.hosts", "adjudicator.promise-relay", "monitoring.tries");
+        whole(1, 1_000_000, "query-processor.capacity", "adjudicator.capacity", "storage.capacity", "engine.capacity");
+        whole(1, 1_000_000, "self-managed.backups-kept", "routing.failures");
+        whole(1, 1_000_000, "route53.failure-threshold", "lifecycle.waiter-tries");
+        add(new Bound("a number from 0 to 5", false, value -> (Double) value <= 5), "network.region-spread");
+        add(
+                new Bound("a size above 0", false, value -> (Double) value > 0),
+                "aurora-global.bandwidth",
+                "active-active-lww.bandwidth",
+                "self-managed.restore-bandwidth");
+        add(atLeast(60_000_000_000L, false), "monitoring.every");
+        add(atLeast(1_000_000_000L, false), "cost.month");
+        add(
+                atLeast(PERIOD_MIN_NANOS, true),
+                "clock.sync-interval",
+                "query-processor.read-timeout",
+                "query-processor.commit-timeout",
+                "adjudicator.lease-renewal",
+                "adjudicator.keepalive-interval",
+                "adjudicator.election-timeout",
+                "membership.heartbeat",
+                "membership.detect",
+                "engine.keepalive",
+                "self-managed.resend-after",
+                "self-managed.backup-every",
+                "self-managed.log-every",
+                "self-managed.check-every",
+                "active-active-lww.read-timeout",
+                "active-active-lww.resend-after",
+                "active-active-lww.heartbeat",
+                "aurora.storage-resend",
+                "aurora.heartbeat",
+                "aurora-global.resend",
+                "routing.retry-home-after",
+                "route53.interval",
+                "lifecycle.waiter-every",
+                "monitoring.period",
+                "monitoring.evaluation-every");
+        Bound period = atLeast(PERIOD_MIN_NANOS, true);
+        add(
+                new Bound("0 or " + period.expected, true, value -> nanos(value) == 0 || period.holds.test(value)),
+                "adjudicator.promise-interval",
+                "adjudicator.poll-interval",
+                "aurora-global.apply-interval");
+    }
+
+    private SettingBounds() {}
+
+    /** The valid range of each bounded setting, in words. */
+    public static Map<String, String> all() {
+        Map<String, String> all = new LinkedHashMap<>();
+        BOUNDS.forEach((id, bound) -> all.put(id, bound.expected));
+        return all;
+    }
+
+    /** The period of a setting that drives a repeating timer, in nanoseconds; 0 for any other setting. */
+    public static long periodNanos(Settings.Setting setting) {
+        Bound bound = BOUNDS.get(setting.assumption().id());
+        return bound != null && bound.periodic
+                ? nanos(setting.assumption().value(setting.text()).orElseThrow())
+                : 0;
+    }
+
+    /** The valid range of a setting in words, if a value is outside it. */
+    static Optional<String> violated(String id, Object value) {
+        Bound bound = BOUNDS.get(id);
+        return bound == null || bound.holds.test(value) ? Optional.empty() : Optional.of(bound.expected);
+    }
+
+    private static void whole(long least, long most, String... ids) {
+        Predicate<Object> holds = value -> {
+            double number = (Double) value;
+            return Double.isInfinite(number) || (number == Math.rint(number) && number >= least && number <= most);
+        };
+        add(new Bound("a whole number from " + least + " to " + most, false, holds), ids);
+    }
+
+    private static Bound atLeast(long least, boolean periodic) {
+        return new Bound(
+                "a duration of at least " + Durations.format((double) least), periodic, value -> nanos(value) >= least);
+    }
+
+    /** A duration, or the lower end of a range. */
+    private static long nanos(Object value) {
+        return value instanceof long[] range ? range[0] : (Long) value;
+    }
+
+    private static void add(Bound bound, String... ids) {
+        for (String id : ids) {
+            BOUNDS.put(id, bound);
+        }
+    }
+}

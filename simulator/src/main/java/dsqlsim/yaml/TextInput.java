@@ -1,0 +1,135 @@
+package dsqlsim.yaml;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * Reads the text of every input file: scenarios, histories, results and baselines. It accepts UTF-8, UTF-16 and UTF-32, removes a
+ * byte order mark, and enforces a size limit.
+ */
+public final class TextInput {
+    /** The size limit of a history or a result file, in bytes. */
+    public static final int DATA_BYTES_MAX = 256 << 20;
+
+    private static final int CHUNK = 1 << 13;
+
+    private TextInput() {}
+
+    /** Reads a file. The size of a regular file is checked before any of it is read. */
+    public static String read(Path file, int bytesMax) throws UnreadableText {
+        String label = file.toString();
+        if (Files.isDirectory(file)) {
+            throw new UnreadableText(label, "this is a folder, not a file");
+        }
+        try (InputStream stream = Files.newInputStream(file)) {
+            if (Files.isRegularFile(file) && Files.size(file) > bytesMax) {
+                throw tooLarge(label, bytesMax);
+            }
+            return read(label, stream, bytesMax);
+        } catch (NoSuchFileException e) {
+            throw new UnreadableText(label, "there is no such file");
+        } catch (AccessDeniedException e) {
+            throw new UnreadableText(label, "cannot read the file: permission denied");
+        } catch (IOException e) {
+            throw new UnreadableText(label, "cannot read the file: " + e.getMessage());
+        }
+    }
+
+    /** Reads a stream, such as standard input, to its end. The label names it in errors. The stream stays open. */
+    public static String read(String label, InputStream stream, int bytesMax) throws UnreadableText {
+        try {
+            byte[] bytes = stream.readNBytes(bytesMax);
+            if (bytes.length == bytesMax && stream.read() >= 0) {
+                throw tooLarge(label, bytesMax);
+            }
+            return decode(label, bytes);
+        } catch (IOException e) {
+            throw new UnreadableText(label, "cannot read the input: " + e.getMessage());
+        }
+    }
+
+    /** Decodes bytes. The label names them in errors. */
+    public static String decode(String label, byte[] bytes) throws UnreadableText {
+        Charset charset = charset(bytes);
+        int mark = charset.equals(StandardCharsets.UTF_8) && startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer chunk = CharBuffer.allocate(CHUNK);
+        CharsetDecoder decoder = charset.newDecoder();
+        CoderResult result = CoderResult.OVERFLOW;
+        while (result.isOverflow()) { // Validating in chunks avoids a second copy of a large text.
+            result = decoder.decode(in, chunk.clear(), true);
+        }
+        String decoded = new String(bytes, mark, in.position() - mark, charset);
+        String text = decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
+        if (result.isError()) {
+            int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
+            int column = text.length() - text.lastIndexOf('\n');
+            throw new UnreadableText(
+                    new Problem(label, line, column, "expected " + charset.name() + "; save the file as UTF-8"));
+        }
+        return text;
+    }
+
+    /** Without a byte order mark, the zero bytes of a first ASCII character show the encoding. */
+    private static Charset charset(byte[] bytes) {
+        if (startsWith(bytes, 0xFF, 0xFE, 0, 0)) {
+            return Charset.forName("UTF-32LE");
+        }
+        if (startsWith(bytes, 0, 0, 0xFE, 0xFF)) {
+            return Charset.forName("UTF-32BE");
+        }
+        boolean two = bytes.length >= 2;
+        if (startsWith(bytes, 0xFF, 0xFE) || (two && bytes[0] > 0 && bytes[1] == 0)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (startsWith(bytes, 0xFE, 0xFF) || (two && bytes[0] == 0 && bytes[1] > 0)) {
+            return StandardCharsets.UTF_16BE;
+        }
+        return StandardCharsets.UTF_8;
+    }
+
+    private static boolean startsWith(byte[] bytes, int... prefix) {
+        for (int i = 0; i < prefix.length; i++) {
+            if (i >= bytes.length || (bytes[i] & 0xFF) != prefix[i]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static UnreadableText tooLarge(String label, int bytesMax) {
+        String limit = bytesMax % (1 << 20) == 0 ? (bytesMax >> 20) + " MiB" : bytesMax + " bytes";
+        return new UnreadableText(label, "expected a file of at most " + limit);
+    }
+
+    /** An input that is missing, too large or not text. The message is one located line. */
+    public static final class UnreadableText extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final transient Problem problem;
+
+        UnreadableText(Problem problem) {
+            super(problem.toString());
+            this.problem = problem;
+        }
+
+        UnreadableText(String label, String message) {
+            this(new Problem(label, 0, 0, message));
+        }
+
+        /** The error with its file and position. */
+        public Problem problem() {
+            return problem;
+        }
+    }
+}
