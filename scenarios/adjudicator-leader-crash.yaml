@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: adjudicator-leader-crash
-question: The leader of one shard crashes; is it more than a stall of some tens of milliseconds?
+question: The leader of one shard crashes. Is the impact limited to a stall of some tens of milliseconds?
 duration: 60s
 warmup: 10s
 

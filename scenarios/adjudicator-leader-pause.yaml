@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: adjudicator-leader-pause
-question: A leader freezes for five seconds and wakes up believing that it leads; does its successor suffer, or the data?
+question: A leader pauses for five seconds and resumes unaware that it was replaced. Does it disrupt the new leader or corrupt data?
 duration: 60s
 warmup: 10s
 

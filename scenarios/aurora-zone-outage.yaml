@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: aurora-zone-outage
-question: The zone of Aurora's writer loses power. How long until the other zones write again, and is anything lost?
+question: The zone of the Aurora writer loses power. When do writes resume, and is any data lost?
 duration: 2m
 warmup: 10s
 
@@ -27,7 +27,7 @@ workload:
     keys: {space: 100000}
     retry: {attempts: 8, base: 50ms, cap: 4s, jitter: full}
     timeout: 2s
-    routing: {home: us-east-1, reads: reader}      # may be stale; goes on while the writer is replaced
+    routing: {home: us-east-1, reads: reader}      # reads may be stale, but continue during the failover
 
 faults:
   - id: zone-dark
@@ -37,7 +37,7 @@ faults:
 
 settings:
   aurora.readers: 2
-  aurora.driver: dns             # or wrapper: a driver that knows the topology is back in about 6 s
+  aurora.driver: dns             # with `wrapper`, a topology-aware driver reconnects in about 6 s
 
 objectives:
   zone: {rto: 60s, rpo: 0s}

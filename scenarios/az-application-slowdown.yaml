@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: az-application-slowdown
-question: Everything in one zone computes ten times slower; how much of it reaches the users?
+question: All processing in one zone becomes ten times slower. How much does client latency increase?
 duration: 70s
 warmup: 10s
 

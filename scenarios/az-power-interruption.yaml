@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: az-power-interruption
-question: A zone of a single region loses power for 30 seconds; who notices, and is anything lost?
+question: One zone of a single-region cluster loses power for 30 seconds. Which clients are affected, and is any data lost?
 duration: 80s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: cache-promotion
-question: What do users read from a cache whose primary region is lost, before and after somebody promotes the other one?
+question: The primary region of a cache fails. How stale are reads before and after an operator promotes the other region?
 duration: 210s
 warmup: 20s
 
@@ -29,7 +29,7 @@ workload:
 cache: {primary: us-east-1, secondaries: [us-east-2]}
 
 settings:
-  cache.ttl: 10m                     # nothing expires: what was missed stays wrong
+  cache.ttl: 10m                     # no entry expires during the run, so missed updates stay stale
 
 faults:
   - id: virginia-dark
@@ -37,14 +37,14 @@ faults:
     region-outage: us-east-1
 
 operations:
-  - {at: 90s, promote-cache: us-east-2}          # nobody else does it
+  - {at: 90s, promote-cache: us-east-2}          # promotion is manual
 
 expect:
   - cache-hit-ratio(us-east-2) > 60%
   - events(cache-promoted) == 1
-  - time-to(cache-promoted) > 80s                # the operator acts after 30 s, and it takes a minute
-  - cache-lost-updates > 0                       # had not arrived in Ohio: less than a second of them
-  - cache-stale-reads > 1000                     # of the cache: the database has none
+  - time-to(cache-promoted) > 80s                # the operator acts after 30 s, and promotion takes a minute
+  - cache-lost-updates > 0                       # less than a second of updates had not replicated to Ohio
+  - cache-stale-reads > 1000                     # only cache reads are stale, not database reads
   - safety(linearizable-reads) == ok
   - rpo == 0s
   - violations == 0

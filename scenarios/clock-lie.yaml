@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: clock-lie
-question: The clocks of Ohio's query processors are 50 ms late and swear they are not; what breaks?
+question: The clocks of Ohio's query processors are 50 ms behind, outside their error bound. Which guarantees break?
 duration: 60s
 warmup: 10s
 
@@ -19,7 +19,7 @@ workload:
     transactions: &mix
       - {name: order, weight: 8, reads: 2, writes: 2, statements: 3}
       - {name: lookup, weight: 2, reads: 4}
-    keys: &rows {space: 2000}      # few enough that what one region writes the other soon reads
+    keys: &rows {space: 2000}      # a small key space, so that each region soon reads the other's writes
     retry: &patience {attempts: 8, base: 50ms, cap: 4s, jitter: full}
     timeout: 2s
     connections: {pool: 200}
@@ -38,7 +38,7 @@ faults:
     for: 20s
     clock: {role: query-processor, region: us-east-2, lie: -50ms}
 
-expect:                      # linearizability may go; durability and isolation may not
+expect:                      # linearizability may be violated; durability and isolation must hold
   - rpo == 0s
   - safety(durability) == ok
   - safety(snapshot-isolation) == ok

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: clock-sync-loss
-question: Clocks in one zone lose their synchronisation for 40 seconds; what do the widening bounds cost?
+question: Clocks in one zone lose synchronization for 40 seconds. How much latency do the growing error bounds add?
 duration: 80s
 warmup: 10s
 

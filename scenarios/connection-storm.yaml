@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: connection-storm
-question: 3,000 busy terminals lose their connections at once; how long do the limits on new ones keep users waiting?
+question: 3,000 busy terminals lose their connections at once. How much downtime does the connection rate limit cause?
 duration: 70s
 warmup: 25s
 
@@ -15,7 +15,7 @@ workload:
   - name: terminals
     region: us-east-1
     clients: {count: 3000, think: exponential(500ms)}
-    transactions: {reads: 2, writes: 1, work: 2s + exponential(500ms)}   # a customer who pays
+    transactions: {reads: 2, writes: 1, work: 2s + exponential(500ms)}   # the work time is a customer paying
     keys: {space: 100000}
     deadline: 20s
     retry: {attempts: 10, base: 100ms, cap: 5s, jitter: full}
@@ -29,6 +29,6 @@ faults:
 
 expect:
   - rpo == 0s
-  - rto(us-east-1, write) > 3s        # 1,000 at once, then 100 a second
+  - rto(us-east-1, write) > 3s        # a burst of 1,000 connections, then 100 per second
   - rto(us-east-1, write) < 20s
   - violations == 0

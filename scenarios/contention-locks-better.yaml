@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: contention-locks-better
-question: Many clients update few rows, in transactions that take a while. Is it better to wait for a lock, or to try and be refused?
+question: Many clients update a few rows in long transactions. Does locking or optimistic concurrency control perform better?
 duration: 40s
 warmup: 10s
 

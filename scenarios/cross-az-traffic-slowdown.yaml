@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: cross-az-traffic-slowdown
-question: Traffic between one zone and the others gets 20 ms slower and loses packets; what does a commit cost then?
+question: Traffic between one zone and the others is delayed by 20 ms and loses packets. What happens to commit latency?
 duration: 70s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: cross-region-connectivity
-question: Virginia loses its links to both other regions for 30 seconds; which side serves on?
+question: Virginia is partitioned from both other regions for 30 seconds. Which side stays available?
 duration: 150s
 warmup: 10s
 
@@ -43,5 +43,5 @@ expect:
   - lost == 0
   - rto(us-east-2, write) < 15s
   - availability(us-east-2) >= 75%
-  - availability(us-east-1) <= 60%     # its clients have nowhere else to go
+  - availability(us-east-1) <= 60%     # its clients have no failover endpoint
   - violations == 0

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: detection-time
-question: How does the outage of a lost region follow the time after which the region is missed?
+question: How does the RTO of a region outage depend on the failure detection time?
 duration: 45s
 warmup: 5s
 

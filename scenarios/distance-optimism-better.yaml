@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: distance-optimism-better
-question: Users in two regions run transactions of many statements on many rows. What does it cost those far from a single writer?
+question: Clients in two regions run transactions with many statements over many rows. How much latency does a remote single writer add?
 duration: 40s
 warmup: 10s
 

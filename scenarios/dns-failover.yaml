@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: dns-failover
-question: How long are users in Virginia without service when us-east-1 is lost and Route 53 has to move them to Ohio?
+question: Region us-east-1 fails. How much downtime do Virginia's clients see while Route 53 fails them over to Ohio?
 duration: 180s
 warmup: 10s
 
@@ -35,7 +35,7 @@ workload:
     routing: {failover: [us-east-1], by: dns, policy: latency}
 
 settings:
-  route53.interval: 10s              # 30s is the standard, and costs a minute more
+  route53.interval: 10s              # the standard interval of 30s adds a minute
   route53.failure-threshold: 3
   routing.dns-ttl: 60s
 
@@ -46,11 +46,11 @@ faults:
 
 expect:
   - rpo == 0s
-  - time-to(endpoint-unhealthy) > 24s          # 14 of 16 checkers must have seen three probes in a row time out
+  - time-to(endpoint-unhealthy) > 24s          # 14 of 16 health checkers must see three consecutive timeouts
   - time-to(endpoint-unhealthy) < 37s
-  - time-to(rerouted) < 97s                    # and then clients believe their old answer for up to its time to live
+  - time-to(rerouted) < 97s                    # clients then cache the old DNS answer for up to its TTL
   - rto(us-east-1, write) > 30s
   - rto(us-east-1, write) < 110s
-  - rto(us-east-2, write) < 15s                # DSQL itself is back after the eviction: DNS is what users wait for
+  - rto(us-east-2, write) < 15s                # DSQL recovers after the eviction; the remaining downtime is DNS
   - events(rerouted) == 1
   - violations == 0

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: dr-recipe-as-written
-question: Does the monitoring of a published disaster-recovery recipe for DSQL notice that its region is lost, and does anybody act?
+question: Does the monitoring in a published DSQL disaster recovery recipe detect a region outage and trigger a failover?
 duration: 30m
 
 topology:
@@ -21,20 +21,20 @@ workload:
 
 monitoring:
   - name: cluster-health
-    region: us-east-1                  # it dies with the region that it watches
-    probe: control-plane               # GetCluster: of SQL it knows nothing
+    region: us-east-1                  # the monitor fails with the region that it watches
+    probe: control-plane               # GetCluster does not test SQL
     every: 2m
     dimensions: [ClusterIdentifier, Region]
     alarm:
       period: 5m
       breaching: 2 of 2
       missing: breaching
-      dimensions: []                   # and so it never sees what is stored under two: in alarm from the first evaluation on
-                                       # who is notified has nothing to do: nothing reroutes
+      dimensions: []                   # the metric has two dimensions, so the alarm sees no data and fires at its first evaluation
+                                       # the alarm only notifies; nothing reroutes traffic
 
 settings:
   route53.checkers: 0                  # the recipe has no health checks
-  adjudicator.promise-interval: 10ms   # nobody is in a hurry here
+  adjudicator.promise-interval: 10ms   # a longer interval makes the simulation faster
 
 faults:
   - id: virginia-dark
@@ -44,10 +44,10 @@ faults:
 
 expect:
   - events(alarm-without-data) == 1
-  - events(alarm-raised) == 1                        # in the first minute, for no reason, and for good
+  - events(alarm-raised) == 1                        # a false alarm in the first minute that never clears
   - events(alarm-raised) == 0 during virginia-dark
   - events(operator-decided) == 0
   - events(rerouted) == 0
-  - rto(us-east-1, write) > 12m                      # users wait until the region is back, beside one that serves
+  - rto(us-east-1, write) > 12m                      # clients wait for the region to recover, although the other region is available
   - rpo == 0s
   - violations == 0

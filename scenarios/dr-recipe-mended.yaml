@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: dr-recipe-mended
-question: With its dimensions mended and moved to the other region, how late is the recipe's alarm, what does it miss, and what does it cry wolf about?
+question: The recipe's alarm has corrected dimensions and runs in the other region. How late does it fire, what does it miss, and which false alarms remain?
 duration: 42m
 warmup: 30s
 
@@ -22,12 +22,12 @@ workload:
 
 monitoring:
   - name: virginia-health
-    region: us-east-2                  # it survives what it watches
+    region: us-east-2                  # the monitor survives an outage of the region that it watches
     watches: us-east-1
     every: 2m
     alarm: {period: 5m, breaching: 2 of 2, missing: breaching, statistic: maximum}
     reaction: 5m
-    action: {take-out: us-east-1}      # from the names that clients ask for
+    action: {take-out: us-east-1}      # removes the region from DNS
   - name: ohio-health
     region: us-east-2
     every: 2m
@@ -35,11 +35,11 @@ monitoring:
 
 settings:
   route53.checkers: 0
-  lifecycle.idle-after: 2m             # Ohio has no users of its own
+  lifecycle.idle-after: 2m             # Ohio has no clients of its own
   adjudicator.promise-interval: 10ms
 
 faults:
-  - id: no-connections                 # the data plane alone: the control plane says ACTIVE
+  - id: no-connections                 # only the data plane fails; the control plane reports ACTIVE
     at: 3m
     for: 15m
     connection-failure: {target: us-east-1, share: 100%, mode: drop}
@@ -49,8 +49,8 @@ faults:
 
 expect:
   - availability(us-east-1) < 1% during no-connections
-  - events(operator-decided) == 0 during no-connections     # a dead data plane is nobody's alarm
-  - events(alarm-raised) == 1 during no-connections         # but Ohio is IDLE, and that is one
+  - events(operator-decided) == 0 during no-connections     # no alarm covers a data plane failure
+  - events(alarm-raised) == 1 during no-connections         # a false alarm, because Ohio is IDLE
   - time-to(alarm-raised) > 10m during virginia-dark
   - time-to(alarm-raised) < 14m during virginia-dark
   - time-to(operator-decided) > 15m during virginia-dark

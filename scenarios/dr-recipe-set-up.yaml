@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: dr-recipe-set-up
-question: A recipe waits for its new clusters to be ACTIVE before it peers them. When do they serve?
+question: A recipe waits for new clusters to be ACTIVE before it peers them. When do they become available?
 duration: 10m
 
 topology:
@@ -19,16 +19,16 @@ workload:
     connections: {pool: 10}
 
 settings:
-  adjudicator.promise-interval: 10ms   # nobody is in a hurry here
+  adjudicator.promise-interval: 10ms   # a longer interval makes the simulation faster
 
 operations:
   - {at: 5s, create: us-east-1}
   - {at: 6s, create: us-east-2}
-  - {at: 10s, peer: {region: us-east-1, with: us-east-2, wait-for: ACTIVE}}           # as written: it gives up after five minutes
-  - {at: 7m, peer: {region: us-east-1, with: us-east-2, wait-for: PENDING_SETUP}}     # mended
+  - {at: 10s, peer: {region: us-east-1, with: us-east-2, wait-for: ACTIVE}}           # as published, times out after five minutes
+  - {at: 7m, peer: {region: us-east-1, with: us-east-2, wait-for: PENDING_SETUP}}     # corrected
 
 expect:
   - events(operation-refused) == 1
-  - availability > 20%                 # from 450 s on, of 600 s
+  - availability > 20%                 # available from 450 s of 600 s
   - availability < 28%
   - violations == 0

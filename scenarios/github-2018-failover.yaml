@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
-# What was reported: https://github.blog/2018-10-30-oct21-post-incident-analysis/
+# Incident report: https://github.blog/2018-10-30-oct21-post-incident-analysis/
 dsqlsim: 1
 name: github-2018-failover
-question: A site is cut off for 43 seconds and automation promotes the other coast (GitHub, October 2018). What is lost, and what is it like afterwards?
+question: A site is partitioned for 43 seconds and automation promotes the other coast (GitHub, October 2018). How much data is lost, and what is the latency afterwards?
 duration: 5m
 warmup: 20s
 
 topology:
-  architecture: aurora-global            # as MySQL there: one site writes, the other follows a little later
+  architecture: aurora-global            # like GitHub's MySQL, one primary site with an asynchronous replica
   regions: [us-east-1, us-west-2]
 
 workload:
@@ -23,7 +23,7 @@ workload:
     routing: {home: us-east-1, failover: [us-west-2]}
 
 settings:
-  aurora-global.failover-time: 20s       # nobody was asked
+  aurora-global.failover-time: 20s       # the failover was automatic
   aurora-global.lag: lognormal(p50 3s, p99 6s)
 
 faults:
@@ -36,10 +36,10 @@ faults:
     failover: {to: us-west-2, decision-time: 10s}
 
 expect:
-  - lost > 50                            # 954 in the busiest cluster, put back by hand
-  - rpo > 2s                             # a few seconds of writes that the other coast did not have
+  - lost > 50                            # reported 954 writes in the busiest cluster, reconciled manually
+  - rpo > 2s                             # a few seconds of writes had not replicated
   - rpo < 10s
   - rto(us-east-1, write) > 30s
   - rto(us-east-1, write) < 90s
   - latency.commit.p50 < 5ms during before
-  - latency.commit.p50 > 50ms during recovery cut-off      # across the country from then on
+  - latency.commit.p50 > 50ms during recovery cut-off      # commits cross the country after the failover

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
-# What was reported: https://about.gitlab.com/blog/2017/02/10/postmortem-of-database-outage-of-january-31/
+# Incident report: https://about.gitlab.com/blog/2017/02/10/postmortem-of-database-outage-of-january-31/
 dsqlsim: 1
 name: gitlab-2017-restore
-question: Data are deleted by mistake while the standby is broken (GitLab, January 2017). What does a snapshot of six hours ago bring back, and when?
+question: Data is deleted by accident while the standby is broken (GitLab, January 2017). What RPO and RTO does a six-hour-old snapshot give?
 duration: 48h
 warmup: 1h
 
@@ -22,14 +22,14 @@ workload:
     retry: {attempts: 3, base: 1s, cap: 30s, jitter: full}
 
 settings:
-  self-managed.standby: none             # it had fallen too far behind, and its data was to be removed
+  self-managed.standby: none             # the standby lagged too far and was being rebuilt
   self-managed.backup-every: 24h
-  self-managed.backup-phase: 17h20m      # a snapshot that somebody had taken by chance; the daily dumps had failed unseen
+  self-managed.backup-phase: 17h20m      # a manual snapshot; the daily dumps had failed silently
   self-managed.backup-duration: 10m
   self-managed.backup-failure: 0%
-  self-managed.detect: 1m                # who did it saw it at once
-  self-managed.decide: 1h                # looking for a backup that works
-  self-managed.provision: 0h             # onto the machine that was there
+  self-managed.detect: 1m                # the engineer noticed immediately
+  self-managed.decide: 1h                # the search for a usable backup
+  self-managed.provision: 0h             # restored to the existing machine
   self-managed.data-size: 300GB
   self-managed.restore-bandwidth: 5.5MB  # network disks of the staging environment
   self-managed.validate: 1h

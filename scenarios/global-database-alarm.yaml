@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: global-database-alarm
-question: How long does a Global Database take to serve again when its failover waits for an alarm, and for somebody who dares?
+question: What is the RTO of Aurora Global Database when failover waits for an alarm and an operator's decision?
 duration: 20m
 warmup: 30s
 
@@ -22,12 +22,12 @@ workload:
 
 monitoring:
   - name: writer-health
-    region: us-east-2                # it must survive what it watches
+    region: us-east-2                # the monitor must survive an outage of the region that it watches
     watches: us-east-1
-    probe: read                      # asks the database, not its control plane
+    probe: read                      # probes the database, not its control plane
     every: 1m
     alarm: {period: 1m, breaching: 2 of 3, missing: missing, statistic: maximum}
-    reaction: 5m                     # who is called wakes up, looks, and decides to lose what has not arrived
+    reaction: 5m                     # the on-call operator responds, investigates and accepts the data loss
     action: {failover: {to: us-east-2}}
 
 faults:
@@ -38,7 +38,7 @@ faults:
 expect:
   - time-to(alarm-raised) > 2m
   - time-to(operator-decided) > 7m
-  - rto(us-east-1, write) > 7m       # the database itself needs a minute of it
+  - rto(us-east-1, write) > 7m       # the database failover itself takes one minute of this
   - rto(us-east-1, write) < 15m
   - rpo > 0s
   - rpo < 5s

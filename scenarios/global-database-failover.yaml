@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: global-database-failover
-question: Virginia is dark, and after two minutes somebody decides to fail over to Ohio. What is lost, and how long does it take?
+question: Virginia fails, and after two minutes an operator starts a failover to Ohio. What are the RPO and the RTO?
 duration: 6m
 warmup: 10s
 
@@ -36,7 +36,7 @@ faults:
     region-outage: us-east-1
   - id: fail-over
     at: 30s
-    failover: {to: us-east-2, decision-time: 2m}      # nobody but a person starts it
+    failover: {to: us-east-2, decision-time: 2m}      # failover is manual
 
 objectives:
   region: {rto: 5m, rpo: 3s}
@@ -44,7 +44,7 @@ objectives:
 expect:
   - lost > 0
   - rpo > 0s
-  - rpo < 3s                       # the lag when it went dark
+  - rpo < 3s                       # the replication lag at the time of the outage
   - rto(us-east-2, write) > 2m
   - rto(us-east-2, write) < 5m
   - safety(durability) == not-promised

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: global-database-split-brain
-question: Virginia is only cut off from Ohio, still writes, and is failed over nevertheless. What becomes of what it goes on to accept?
+question: Virginia is partitioned from Ohio and keeps accepting writes while Ohio is promoted. What happens to those writes?
 duration: 4m
 warmup: 10s
 
@@ -43,7 +43,7 @@ settings:
   aurora-global.rebuild-time: 30s
 
 expect:
-  - availability(us-east-1) >= 99%   # all answered; part of it by the wrong side
+  - availability(us-east-1) >= 99%   # all requests succeed, some of them on the old primary
   - rpo > 60s
   - lost > 1000
   - violations == 0

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: global-database-switchover
-question: The primary moves from Virginia to Ohio as planned. How long do writes pause, and is anything lost?
+question: A planned switchover moves the primary from Virginia to Ohio. How long do writes pause, and is any data lost?
 duration: 150s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: gray-zone
-question: A zone is neither up nor down but slow, lossy and for a while cut one way; who finds out?
+question: A zone has a gray failure, with high latency, packet loss and a temporary one-way partition. How are clients affected?
 duration: 90s
 warmup: 10s
 

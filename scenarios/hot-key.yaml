@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: hot-key
-question: Half of the orders suddenly update one and the same row; how many of them get through?
+question: Half of all orders suddenly update the same row. How many of them commit, and what is the abort rate?
 duration: 60s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: journal-replica-slow
-question: The disk of one of three journal replicas gets 50 times slower; does a quorum of two hide it?
+question: The disk of one of three journal replicas becomes 50 times slower. Does a quorum of two hide it?
 duration: 60s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: lww-clock-skew
-question: One region's clocks fall three seconds behind; what becomes of an update that was made because of another?
+question: One region's clocks fall three seconds behind. Does last-writer-wins discard updates that causally follow others?
 duration: 90s
 warmup: 10s
 
@@ -28,7 +28,7 @@ workload:
     timeout: 2s
 
 settings:
-  active-active-lww.clock: wall        # hybrid: no inversion, as many lost updates as ever
+  active-active-lww.clock: wall        # `hybrid` prevents inversions, but loses as many updates
 
 faults:
   - id: ohio-behind
@@ -37,6 +37,6 @@ faults:
     clock: {role: replica, region: us-east-2, lie: -3s}
 
 expect:
-  - causal-inversions == 0 during before             # the lag between regions hides small errors of clocks
+  - causal-inversions == 0 during before             # replication lag hides small clock errors
   - causal-inversions > 50 during ohio-behind
   - lost-updates > 100 during ohio-behind

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: lww-lost-updates
-question: Both regions take every order, also while they don't hear each other; how many acknowledged updates does nobody ever see?
+question: Both regions accept writes, even during a network partition. How many acknowledged updates are silently overwritten?
 duration: 90s
 warmup: 10s
 
@@ -30,7 +30,7 @@ workload:
     routing: {failover: [us-east-1]}
 
 settings:
-  active-active-lww.resolver: last-writer-wins    # vector-clock notices the conflicts, and loses as many updates
+  active-active-lww.resolver: last-writer-wins    # `vector-clock` detects the conflicts, but loses as many updates
 
 faults:
   - id: link-cut
@@ -39,12 +39,12 @@ faults:
     partition: {between: [[us-east-1], [us-east-2]]}
 
 expect:
-  - availability == 100%               # nobody waits for the other region, and nobody is told
+  - availability == 100%               # no client waits for the other region or sees an error
   - latency.commit.p99 < 15ms
   - replication-lag.p50 < 600ms during before
-  - replication-lag.max > 15s          # what was written while the link was cut
-  - rpo == 0s                          # the log has every commit: what is lost is what it says
-  - lost-updates > 20 during before    # lag alone is enough
+  - replication-lag.max > 15s          # writes accumulate during the partition
+  - rpo == 0s                          # the log keeps every commit; the updates are overwritten, not missing
+  - lost-updates > 20 during before    # replication lag alone causes lost updates
   - lost-updates > 300 during recovery link-cut
   - stale-reads > 500
   - safety(linearizable-reads) == not-promised

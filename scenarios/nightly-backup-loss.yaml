@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: nightly-backup-loss
-question: One machine, a backup each night at two, and at eight in the evening its disk is gone; how much work is lost, and when do people work again?
+question: A single server is backed up nightly at 02:00 and loses its disk at 20:00. What are the RPO and the RTO?
 duration: 72h
 warmup: 1h
 
 topology:
   architecture: self-managed
-  regions: [us-east-1, us-east-2]      # the backups are in the second
+  regions: [us-east-1, us-east-2]      # backups are stored in the second region
 
 workload:
   - name: orders
@@ -22,9 +22,9 @@ workload:
 
 settings:
   self-managed.backup-every: 24h
-  self-managed.backup-phase: 2h        # left out, a run begins at any time of the day: with --set repeat=100 the loss is uniform
+  self-managed.backup-phase: 2h        # if omitted, the backup time is random and --set repeat=100 gives a uniform RPO
   self-managed.backup-failure: 0%
-  self-managed.standby: none           # async: people need an hour, and lose next to nothing
+  self-managed.standby: none           # with `async`, manual failover takes an hour and loses almost no data
 
 faults:
   - id: disk-gone
@@ -35,10 +35,10 @@ objectives:
   infrastructure: {rto: 24h, rpo: 25h}
 
 expect:
-  - rpo > 17h                          # since two in the morning
+  - rpo > 17h                          # all work since 02:00
   - rpo < 18.2h
   - lost > 1000
-  - rto(us-east-1, write) > 90m        # notice, decide, find a machine, copy 500 GB, check it, change the address
+  - rto(us-east-1, write) > 90m        # detect, decide, provision, copy 500 GB, verify, update DNS
   - rto(us-east-1, write) < 24h
   - time-to(failure-detected) > 1m
   - events(replica-replaced) == 1

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: peer-link-cut
-question: Virginia and Ohio lose each other but both see the witness; does exactly one of them serve on?
+question: Virginia and Ohio are partitioned from each other, but both reach the witness. Does exactly one of them stay available?
 duration: 150s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: query-processor-crash
-question: The query processors of one zone crash; do their clients get by with connecting again?
+question: The query processors of one zone crash. Do clients recover by reconnecting?
 duration: 60s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: region-isolation
-question: What do users in Ohio and Virginia see, and is anything lost, when us-east-2 is cut off for a minute?
+question: Region us-east-2 is partitioned for a minute. What do clients in Ohio and Virginia see, and is any data lost?
 duration: 150s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: region-loss
-question: Ohio loses power and does not come back; how long until Virginia writes again, and at what commit latency?
+question: Ohio fails permanently. When do writes resume in Virginia, and at what commit latency?
 duration: 90s
 warmup: 10s
 

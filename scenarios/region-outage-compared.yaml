@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: region-outage-compared
-question: Virginia, where every design has its home, loses power for five minutes. Which design loses what, and for how long?
+question: Virginia, the primary region of every architecture, fails for five minutes. What are the RPO and the RTO of each?
 duration: 7m
 warmup: 10s
 
 topology:
-  architecture: dsql-multi-region       # `compare` puts the other designs in its place
+  architecture: dsql-multi-region       # `compare` substitutes the other architectures
   regions: [us-east-1, us-east-2]
   witness: us-west-2
 
@@ -37,7 +37,7 @@ faults:
     at: 40s
     for: 5m
     region-outage: us-east-1
-  - id: fail-over                       # Global Database alone has somebody who can do this
+  - id: fail-over                       # applies only to Aurora Global Database
     at: 40s
     failover: {to: us-east-2, decision-time: 90s}
 

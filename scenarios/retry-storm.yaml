@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: retry-storm
-question: A quarter of the commits is refused for ten seconds and clients retry at once; does the load settle again?
+question: A quarter of all commits is rejected for ten seconds, and clients retry without backoff. Does the load return to normal?
 duration: 60s
 warmup: 10s
 

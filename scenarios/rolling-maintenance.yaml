@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: rolling-maintenance
-question: Every adjudicator and every journal replica restarts, one after the other; do users notice?
+question: Every adjudicator and journal replica restarts, one at a time. Are clients affected?
 duration: 120s
 warmup: 10s
 

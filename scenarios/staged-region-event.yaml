@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
-# An hour of the event is ten seconds here. What was reported: https://aws.amazon.com/message/101925/
+# One hour of the event is ten simulated seconds. Incident report: https://aws.amazon.com/message/101925/
 dsqlsim: 1
 name: staged-region-event
-question: us-east-1 fails in stages as on 19 and 20 October 2025, and first its name has no address. Who is away, and for how long?
+question: Region us-east-1 fails in stages, starting with DNS, as on 19 and 20 October 2025. Which clients see downtime, and for how long?
 duration: 190s
 warmup: 10s
 
@@ -14,7 +14,7 @@ topology:
   partitions: 4
 
 workload:
-  - name: virginia                # can turn to Ohio
+  - name: virginia                # can fail over to Ohio
     region: us-east-1
     arrivals: 100/s
     transactions: &mix
@@ -25,7 +25,7 @@ workload:
     timeout: 2s
     connections: &pool {pool: 200, max-age: 5s}
     routing: {home: us-east-1, failover: [us-east-2]}
-  - name: virginia-only           # can't
+  - name: virginia-only           # cannot fail over
     region: us-east-1
     arrivals: 50/s
     transactions: *mix
@@ -48,7 +48,7 @@ faults:
     at: 20s
     for: 28.7s
     dns: {what: empty, target: us-east-1}
-  - id: no-new-hosts             # 02:25 to 10:37: what fails is not replaced
+  - id: no-new-hosts             # 02:25 to 10:37; failed hosts are not replaced
     at: 46.2s
     for: 82s
     crash: {role: query-processor, region: us-east-1, share: 30%}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: storage-replica-loss
-question: One storage replica is lost; do reads fail, or only go elsewhere until it is replaced?
+question: One storage replica is lost. Do reads fail, or do other replicas serve them until it is replaced?
 duration: 60s
 warmup: 10s
 

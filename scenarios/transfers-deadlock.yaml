@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: transfers-deadlock
-question: Money moves between few accounts, each row locked as it comes. How often do two transfers wait for each other?
+question: Transfers between a few accounts lock rows in arbitrary order. How often do they deadlock?
 duration: 60s
 warmup: 10s
 
@@ -21,5 +21,5 @@ expect:
   - abort-rate > 0%
   - abort-rate < 5%
   - gave-up == 0
-  - lock-wait.max >= 1s          # deadlock_timeout: nobody looks for a cycle sooner
+  - lock-wait.max >= 1s          # deadlock detection starts after deadlock_timeout
   - violations == 0

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: witness-loss
-question: The witness region is gone for 40 seconds; does any user notice?
+question: The witness region fails for 40 seconds. Are clients affected?
 duration: 90s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: witness-then-region
-question: First the witness is lost, then Ohio while it is away; nothing may serve, and nothing may be lost.
+question: The witness region fails, and then Ohio fails too. Does the cluster stop serving without losing data?
 duration: 150s
 warmup: 10s
 

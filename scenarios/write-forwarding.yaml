@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: write-forwarding
-question: Ohio reads its own copy and forwards its writes to Virginia. What does it pay, and does it see what it wrote?
+question: Ohio reads from its local replica and forwards writes to Virginia. What is the added latency, and does a client read its own writes?
 duration: 60s
 warmup: 10s
 
@@ -22,7 +22,7 @@ workload:
     transactions: {name: order, writes: 2, statements: 2}
     keys: {space: 100000}
     retry: {attempts: 5, base: 10ms, cap: 1s, jitter: full}
-  - name: ohio-session                 # one user, who reads after each write
+  - name: ohio-session                 # one client that reads after each write
     region: us-east-2
     clients: {count: 1, think: 20ms}
     transactions:
@@ -36,8 +36,8 @@ settings:
 
 expect:
   - latency.transaction.p50(virginia) < 10ms
-  - latency.transaction.p50(ohio-orders) > 34ms     # two statements and COMMIT, each over the 11.5 ms to Virginia and back
+  - latency.transaction.p50(ohio-orders) > 34ms     # two statements and COMMIT, each with an 11.5 ms round trip to Virginia
   - latency.transaction.p50(ohio-orders) < 50ms
-  - latency.read.p99(ohio-session) > 50ms           # waits until what it wrote has come back
+  - latency.read.p99(ohio-session) > 50ms           # the read waits for the client's write to replicate
   - abort-rate < 1%
   - violations == 0

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: b1-quorum
-question: How long does a commit wait for two of three replicas whose disks take exponential times?
-# The second of three exponential(10 ms): mean 8.3333 ms, sd 6.0093 ms, p99 28.319 ms.
+question: How long does a commit wait for two of three replicas with exponentially distributed disk latency?
+# Second order statistic of three exponential(10 ms) variables: mean 8.3333 ms, sd 6.0093 ms, p99 28.319 ms.
 stop: {attempts: 1000000}
 warmup: 1s
 preset: ideal

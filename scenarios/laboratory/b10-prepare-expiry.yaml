@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: b10-prepare-expiry
-question: How often does a promise run out before the last vote is in?
-# Votes uniform in 0 to 20 ms, promises hold 15 ms: the range of three uniforms exceeds 0.75 with probability 0.15625.
+question: How often does a row reservation expire before the last vote arrives?
+# Vote times are uniform from 0 to 20 ms and reservations last 15 ms. The range of three uniform variables exceeds 0.75 with probability 0.15625.
 stop: {attempts: 400000}
 warmup: 1s
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: b10-prepare-latency
-question: How long do the votes of five shards take when each takes an exponential time?
-# The largest of five exponential(5 ms): 11.4167 ms.
+question: How long does it take to collect the votes of five shards with exponentially distributed vote times?
+# The expected maximum of five exponential(5 ms) variables is 11.4167 ms.
 stop: {attempts: 400000}
 warmup: 1s
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: b3-commit-floor
-question: What is the least that geography asks of a commit, when client and leader are in one region or in two?
-# RTT(client, leader) + RTT from the leader to its nearest other journal region: 13 + 13 ms here; 13 ms with the client beside the leader.
+question: What minimum commit latency does distance impose when client and leader are in the same or in different regions?
+# RTT(client, leader) + RTT(leader, nearest other journal region): 13 + 13 ms here, or 13 ms with the client in the leader's region.
 stop: {attempts: 100}
 warmup: 1s
 preset: ideal

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: b5-published-latencies
-question: Does the calibrated preset give the latencies that the DSQL paper published for Virginia and Ohio?
+question: Does the calibrated preset reproduce the latencies that the DSQL paper reports for Virginia and Ohio?
 # Figures 6 and 7: COMMIT p99 29.2 / 30.1 ms, SELECT 2.1 / 1.8 ms, UPDATE 3.4 / 2.9 ms, read-only COMMIT 1.4 / 1.1 ms.
 duration: 320s
 warmup: 20s

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: b5-single-region
-question: Does the calibrated preset give the latencies that the DSQL paper published for a single region?
+question: Does the calibrated preset reproduce the latencies that the DSQL paper reports for a single region?
 # Figures 6 and 7: COMMIT p99 7.4 ms, SELECT 1.4 ms, UPDATE 2.3 ms, read-only COMMIT 1.1 ms.
 duration: 320s
 warmup: 20s

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: c1-uniform-one-key
-question: How often does first committer wins refuse a commit when each writes one of 1000 keys, all alike?
-# A commit makes its key busy for its window T = 100 ms, an abort does not: p = aT/(1+aT) with a = 2000/1000 per second, 1/6.
+question: What is the abort rate under first-committer-wins when each transaction writes one of 1000 uniformly chosen keys?
+# A commit blocks its key for the window T = 100 ms, and an abort does not: p = aT/(1+aT) = 1/6, with a = 2000/1000 per second.
 stop: {attempts: 400000}
 warmup: 1s
 preset: ideal

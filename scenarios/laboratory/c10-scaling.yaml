@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: c10-scaling
-question: How do aborts grow with rate, size, window and database while they are rare?
-# N = 100000, two keys, lambda T = 100: p = 0.004. Twice the rate 1.99, twice the keys 3.93, twice the window 1.99, twice the database 0.50.
+question: How does a low abort rate scale with arrival rate, transaction size, conflict window and database size?
+# N = 100000, two keys, lambda T = 100: p = 0.004. Doubling multiplies p by 1.99 (rate), 3.93 (keys), 1.99 (window) and 0.50 (database size).
 stop: {attempts: 2000000}
 warmup: 1s
 preset: ideal

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: c2-uniform-many-keys
-question: How often is a commit refused when it writes four of 1000 keys?
+question: What is the abort rate when each transaction writes four of 1000 keys?
 # A loss network of 1000 links, circuits of four links held for T = 50 ms, blocked calls cleared: p = 0.262985.
 stop: {attempts: 400000}
 warmup: 1s

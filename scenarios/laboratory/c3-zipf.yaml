@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: c3-zipf
-question: How often is a commit refused, and what does the hottest key carry, when 1000 keys are drawn by Zipf's law?
+question: What are the abort rate and the hottest key's throughput when 1000 keys follow a Zipf distribution?
 # Sum over keys of p_i times (lambda p_i T)/(1 + lambda p_i T), T = 50 ms: p = 0.154059, hottest key 11.28 commits/s.
 stop: {attempts: 400000}
 warmup: 1s

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: c4-hot-key
-question: How many commits per second does one key bear, whatever the number of attempts?
+question: What is the maximum commit rate of a single key?
 # A dead-time counter: lambda/(1 + lambda T), T = 50 ms, never more than 20 per second. Swept over 20, 100, 1000, 10000 attempts/s.
 stop: {attempts: 200000}
 warmup: 1s

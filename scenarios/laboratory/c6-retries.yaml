@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: c6-retries
-question: What share of attempts aborts when clients retry until they succeed, with long random pauses?
-# The commit rate must be the rate of new transactions, so p = lambda0 T/N = 10/s * 50 ms = 0.5, and two attempts per commit.
+question: What is the abort rate when clients retry until they succeed, with long random backoff?
+# The commit rate equals the arrival rate, so p = lambda0 T/N = 10/s * 50 ms = 0.5, which is two attempts per commit.
 duration: 1050s
 warmup: 50s
 preset: ideal

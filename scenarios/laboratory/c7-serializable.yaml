@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: c7-serializable
-question: What does it cost when reads are checked too, as serializability needs?
-# Reads one key, writes another of 1000. Snapshot isolation loses only to writes of its written key, the switch to any write of either.
+question: How much does the abort rate increase when serializable isolation also validates reads?
+# Each transaction reads one of 1000 keys and writes another. Snapshot isolation conflicts on the written key only, serializable on both.
 stop: {attempts: 400000}
 warmup: 1s
 preset: ideal

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: c9-retry-load
-question: How much load do three retries make of calls that fail by chance, and how many succeed?
+question: What load and success rate do three retries give when attempts fail at random?
 # Failures are independent with f = 0.3: load (1 - f^4)/(1 - f) = 1.417, success 1 - f^4 = 0.9919.
 duration: 1250s
 preset: ideal

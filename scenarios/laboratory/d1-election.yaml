@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: d1-election
-question: How long is a shard without a leader when timeouts are spread so widely that votes never split?
-# Raft dissertation: base + range/(s+1) + 2L - heartbeat/2 = 1000 + 1000/5 + 2 - 250 = 952 ms with s = 4 of 5 left.
+question: How long is a shard without a leader when election timeouts are spread widely enough to avoid split votes?
+# Raft dissertation: base + range/(s+1) + 2L - heartbeat/2 = 1000 + 1000/5 + 2 - 250 = 952 ms, with s = 4 of 5 servers available.
 duration: 11s
 repeat: 20000
 preset: ideal

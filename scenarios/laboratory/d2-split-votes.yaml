@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: d2-split-votes
-question: How often does the first election fail because candidates split the votes?
-# With latency l = 0.2 of the timeout range, s = 4 of 5: P(Bin(s, l) >= s - 2) = 0.1808. A gap beyond 2.4 s had a second term.
+question: How often does the first election fail because of a split vote?
+# With latency l = 0.2 of the timeout range and s = 4 of 5: P(Bin(s, l) >= s - 2) = 0.1808. A gap above 2.4 s means a second term.
 duration: 15s
 repeat: 100000
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: d3-availsim
-question: How long does an election take over a wide-area network, from fresh timers, with one of five servers failed?
-# AvailSim of the Raft dissertation: mean 470, p50 425, p90 564, p99 1005 ms. The gap counts from the crash, 2 s before all restart.
+question: How long does an election take over a wide-area network when all timers start together and one of five servers is down?
+# AvailSim (Raft dissertation): mean 470, p50 425, p90 564, p99 1005 ms. The gap is measured from the crash, 2 s before the servers restart.
 duration: 12s
 repeat: 10000
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: d5-lease-failover
-question: How long is a shard without a leader when standbys wait for the lease to run out?
-# What is left of the lease, U(9, 10) s, the next poll, U(0, 500) ms, and 40 ms: mean 9790 ms, sd 322.7, between 9040 and 10540.
+question: How long is a shard without a leader when standbys wait for the lease to expire?
+# Remaining lease U(9, 10) s + next poll U(0, 500) ms + 40 ms: mean 9790 ms, sd 322.7, range 9040 to 10540.
 duration: 24s
 repeat: 20000
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: e1-commit-wait
-question: How long does a commit wait until its timestamp is surely past, when clocks know the time to 4 ms?
-# The latest possible time is taken, and awaited by the earliest: twice the bound, 8 ms.
+question: How long is the commit wait when the clock error bound is 4 ms?
+# The timestamp is the latest possible time, and the commit waits until the earliest possible time passes it: twice the bound, 8 ms.
 stop: {attempts: 200000}
 warmup: 1s
 preset: ideal

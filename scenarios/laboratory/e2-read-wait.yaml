@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: e2-read-wait
-question: How long does a read wait at storage for the next heartbeat that reaches its start timestamp?
-# Uniform in a heartbeat of 1 ms, plus 0.5 ms from the adjudicator, less 0.25 ms from the query processor: mean 0.75 ms.
+question: How long does a read wait at storage for the heartbeat that covers its start timestamp?
+# Uniform within the 1 ms heartbeat interval, plus 0.5 ms from the adjudicator, minus 0.25 ms from the query processor: mean 0.75 ms.
 stop: {attempts: 200000}
 warmup: 1s
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: f07-hot-row
-question: How many updates per second does one row bear in a single region, when everybody wants it?
-# An engineer of Aurora DSQL names about 140/s, one per way through query processor, journal and storage (7 ms), whatever the clients.
+question: What is the maximum update rate of one contended row in a single region?
+# An Aurora DSQL engineer reports about 140/s for any number of clients: one commit per pass through query processor, journal and storage (7 ms).
 duration: 120s
 warmup: 20s
 topology: {regions: [us-east-1]}

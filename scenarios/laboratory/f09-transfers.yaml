@@ -1,8 +1,8 @@
 dsqlsim: 1
 name: f09-transfers
-question: How many money transfers conflict at the first attempt, in a stress test that was published with its rate and duration?
-# 10,000 transfers between two of 1,000 accounts: 908/s, 20.1 ms each (9 ms at least), 6.56 % refused; retried at once 1.0735 attempts each.
-# Rate and mean duration are what went in: the preset needs 10.6 ms, the rest is spent by the client before it commits.
+question: What share of transfers conflicts on the first attempt in a published stress test?
+# 10,000 transfers between two of 1,000 accounts: 908/s, mean 20.1 ms (minimum 9 ms), 6.56 % aborted, 1.0735 attempts each with immediate retries.
+# Rate and mean duration are inputs. The preset takes 10.6 ms, and the client spends the remainder before COMMIT.
 duration: 120s
 warmup: 20s
 topology: {regions: [us-east-1], shards: 4, partitions: 4}

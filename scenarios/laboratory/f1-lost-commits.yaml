@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: f1-lost-commits
-question: How many acknowledged commits are lost when a global database fails over, with a constant lag?
-# Those of the last 0.8 s at 500/s: Poisson with mean 400.
+question: How many acknowledged commits does a global database lose in a failover with constant replication lag?
+# The commits of the last 0.8 s at 500/s: Poisson with mean 400.
 duration: 6s
 repeat: 400
 preset: ideal

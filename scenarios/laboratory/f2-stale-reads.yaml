@@ -1,8 +1,8 @@
 dsqlsim: 1
 name: f2-stale-reads
-question: How many reads of a replica are stale, and by how many versions, when it lags by half a second?
-# Each key is updated twice a second: 1 - 1/e = 0.632 of the reads miss something, one version in the mean. With a lag of its own
-# for every read, exponential with the same mean, half of them.
+question: What share of replica reads is stale, and by how many versions, with a replication lag of 0.5 s?
+# Each key is updated twice per second, so 1 - 1/e = 0.632 of the reads are stale, and reads miss one version on average.
+# With an independent exponential lag of the same mean for each read, half of the reads are stale.
 stop: {attempts: 500000}
 warmup: 5s
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: f6-backup
-question: How much work is lost with the disk, when it is copied every six hours, and how long does it take to have it back?
-# The age of the last copy is uniform: mean 3 h. With the log shipped every 300 s, mean 150 s. 500 GB at 250 MB/s and 900 s for a machine: 2900 s.
+question: What are the RPO and the RTO of a disk loss with a backup every six hours?
+# Backup age is uniform with mean 3 h, or mean 150 s with log shipping every 300 s. Restoring 500 GB at 250 MB/s plus 900 s of provisioning takes 2900 s.
 duration: 8h
 repeat: 20000
 preset: ideal

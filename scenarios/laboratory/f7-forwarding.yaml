@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: f7-forwarding
-question: What does a transaction of many statements cost when a secondary region forwards its writes?
-# Every statement and the COMMIT cross, 62 ms there and back; a statement takes 3 ms, the commit 5 ms: 65 n + 67.
+question: What is the latency of a multi-statement transaction when a secondary region forwards its writes?
+# Each statement and the COMMIT take a 62 ms round trip. A statement takes 3 ms and the commit 5 ms: 65 n + 67.
 stop: {attempts: 100}
 warmup: 1s
 preset: ideal

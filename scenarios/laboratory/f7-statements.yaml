@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: f7-statements
-question: What does a transaction of many statements cost when its regions are far apart?
-# Statements stay in the region, 3 ms each; the commit pays one round trip to the nearest other region, 13 ms: 3 n + 13.
+question: What is the latency of a multi-statement transaction when the regions are far apart?
+# Statements run locally in 3 ms each. The commit takes one 13 ms round trip to the nearest other region: 3 n + 13.
 stop: {attempts: 100}
 warmup: 1s
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: g3-health-checks
-question: How soon do name servers notice that an endpoint is gone, and how soon do clients, who keep their answers for a while?
-# Three probes of one checker, 10 s apart: U(20, 30), and what is left of a time to live of 60 s: mean 55, between 20 and 90 s.
+question: How long do DNS health checks take to detect a failed endpoint, and how long do clients with cached answers take?
+# Three probes of one checker, 10 s apart, take U(20, 30) s. The remainder of a 60 s TTL is added: mean 55 s, range 20 to 90 s.
 duration: 101s
 repeat: 20000
 preset: ideal

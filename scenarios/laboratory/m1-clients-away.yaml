@@ -1,8 +1,8 @@
 dsqlsim: 1
 name: m1-clients-away
-question: How long do whole transactions take for a client that is not beside its query processor?
-# An independent measurement (notes to AWS re:Invent 2025, DEV308): 3 INSERT and COMMIT 20 ms in one region and 40 ms in two, 2 SELECT 12 ms
-# in either. The distance is that of another one: a round trip of 2 ms (M. Bowes, DSQL and TPC-B).
+question: What is the transaction latency of a client that is not colocated with its query processor?
+# An independent measurement (notes on AWS re:Invent 2025, DEV308): 3 INSERTs and COMMIT take 20 ms in one region and 40 ms in two; 2 SELECTs take 12 ms
+# in both. The client's round trip of 2 ms comes from another measurement (M. Bowes, DSQL and TPC-B).
 duration: 220s
 warmup: 20s
 topology: {regions: [us-east-1, us-east-2], witness: us-west-2, shards: 4, partitions: 4}

@@ -1,8 +1,8 @@
 dsqlsim: 1
 name: x1-quorum-over-zones
-question: How long does a commit take when the way to each replica takes an exponential time?
-# There and back to the nearer of two other zones: the least of two Erlang(2) of 1 ms, 1.25 ms; two of three clients are elsewhere, 2 ms more.
-# Heartbeats have a connection of their own here (network.heartbeats: apart), so that none holds a commit up.
+question: What is the commit latency when the network delay to each replica is exponentially distributed?
+# The round trip to the faster of two other zones is the minimum of two Erlang(2) variables of 1 ms: 1.25 ms. Two of three clients are in another zone, which adds 2 ms.
+# Heartbeats use a separate connection (network.heartbeats: apart), so they do not delay commits.
 stop: {attempts: 50000}
 warmup: 1s
 preset: ideal

@@ -1,8 +1,8 @@
 dsqlsim: 1
 name: x2-windows
-question: How often is a commit refused on one key when transactions last differently long?
+question: What is the abort rate on one key when transactions differ in duration?
 # Commits are a renewal process: p = 1 - 1/(a * mean), mean = integral of exp(-a * integral of F). Two classes of 20 and 100 ms, 10/s and 15/s:
-# mean = T1 + (1-g)/a1 + g/(a1+a2) with g = exp(-a1 (T2-T1)), hence 0.214961 of the short and 0.806824 of the long are refused.
+# mean = T1 + (1-g)/a1 + g/(a1+a2) with g = exp(-a1 (T2-T1)), so 0.214961 of the short and 0.806824 of the long transactions abort.
 stop: {attempts: 200000}
 warmup: 2s
 preset: ideal

@@ -1,7 +1,7 @@
 dsqlsim: 1
 name: x3-lost-commits-varying-lag
-question: How many acknowledged commits are lost when a global database fails over at a moment at which its lag is exponential?
-# Poisson with a mean that is itself exponential, 500/s * 0.8 s: mean 400, variance 400 + 400 * 400, as a geometric law has it.
+question: How many acknowledged commits does a global database lose in a failover with exponentially distributed replication lag?
+# Poisson with an exponentially distributed mean of 500/s * 0.8 s, which is a geometric distribution: mean 400, variance 400 + 400 * 400.
 duration: 20s
 repeat: 400
 preset: ideal
