@@ -15,9 +15,9 @@ import dsqlsim.explore.ViolationFile;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.run.Reproduction;
 import dsqlsim.run.Workers;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.yaml.Shape;
 import java.io.IOException;
@@ -39,21 +39,21 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "explore",
         mixinStandardHelpOptions = true,
-        description = "Draws scenarios at random, runs them on all cores, checks each, and shrinks what it finds to a"
-                + " scenario file.",
+        description = "Generate random scenarios, check each run for safety and liveness violations, and"
+                + " shrink each violation to a small scenario file.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim explore --runs 1000                     everything is drawn",
-            "  dsqlsim explore --time 10m --out found          again: goes on from there",
-            "  dsqlsim explore mine.yaml --runs 200            your own, with more faults",
+            "  dsqlsim explore --runs 1000                     generate 1000 scenarios",
+            "  dsqlsim explore --time 10m --out found          run it again to resume",
+            "  dsqlsim explore mine.yaml --runs 200            add faults to your scenario",
             "  dsqlsim explore mine.yaml --set topology.shards=8",
-            "  dsqlsim explore --architecture aurora-multi-az  another design",
-            "  dsqlsim explore --budget any                    more than it survives",
-            "  dsqlsim explore --bug no-conflict-check         a planted bug: found?",
+            "  dsqlsim explore --architecture aurora-multi-az  test another architecture",
+            "  dsqlsim explore --budget any                    allow unsurvivable faults",
+            "  dsqlsim explore --bug no-conflict-check         look for a planted bug",
             "",
-            "Exit status: 0 nothing found, 2 bad usage or bad scenario, 3 something found (also with"
-                    + " --bug), 4 not deterministic (--verify), 70 a mistake of dsqlsim.",
+            "Exit status: 0 no violation; 2 usage error or invalid scenario; 3 violation found (also with"
+                    + " --bug); 4 not deterministic (--verify); 70 internal error.",
         })
 public final class ExploreCommand implements Callable<Integer>, DistributedWork {
     private static final int FOUND = 3;
@@ -69,70 +69,74 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..1",
-            description = "Keeps this scenario's topology, load and settings, and adds faults; else all is drawn.")
+            description =
+                    "Keep this scenario's topology, workload and settings, and add random faults. Default: generate whole scenarios.")
     private String argument;
 
     @Option(
             names = "--set",
             paramLabel = "path=value",
-            description = "Sets any value of SCENARIO, or a ledger entry; may be given again.")
+            description = "Override a value of SCENARIO or a model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
     @Option(
             names = "--architecture",
             paramLabel = "NAME",
             description =
-                    "Of which design: aurora-multi-az, active-active-lww, ... (with SCENARIO: asked of this design"
-                            + " instead of its own). DSQL in one region or two, if left out.")
+                    "Architecture to test, such as aurora-multi-az. Replaces the architecture of SCENARIO. Default: single-region and multi-region DSQL.")
     private String architecture;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "How many scenarios, at most; 1000 unless --time is given.")
+            description = "Maximum number of scenarios. Default: 1000, or no limit with --time.")
     private Integer runs;
 
-    @Option(names = "--time", paramLabel = "DURATION", description = "How long, at most, such as 60s.")
+    @Option(names = "--time", paramLabel = "DURATION", description = "Wall-clock time limit, such as 60s.")
     private String time;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Governs every draw; 1 if left out.")
+    @Option(names = "--seed", paramLabel = "N", description = "Seed for all randomness. Default: 1.")
     private long seed = 1;
 
     @Option(
             names = "--budget",
             paramLabel = "B",
             description =
-                    "survivable (one failure domain at a time; what is taken if left out), any (with --bug), or lies"
-                            + " (clocks lie as well).")
+                    "Fault budget: survivable (one failure domain at a time), any (no limit), or lies (any, plus clocks outside their error bound). Default: survivable, or any with --bug.")
     private String budget;
 
-    @Option(names = "--bug", paramLabel = "NAME", description = "Plants a mistake; stops at the first finding.")
+    @Option(names = "--bug", paramLabel = "NAME", description = "Enable a planted bug and stop at the first violation.")
     private String bug = "none";
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where findings are written, and how far it came.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory for violation files and for the progress needed to resume.")
     private Path out;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes the outcome as JSON.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the result as JSON.")
     private Path json;
 
-    @Option(names = "--threads", paramLabel = "N", description = "How many at once; one for each core if left out.")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Number of parallel runs. Does not affect results. Default: one per core.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--verify", description = "Runs every scenario twice: are the two the same?")
+    @Option(names = "--verify", description = "Run every scenario twice and check that both runs are identical.")
     private boolean verify;
 
-    @Option(names = "--no-shrink", description = "Leaves findings as they were drawn.")
+    @Option(names = "--no-shrink", description = "Write violating scenarios without shrinking them.")
     private boolean unshrunk;
 
     @Option(
             names = "--kill-table",
             paramLabel = "F",
             description =
-                    "Explores with every planted bug in turn, with three seeds from --seed on, and writes what catches"
-                            + " which and, with --out, the scenarios; takes minutes, and goes on where it was stopped.")
+                    "Test every planted bug with three seeds, starting at --seed, and write a table of the checks that detect them. With --out, also write the scenarios. Takes minutes; resumes if interrupted.")
     private Path killTable;
 
-    @Option(names = "--quiet", description = "Says no more than what was found.")
+    @Option(names = "--quiet", description = "Print only the summary line and the violations.")
     private boolean quiet;
 
     /** Null for the threads of this process. */
@@ -157,12 +161,12 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     public Integer call() throws InvalidScenario, UnwritableOutputException, IOException, InterruptedException {
         Request request = request();
         if (killTable != null && workers != null) {
-            throw refusal("--kill-table", "one machine, not a cluster");
+            throw refusal("--kill-table", "a local run; this option is not supported on a cluster");
         }
         if (killTable != null) {
             Path scenarios = out == null ? null : folder();
             new KillTable(killTable, scenarios, seed, KILL_SEEDS, request.runs(), threads)
-                    .write(each -> spec.commandLine().getErr().println("looking for " + each));
+                    .write(each -> spec.commandLine().getErr().println("testing planted bug " + each));
             return 0;
         }
         if (json != null) {
@@ -191,9 +195,9 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
 
     private Request request() throws InvalidScenario {
         requireKnown(architecture);
-        Scenario base = argument == null ? null : Library.load(argument, all(overrides));
+        Scenario base = argument == null ? null : InputFiles.scenario(argument, all(overrides));
         if (base == null && !overrides.isEmpty()) {
-            throw refusal("--set", "a SCENARIO to set it in");
+            throw refusal("--set", "a SCENARIO argument to override");
         }
         if (base != null && (base.durationNanos() < SHORTEST_NANOS || base.durationNanos() >= Scenario.UNBOUNDED)) {
             throw refusal("SCENARIO", "a duration of at least 5s, so that there is time for faults");
@@ -206,7 +210,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
         PlantedBug planted = bug();
         String design = base == null ? architecture : base.topology().design().name();
         if (design != null && !Architectures.find(design).orElseThrow().canHave(planted)) {
-            throw refusal("--bug", "a design that has this bug, not " + design);
+            throw refusal("--bug", "an architecture that supports this bug, not " + design);
         }
         return new Request(
                 seed, most, nanos, budget(), planted, base, design, planted != PlantedBug.NONE, verify, threads);
@@ -286,7 +290,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
         try {
             return Files.createDirectories(out);
         } catch (IOException e) {
-            throw refusal("--out", "a folder, or a name that one can be made under, not '" + out + "'");
+            throw refusal("--out", "a directory that exists or can be created, not '" + out + "'");
         }
     }
 
@@ -294,7 +298,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
         try {
             return state.read();
         } catch (IOException e) {
-            throw refusal("--out", "a folder of the same exploration, or a new one: " + firstLine(e));
+            throw refusal("--out", "a new directory, or one from a run with the same options: " + firstLine(e));
         }
     }
 
@@ -319,12 +323,12 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     private List<FoundViolation> write(Path folder, Totals totals, Request request) throws UnwritableOutputException {
         List<FoundViolation> found = new ArrayList<>();
         for (Finding each : totals.findings()) {
-            Path file = folder.resolve("violation-" + (found.size() + 1) + ".yaml");
             if (!quiet) {
                 spec.commandLine().getErr().printf(Locale.ROOT, "shrinking run %d (%s)%n", each.number(), each.check());
             }
-            ViolationFile.write(file, each, request, !unshrunk);
-            found.add(new FoundViolation(each.check(), file.toString(), Terminal.command() + " replay " + file));
+            Path file = ViolationFile.writeNumbered(folder, each, request, !unshrunk);
+            String replay = " replay " + Reproduction.quoted(file.toString()) + ViolationFile.budgetOption(request);
+            found.add(new FoundViolation(each.check(), file.toString(), Terminal.command() + replay));
         }
         return found;
     }

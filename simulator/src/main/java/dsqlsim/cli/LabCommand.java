@@ -15,9 +15,15 @@ import picocli.CommandLine.Spec;
         name = "lab",
         mixinStandardHelpOptions = true,
         description =
-                "Serves a page on which scenarios are chosen, edited, run and compared, until Ctrl-C ends it. Only this"
-                        + " machine can open it, and it needs no network.",
-        footer = {"", "Examples:", "  dsqlsim lab", "  dsqlsim lab --port 0        at any port that is free"})
+                "Start the web UI for editing, running and comparing scenarios. It listens on the loopback interface only and runs until you press Ctrl-C.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim lab",
+            "  dsqlsim lab --port 0        use any free port",
+            "",
+            "Exit status: 2 the port is invalid or in use."
+        })
 public final class LabCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -26,7 +32,7 @@ public final class LabCommand implements Callable<Integer> {
             names = "--port",
             paramLabel = "N",
             defaultValue = "" + LabLink.PORT,
-            description = "Where the page is; 0 for any port that is free. ${DEFAULT-VALUE} if left out.")
+            description = "Port to listen on, or 0 for any free port. Default: ${DEFAULT-VALUE}.")
     private int port;
 
     @Override
@@ -36,13 +42,13 @@ public final class LabCommand implements Callable<Integer> {
         }
         try (LabServer server = new LabServer(port, spec.commandLine().getErr())) {
             Output out = new Output(spec);
-            out.line("The laboratory is at " + server.address() + " until you press Ctrl-C.");
+            out.line("The web UI is running at " + server.address() + " (press Ctrl-C to stop).");
             new CountDownLatch(1).await(); // Nobody counts it down.
             return 0;
         } catch (IOException e) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--port: " + port + " can't be used: " + e.getMessage() + "; 0 finds one that is free",
+                    "--port: " + port + " cannot be used: " + e.getMessage() + ". Use --port 0 to select a free port.",
                     e);
         }
     }

@@ -14,7 +14,6 @@ import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,6 +23,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.DoubleConsumer;
@@ -42,6 +43,7 @@ final class LabServer implements AutoCloseable {
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
+    private static final Set<String> SIMULATING = Set.of("run", "ranges", "compare", "step");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Tasks ALL_CORES = Parallel.on(Runtime.getRuntime().availableProcessors());
 
@@ -78,7 +80,7 @@ final class LabServer implements AutoCloseable {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
             if (isForeign(exchange.getRequestHeaders())) {
-                send(exchange, 403, "text/plain", "only pages of this server may ask it");
+                send(exchange, 403, "text/plain", "cross-origin requests are not allowed");
             } else if (path.startsWith("/api/")) {
                 api(exchange, path.substring("/api/".length()));
             } else {
@@ -99,7 +101,7 @@ final class LabServer implements AutoCloseable {
         String folder = name.equals("page.css") ? "/dsqlsim/report/" : "/dsqlsim/lab/";
         try (InputStream file = name.matches(FILE) ? LabServer.class.getResourceAsStream(folder + name) : null) {
             if (file == null) {
-                send(exchange, 404, "text/plain", "there is no such page");
+                send(exchange, 404, "text/plain", "not found");
                 return;
             }
             String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
@@ -115,7 +117,7 @@ final class LabServer implements AutoCloseable {
 
     private void api(HttpExchange exchange, String name) throws IOException {
         if (!exchange.getRequestMethod().equals("POST")) {
-            send(exchange, 405, "text/plain", "questions are asked by POST");
+            send(exchange, 405, "text/plain", "use POST for API requests");
             return;
         }
         byte[] body = exchange.getRequestBody().readNBytes(BODY_MAX + 1);
@@ -127,12 +129,12 @@ final class LabServer implements AutoCloseable {
             JsonNode question = JSON.readTree(body);
             headers(exchange, "application/x-ndjson");
             exchange.sendResponseHeaders(200, 0);
-            OutputStream out = exchange.getResponseBody();
-            write(out, answer(name, question, share -> write(out, new JsonObject().with("progress", share))));
+            LabProgress progress = new LabProgress(exchange.getResponseBody());
+            progress.await(threads.submit(() -> answer(name, question, progress)), SIMULATING.contains(name));
         } catch (JsonProcessingException e) {
             send(exchange, 400, "text/plain", "expected JSON: " + e.getOriginalMessage());
         } catch (UncheckedIOException e) {
-            // The page was closed, and its run ends with it: there is nobody to be told.
+            // The browser disconnected, and the run has been cancelled.
         }
     }
 
@@ -144,13 +146,15 @@ final class LabServer implements AutoCloseable {
             return error(e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return error("The program ends.");
+            return error("The run was cancelled.");
+        } catch (CancellationException e) {
+            return error("The run was cancelled.");
         } catch (UncheckedIOException e) {
             throw e;
         } catch (OutOfMemoryError | StackOverflowError e) {
-            return error("This experiment takes more memory than there is.");
+            return error("The simulator ran out of memory. Reduce the load or the duration of the scenario.");
         } catch (RuntimeException | AssertionError e) {
-            err.print("internal error: a mistake of dsqlsim " + ProgramVersion.NUMBER + "\n");
+            err.print("internal error in dsqlsim " + ProgramVersion.NUMBER + "\n");
             e.printStackTrace(err);
             err.flush();
             return error("internal error: " + e);
@@ -191,17 +195,8 @@ final class LabServer implements AutoCloseable {
                         question.path("nanos").asDouble());
             case "schema" -> LabEngine.schema();
             case "regions" -> LabEngine.regions();
-            default -> throw new IllegalArgumentException("no question has the name " + name);
+            default -> throw new IllegalArgumentException("unknown API route " + name);
         };
-    }
-
-    private static void write(OutputStream out, Object line) {
-        try {
-            out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
-            out.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static void send(HttpExchange exchange, int status, String type, String text) throws IOException {

@@ -1,8 +1,8 @@
 package dsqlsim.explore;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.explore.HangDetector.TimeStandsStill;
 import dsqlsim.explore.LongerTwin.CalmerTwin;
-import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.run.Experiment;
@@ -18,14 +18,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 
 /** An explored scenario that has been run once, with all checks. */
 final class Checked {
-    /** More events than any short scenario needs; and so many in a second more than a long one does. */
-    private static final long EVENTS_MAX = 4_000_000;
+    /** The counter of runs that were ended for their cost. */
+    static final String OVER_BUDGET = "event-limit";
 
-    private static final long EVENTS_PER_SECOND_MAX = 20_000;
+    /** A run is ended, without a violation, after this many events or {@link #EVENTS_PER_SECOND_MAX}, whichever is more. */
+    private static final long EVENTS_MAX = 200_000_000;
+
+    private static final long EVENTS_PER_SECOND_MAX = 2_000_000;
+    /** The cost that shrinking assumes for a run that hung or crashed. */
+    private static final long EVENTS_OF_A_FAILED_RUN = 4_000_000;
 
     /** Without a true bound reads may miss what was acknowledged, and it is reported that bounds lied. */
     private static final Set<String> LIES_MAY_BREAK = Set.of("linearizable-reads", "clock-bound");
@@ -45,7 +51,7 @@ final class Checked {
 
         /** How many events it took. */
         long events() {
-            return result == null ? EVENTS_MAX : result.events();
+            return result == null ? EVENTS_OF_A_FAILED_RUN : result.events();
         }
 
         /** The same, with what looked like a standstill known to be something else: counted as that, and no violation. */
@@ -56,10 +62,6 @@ final class Checked {
                     .toList();
             return new Result(others, result, watch);
         }
-    }
-
-    private static final class TooManyEvents extends RuntimeException {
-        private static final long serialVersionUID = 1;
     }
 
     private Checked() {}
@@ -79,12 +81,34 @@ final class Checked {
 
     /** A result in which what only looks like a standstill is known for what it is: twins of the run tell. */
     static Result known(String text, Scenario scenario, Budget budget, Result result) throws InvalidScenario {
+        Result judged = withoutSlowRecovery(text, scenario, budget, result);
+        boolean applies = judged.violations().isEmpty() && mustServeMeanwhile(budget, judged.watch());
+        for (LossSpan span : applies ? judged.watch().partlyServed() : List.<LossSpan>of()) {
+            Optional<String> shortfall = LastingLossTwin.confirm(text, scenario, span);
+            if (shortfall.isPresent()) {
+                String evidence = "in a longer run with a permanent fault and a fifth of the load, " + shortfall.get();
+                Violation partial = new Violation(Violation.STUCK, "partial-service", List.of(evidence));
+                return new Result(List.of(partial), judged.result(), judged.watch());
+            }
+            judged.watch().events().merge("partial-transient", 1L, Long::sum);
+        }
+        return judged;
+    }
+
+    private static Result withoutSlowRecovery(String text, Scenario scenario, Budget budget, Result result)
+            throws InvalidScenario {
         boolean stuck =
                 result.violations().stream().anyMatch(each -> each.check().equals(Violation.STUCK));
         if (stuck && LongerTwin.comesBack(text, scenario, budget)) {
             return result.knownFor("slow");
         }
         return stuck && CalmerTwin.comesBack(text, scenario, budget) ? result.knownFor("overloaded") : result;
+    }
+
+    /** True if no earlier fault can have destroyed a quorum, and the run was not ended for its cost. */
+    private static boolean mustServeMeanwhile(Budget budget, LivenessWatch watch) {
+        boolean survivable = budget == Budget.SURVIVABLE || budget == Budget.ANY && watch.hasOneFault();
+        return survivable && !watch.events().containsKey(OVER_BUDGET);
     }
 
     static Scenario read(String text) throws InvalidScenario {
@@ -104,15 +128,21 @@ final class Checked {
         Architecture architecture = scenario.topology().design();
         LivenessWatch watch = new LivenessWatch(scenario);
         long most = Math.max(EVENTS_MAX, scenario.durationNanos() / 1_000_000_000L * EVENTS_PER_SECOND_MAX);
+        HangDetector detector = new HangDetector(most);
+        EarlyEnd settledOrOverBudget = (now, waiting) -> detector.isOverBudget() || end.isReached(now, waiting);
         Options options = Options.STANDARD
                 .observing(also == null ? watch : new Observers(watch, also))
-                .listening(new EventLimit(most));
+                .listening(detector);
         try {
-            SafetyRun result = Experiment.check(scenario, architecture, scenario.seed(), options, end);
+            SafetyRun result = Experiment.check(scenario, architecture, scenario.seed(), options, settledOrOverBudget);
+            if (detector.isOverBudget()) {
+                watch.events().put(OVER_BUDGET, 1L);
+            }
             return new Result(judge(result, watch, budget), result, watch);
-        } catch (TooManyEvents e) {
-            String evidence = "more than " + most + " events; the last at " + watch.lastAt() / 1e9 + " s";
-            return new Result(List.of(new Violation(Violation.HANG, "hang", List.of(evidence))), null, watch);
+        } catch (CancellationException e) {
+            throw e; // An interrupted run is not a violation.
+        } catch (TimeStandsStill e) {
+            return new Result(List.of(new Violation(Violation.HANG, "hang", List.of(e.getMessage()))), null, watch);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             return new Result(List.of(failure(e)), null, watch);
         }
@@ -131,7 +161,7 @@ final class Checked {
         watch.unnoticed().ifPresent(violations::add);
         if (budget != Budget.LIES) {
             Optional<Violation> stuck = result.endedEarly() ? Optional.empty() : watch.stuck(result.waiting());
-            if (budget == Budget.SURVIVABLE || watch.hasOneFault()) {
+            if (mustServeMeanwhile(budget, watch)) {
                 watch.unserved().ifPresent(violations::add);
             }
             if (budget == Budget.SURVIVABLE || result.waiting().possible()) {
@@ -162,13 +192,5 @@ final class Checked {
     /** An invariant's message without its numbers: the same rule, whatever it is broken with. */
     private static String rule(String message) {
         return NUMBER.matcher(message).replaceAll("n");
-    }
-
-    /** Ends a run after so many events. */
-    private record EventLimit(long after) implements EventListener {
-        @Override
-        public void fired(long number, long timeNanos, int kind, int node) {
-            throw new TooManyEvents();
-        }
     }
 }

@@ -50,9 +50,9 @@ final class DeterminismCheck {
             return Verification.of(first, second)
                     .difference()
                     .map(Difference::toString)
-                    .orElse("run twice more, side by side, it was the same: it does not differ each time");
+                    .orElse("two further runs were identical, so it does not differ each time");
         } catch (RuntimeException | AssertionError e) {
-            return "run twice more, it failed: " + e;
+            return "two further runs failed: " + e;
         }
     }
 }

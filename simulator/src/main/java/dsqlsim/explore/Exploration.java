@@ -57,7 +57,8 @@ public final class Exploration {
 
     /** Explores until the budget of runs or time is used up, or something is found if that is enough. */
     public Totals run() throws InterruptedException {
-        Thread[] threads = new Thread[workers == null ? request.threads() : workers.tasksAtOnce()];
+        Thread[] threads =
+                new Thread[workers == null ? Math.min(request.threads(), request.runs()) : workers.tasksAtOnce()];
         for (int i = 0; i < threads.length; i++) {
             threads[i] = new Thread(this::work, "explore-" + i);
             threads[i].setDaemon(true);
@@ -71,7 +72,7 @@ public final class Exploration {
             awaitLast();
         }
         if (failure != null) {
-            throw new IllegalStateException("an explored scenario could not be run", failure);
+            throw new IllegalStateException("a generated scenario could not be run", failure);
         }
         return totals;
     }

@@ -4,29 +4,45 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
 import dsqlsim.explore.Coverage.Phase;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The result of an exploration, for a screen: how sure it makes, what was seen, and what never was. */
 public final class ExploreReport {
     private static final Map<String, String> INTERESTING = Map.ofEntries(
             Map.entry(EventTypes.LEADER_ELECTED, "elections"),
-            Map.entry(EventTypes.FENCED, "fencings"),
-            Map.entry(EventTypes.EVICTION_DECIDED, "evictions"),
-            Map.entry(EventTypes.READMITTED, "returns of a region"),
-            Map.entry(EventTypes.HAND_OVER, "hand-overs"),
-            Map.entry("abandoned", "multi-shard tries abandoned"),
+            Map.entry(EventTypes.FENCED, "leaders fenced"),
+            Map.entry(EventTypes.EVICTION_DECIDED, "region evictions"),
+            Map.entry(EventTypes.READMITTED, "region readmissions"),
+            Map.entry(EventTypes.HAND_OVER, "leadership transfers"),
+            Map.entry("abandoned", "multi-shard commit rounds abandoned"),
             Map.entry("unknown-outcome", "unknown outcomes"),
-            Map.entry(EventTypes.PROMISE_EXPIRED, "promise expiries"),
+            Map.entry(EventTypes.PROMISE_EXPIRED, "row reservations expired"),
             Map.entry(EventTypes.REPLICA_REPLACED, "storage replicas replaced"),
-            Map.entry("slow", "runs too short for what comes back slowly, and did in a run of three times the length"),
-            Map.entry("overloaded", "runs that drowned in retries, and came back with less load"),
-            Map.entry("quorum-lost", "runs that stood still since too few replicas were left (never survivable)"),
+            Map.entry("slow", "runs that recovered only in a control run three times as long"),
+            Map.entry("overloaded", "runs overloaded by retries that recovered at a lower load"),
+            Map.entry("partial-transient", "runs with partial service that control runs did not confirm"),
+            Map.entry(Checked.OVER_BUDGET, "runs ended at the event limit, so that liveness was not checked"),
+            Map.entry("quorum-lost", "runs that stalled because no quorum was left (not survivable)"),
             Map.entry("aborted", "conflicts and other aborts"),
             Map.entry("committed", "commits"));
+
+    /** Display names of states. The JSON output keeps the keys. */
+    private static final Map<String, String> STATE_NAMES = Map.of(
+            "follows", "follower",
+            "stands", "candidate",
+            "adopts", "recovering",
+            "serves", "serving",
+            "renews", "re-electing",
+            "hands-over", "transferring",
+            "merges", "merging",
+            "reads-again", "replaying",
+            "rebuilds", "rebuilding");
 
     private final Request request;
     private final Totals totals;
@@ -43,7 +59,7 @@ public final class ExploreReport {
         List<String> lines = new ArrayList<>();
         lines.add(verdict());
         lines.add("");
-        lines.add("Seen in these runs:");
+        lines.add("Events in these runs:");
         INTERESTING.entrySet().stream()
                 .filter(each -> request.dsql() || totals.events().containsKey(each.getKey()))
                 .sorted(Map.Entry.comparingByValue())
@@ -106,7 +122,7 @@ public final class ExploreReport {
         return totals.findings().isEmpty()
                 ? String.format(
                         Locale.ROOT,
-                        "%s: nothing found. At 95 %% at most one in %,d such scenarios violates a check.",
+                        "%s: nothing found. With 95 %% confidence, at most one in %,d such scenarios violates a check.",
                         runs,
                         (long) (1 / totals.bound()))
                 : String.format(
@@ -122,7 +138,7 @@ public final class ExploreReport {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "Transactions that a fault met, by the phase they were in; '.' is a case that no run had (%d of %d were):",
+                "Coverage: open transactions when a fault began, by phase (%d of %d cases covered; '.' is not covered):",
                 hit(),
                 rows.size() * phases().size()));
         StringBuilder head = new StringBuilder(String.format(Locale.ROOT, "%-36s", ""));
@@ -148,15 +164,15 @@ public final class ExploreReport {
     /** Part and kind of fault down, states of leadership across. */
     private List<String> leadership() {
         List<String> lines = new ArrayList<>();
-        lines.add("Faults that struck while an adjudicator was in a state of leadership:");
+        lines.add("Coverage: faults that began while an adjudicator was in each state:");
         StringBuilder head = new StringBuilder(String.format(Locale.ROOT, "%-36s", ""));
-        PartStates.LEADERSHIP.forEach(state -> head.append(String.format(Locale.ROOT, "%12s", state)));
+        PartStates.LEADERSHIP.forEach(state -> head.append(String.format(Locale.ROOT, "%14s", stateName(state))));
         lines.add(head.toString());
         for (String row : rows.keySet()) {
             StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-36s", row));
             for (String state : PartStates.LEADERSHIP) {
                 long count = times(row, state);
-                line.append(String.format(Locale.ROOT, "%12s", count == 0 ? "." : String.valueOf(count)));
+                line.append(String.format(Locale.ROOT, "%14s", count == 0 ? "." : String.valueOf(count)));
             }
             lines.add(line.toString());
         }
@@ -166,19 +182,29 @@ public final class ExploreReport {
     /** The transitions that parts went through, and those that none did. */
     private List<String> transitions() {
         List<String> lines = new ArrayList<>();
-        lines.add("Transitions of parts, and how often they were seen:");
+        lines.add("Coverage: state transitions by component:");
         List<String> never = new ArrayList<>();
         PartStates.possible()
                 .forEach((part, transitions) -> transitions.forEach(each -> {
                     long count = times(part, each);
                     if (count == 0) {
-                        never.add(part + " " + each);
+                        never.add(part + " " + transitionName(each));
                     } else {
-                        lines.add(String.format(Locale.ROOT, "%,14d  %s: %s", count, part, each));
+                        lines.add(String.format(Locale.ROOT, "%,14d  %s: %s", count, part, transitionName(each)));
                     }
                 }));
-        lines.add(never.isEmpty() ? "None was left out." : "Never seen: " + String.join(", ", never) + ".");
+        lines.add(never.isEmpty() ? "All transitions were covered." : "Not covered: " + String.join(", ", never) + ".");
         return lines;
+    }
+
+    private static String stateName(String state) {
+        return STATE_NAMES.getOrDefault(state, state);
+    }
+
+    private static String transitionName(String transition) {
+        return Arrays.stream(transition.split(" > "))
+                .map(ExploreReport::stateName)
+                .collect(Collectors.joining(" > "));
     }
 
     /** The rows of the coverage map that drawn faults can fill, so that those which none has filled are seen, too. */

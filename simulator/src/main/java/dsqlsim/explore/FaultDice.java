@@ -3,6 +3,7 @@ package dsqlsim.explore;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,9 +56,22 @@ final class FaultDice {
     }
 
     private Map<String, Object> loss() {
-        Map.Entry<String, Object> what = kinds.loss(dice.of("loss"));
+        Map.Entry<String, Object> what =
+                dice.chance("narrow", 0.5) ? narrowLoss(dice.of("narrow loss")) : kinds.loss(dice.of("loss"));
         String lasts = lastMs - FIRST_MS + "ms";
         return Draft.entries("id", "", "at", FIRST_MS + "ms", "for", lasts, what.getKey(), what.getValue());
+    }
+
+    /** A loss in which the remaining nodes must fail over by themselves: an isolated place, or one role in one zone. */
+    private Map.Entry<String, Object> narrowLoss(Dice one) {
+        Geography places = topology.places();
+        if (one.chance("isolated", 0.35)) {
+            return Map.entry(
+                    "partition", Draft.entries("isolate", List.of(one.pick("place", places.failureDomains()))));
+        }
+        String zone = one.pick("zone", places.zoneNames(one.pick("region", places.fullRegionNames())));
+        String role = one.pick("role", "storage", "crossbar", "adjudicator");
+        return Map.entry(one.pick("how", "crash", "pause"), Draft.nodes(places, role, zone, -1));
     }
 
     /** Something goes for good while the system recovers from another fault: the rest has to finish that without it. */

@@ -23,7 +23,19 @@ import java.util.stream.Collectors;
  * written after each row, and rows that it has already are kept.
  */
 public final class KillTable {
-    private static final String HEAD = "| bug | caught by | found with | median runs | smallest scenario |";
+    private static final String INTRODUCTION = """
+            # Planted bugs and the checks that detect them
+
+            Each planted bug (`faults.planted-bug`) disables one protocol rule. `dsqlsim explore --kill-table docs/KILL-TABLE.md --seed %s`
+            generates this table from %s consecutive seeds with at most %s runs each. Delete a row to regenerate it.
+
+            A bug is detected when a check fails that passes without the bug. Parentheses show the runs that each seed needed.
+            [Testing strategy](TESTING.md#planted-bugs) describes the method.
+
+            | bug | detected by | found with | median runs | smallest scenario |
+            |---|---|---|---|---|
+            """;
+
     private final Path file;
     private final Path scenarios;
     private final long firstSeed;
@@ -70,23 +82,7 @@ public final class KillTable {
     }
 
     private String markdown(Map<String, String> rows) {
-        StringBuilder text = new StringBuilder("# Planted bugs, and what catches them\n\n");
-        text.append(
-                        "Each is one rule of the protocol left out (`faults.planted-bug`). Exploration draws scenarios with budget\n")
-                .append(
-                        "`any`, three in four of them leaning towards what the bug needs, until a check fails that holds in the\n")
-                .append("same scenario without the bug; the first finding is shrunk. Made with\n")
-                .append("`dsqlsim explore --kill-table docs/KILL-TABLE.md --seed ")
-                .append(firstSeed)
-                .append("`: ")
-                .append(seeds)
-                .append(" seeds from ")
-                .append(firstSeed)
-                .append(" on, at most ")
-                .append(runs)
-                .append(" runs each.\nIn brackets how many runs each seed took. Delete a row to have it made anew.\n\n")
-                .append(HEAD)
-                .append("\n|---|---|---|---|---|\n");
+        StringBuilder text = new StringBuilder(INTRODUCTION.formatted(firstSeed, seeds, runs));
         for (PlantedBug bug : PlantedBug.values()) {
             if (rows.containsKey(bug.label())) {
                 text.append(rows.get(bug.label())).append('\n');
@@ -188,7 +184,7 @@ public final class KillTable {
         try {
             return Checked.run(draft.text(), Budget.ANY);
         } catch (InvalidScenario e) {
-            throw new IllegalStateException("a shrunken scenario that can't be read", e);
+            throw new IllegalStateException("the shrunk scenario is invalid", e);
         }
     }
 }

@@ -5,12 +5,8 @@ import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.explore.Coverage.Phase;
 import dsqlsim.explore.DesignDice.LwwDice;
 import dsqlsim.explore.LongerTwin.CalmerTwin;
-import dsqlsim.fault.Action;
 import dsqlsim.fault.Action.InjectionStep;
-import dsqlsim.fault.Crash;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Outage;
-import dsqlsim.fault.Pause;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
@@ -24,11 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /** Watches one run: how often interesting things happen, what faults hit, and whether the system comes back in the end. */
 final class LivenessWatch implements Observer {
@@ -41,10 +34,11 @@ final class LivenessWatch implements Observer {
     /** The same while something is lost that the system survives. */
     private final List<ServedWorkloads> meanwhile;
 
+    private final List<ServedShare> shares;
+
     private final long lastNanos;
     private final long comeBackNanos;
 
-    private long lastAt;
     private long started;
     private long unnoticed;
     private long firstUnnoticedAt;
@@ -58,14 +52,14 @@ final class LivenessWatch implements Observer {
         open = new AttemptPhases(
                 this::severalShards, scenario.topology().places().fullRegions());
         served = new ServedWorkloads(scenario, scenario.durationNanos() - lastNanos, scenario.durationNanos());
-        meanwhile = LossSpan.of(scenario, comeBackNanos).stream()
+        List<LossSpan> spans = LossSpan.of(scenario, comeBackNanos);
+        // Clients soon abandon connections that do not work, so the first symptoms count too.
+        shares = spans.stream()
+                .map(each -> new ServedShare(scenario, each, each.fromNanos() - comeBackNanos))
+                .toList();
+        meanwhile = spans.stream()
                 .map(each -> new ServedWorkloads(scenario, each.fromNanos(), each.toNanos()))
                 .toList();
-    }
-
-    /** When something was last heard of, in nanoseconds. */
-    long lastAt() {
-        return lastAt;
     }
 
     /** Counts by type of event. */
@@ -80,7 +74,6 @@ final class LivenessWatch implements Observer {
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
         count(type);
-        lastAt = now;
     }
 
     @Override
@@ -97,9 +90,9 @@ final class LivenessWatch implements Observer {
         if (!notices || unnoticed == 0) {
             return Optional.empty();
         }
-        String evidence = unnoticed
-                + " times versions of a row met of which neither had seen the other, and one was taken for the"
-                + " later, so that nobody could be told; first at " + firstUnnoticedAt / 1e9 + " s";
+        String evidence =
+                unnoticed + " concurrent updates were ordered instead of being reported as conflicts, the first at "
+                        + firstUnnoticedAt / 1e9 + " s";
         return Optional.of(new Violation("conflicts-noticed", "unnoticed-conflict", List.of(evidence)));
     }
 
@@ -136,9 +129,9 @@ final class LivenessWatch implements Observer {
     public void started(Attempt attempt) {
         started++;
         open.started(attempt);
-        lastAt = attempt.startedAt;
         served.started(attempt);
         meanwhile.forEach(each -> each.started(attempt));
+        shares.forEach(each -> each.started(attempt));
     }
 
     @Override
@@ -159,7 +152,6 @@ final class LivenessWatch implements Observer {
     @Override
     public void ended(Attempt attempt) {
         open.ended(attempt);
-        lastAt = attempt.endedAt;
         served.ended(attempt);
         meanwhile.forEach(each -> each.ended(attempt));
         count(name(attempt));
@@ -204,9 +196,9 @@ final class LivenessWatch implements Observer {
             return Optional.empty();
         }
         List<String> evidence = new ArrayList<>();
-        evidence.add("all faults were healed at " + healed / 1e9 + " s, yet "
+        evidence.add("all faults had ended by " + healed / 1e9 + " s, but "
                 + (leftOut == null
-                        ? "in the end these copies are behind: " + String.join(", ", waiting.lagging())
+                        ? "these replicas still lag at the end of the run: " + String.join(", ", waiting.lagging())
                         : leftOut + " in the last " + lastNanos / 1e9 + " s"));
         evidence.addAll(waiting.sentences());
         return Optional.of(new Violation(Violation.STUCK, leftOut == null ? "lags" : "no-progress", evidence));
@@ -224,8 +216,8 @@ final class LivenessWatch implements Observer {
             return Optional.empty();
         }
         List<String> evidence = new ArrayList<>();
-        evidence.add("since " + changed / 1e9 + " s nothing is wrong but "
-                + lasting.get(0).id() + ", yet no place is up to date");
+        evidence.add(lasting.get(0).id() + " has been the only fault since " + changed / 1e9
+                + " s, but no region is up to date");
         evidence.addAll(waiting.sentences());
         return Optional.of(new Violation(Violation.STUCK, "no-service-by-the-rest", evidence));
     }
@@ -242,6 +234,14 @@ final class LivenessWatch implements Observer {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(each -> new Violation(Violation.STUCK, "no-service-meanwhile", List.of(each)));
+    }
+
+    /** The spans in which a survivable fault left some clients unserved. {@link LastingLossTwin} must confirm them. */
+    List<LossSpan> partlyServed() {
+        return shares.stream()
+                .filter(ServedShare::hasUnserved)
+                .map(ServedShare::span)
+                .toList();
     }
 
     /** When the last fault has healed, in nanoseconds; the end of time if one never does. */
@@ -266,61 +266,6 @@ final class LivenessWatch implements Observer {
             healed = CalmerTwin.isOne(each) ? healed : Math.max(healed, end);
         }
         return healed;
-    }
-
-    /**
-     * A span of a run in which something is gone, and nothing has changed for so long that the rest should serve.
-     *
-     * @param fromNanos when everybody has had time to go elsewhere
-     * @param toNanos when the next fault begins, or one heals
-     */
-    record LossSpan(long fromNanos, long toNanos) {
-        private static final long SERVED_NANOS = 1_000_000_000L;
-
-        /** All of a scenario of DSQL. Slow and lossy links leave open who should be served by whom. */
-        static List<LossSpan> of(Scenario scenario, long comeBackNanos) {
-            if (scenario.topology().design().family() != Family.DSQL) {
-                return List.of();
-            }
-            List<Fault> faults = scenario.faults();
-            long[] changes = faults.stream()
-                    .flatMapToLong(each -> LongStream.range(0, each.count())
-                            .map(i -> each.atNanos() + i * each.everyNanos())
-                            .flatMap(at -> LongStream.of(at, end(each, at))))
-                    .sorted()
-                    .toArray();
-            List<LossSpan> spans = new ArrayList<>();
-            for (int i = 1; i < changes.length; i++) {
-                long from = changes[i - 1] + comeBackNanos;
-                long middle = changes[i - 1] / 2 + changes[i] / 2;
-                List<Fault> active =
-                        faults.stream().filter(each -> isActive(each, middle)).toList();
-                boolean several = scenario.topology().places().fullRegions() > 1;
-                boolean clear = active.size() == 1 && takesOneAway(active.get(0).action(), several);
-                if (clear && changes[i] - from >= SERVED_NANOS) {
-                    spans.add(new LossSpan(from, changes[i]));
-                }
-            }
-            return spans;
-        }
-
-        private static long end(Fault fault, long at) {
-            return fault.lasts() ? Long.MAX_VALUE / 4 : at + fault.forNanos();
-        }
-
-        private static boolean isActive(Fault fault, long when) {
-            return LongStream.range(0, fault.count())
-                    .map(i -> fault.atNanos() + i * fault.everyNanos())
-                    .anyMatch(at -> at <= when && when < end(fault, at));
-        }
-
-        /** Whether something of one failure domain is gone: of one region if there are several, else of one zone. */
-        private static boolean takesOneAway(Action action, boolean severalRegions) {
-            boolean gone = action instanceof Outage || action instanceof Crash || action instanceof Pause;
-            Set<String> domains = new TreeSet<>();
-            action.targets().forEach(each -> domains.add(String.valueOf(severalRegions ? each.region() : each.zone())));
-            return gone && domains.size() == 1 && !domains.contains("null");
-        }
     }
 
     /** In which phase the attempts of a run are at the moment. */

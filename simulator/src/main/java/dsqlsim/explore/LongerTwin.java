@@ -48,20 +48,17 @@ final class LongerTwin {
         }
 
         static boolean comesBack(String text, Scenario scenario, Budget budget) throws InvalidScenario {
-            long healed = LivenessWatch.lastChange(scenario) / 1_000_000;
-            long rest = LongerTwin.durationMs(scenario) - healed;
-            Draft twin = Draft.of(text).put("duration", LongerTwin.durationMs(scenario) + "ms");
-            twin.list("faults")
-                    .add(Draft.entries(
-                            "id",
-                            ID,
-                            "at",
-                            healed + "ms",
-                            "for",
-                            rest + "ms",
-                            "load",
-                            Draft.entries("factor", FACTOR)));
+            long durationMs = LongerTwin.durationMs(scenario);
+            Draft twin = Draft.of(text).put("duration", durationMs + "ms");
+            calm(twin, LivenessWatch.lastChange(scenario) / 1_000_000, durationMs);
             return LongerTwin.comesBack(twin, budget);
+        }
+
+        /** Reduces the load to a fifth for an interval. */
+        static void calm(Draft draft, long fromMs, long toMs) {
+            Object load = Draft.entries("factor", FACTOR);
+            draft.list("faults")
+                    .add(Draft.entries("id", ID, "at", fromMs + "ms", "for", toMs - fromMs + "ms", "load", load));
         }
     }
 }

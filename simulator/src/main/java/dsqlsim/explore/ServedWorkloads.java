@@ -90,10 +90,10 @@ final class ServedWorkloads {
             }
         }
         if (triedEverywhere(writersTried) && sum(writersServed) == 0) {
-            return "none of " + sum(writersTried) + " attempts to write was answered" + when;
+            return "none of " + sum(writersTried) + " write attempts was served" + when;
         }
         return triedEverywhere(readersTried) && sum(readersServed) == 0
-                ? "none of " + sum(readersTried) + " attempts to read was answered" + when
+                ? "none of " + sum(readersTried) + " read attempts was served" + when
                 : null;
     }
 
@@ -111,7 +111,7 @@ final class ServedWorkloads {
         return Arrays.stream(counts).sum();
     }
 
-    private static boolean writes(Attempt attempt) {
+    static boolean writes(Attempt attempt) {
         return !attempt.plan.readOnly() || attempt.plan.forUpdate > 0;
     }
 
@@ -124,6 +124,16 @@ final class ServedWorkloads {
         return work + (severalRegions ? PATIENT_NANOS : PATIENT_IN_A_REGION_NANOS);
     }
 
+    /** True if a healthy database would answer an attempt within its client's timeout and before a deadline. */
+    boolean canBeServed(Attempt attempt, long deadlineNanos) {
+        long needed = attempt.plan.workNanos
+                + (attempt.plan.statements + 2) * roundTripNanos
+                + (severalRegions ? PATIENT_NANOS : PATIENT_IN_A_REGION_NANOS);
+        return !crowded
+                && needed <= workloads.get(attempt.plan.workload).timeoutNanos()
+                && needed <= deadlineNanos - attempt.startedAt;
+    }
+
     /** The workloads that were served nothing, in a few words; null when nobody was left out. */
     String leftOut() {
         for (int i = 0; i < workloads.size(); i++) {
@@ -132,10 +142,10 @@ final class ServedWorkloads {
             }
             String name = workloads.get(i).name();
             if (writersTried[i] >= ENOUGH && writersServed[i] == 0) {
-                return "none of " + writersTried[i] + " attempts of " + name + " to write was answered";
+                return "none of " + writersTried[i] + " write attempts of workload " + name + " was served";
             }
             if (readersTried[i] >= ENOUGH && readersServed[i] == 0) {
-                return "none of " + readersTried[i] + " attempts of " + name + " to read was answered";
+                return "none of " + readersTried[i] + " read attempts of workload " + name + " was served";
             }
         }
         return null;

@@ -44,7 +44,7 @@ public final class StateFile {
         }
         SavedExploration state = MAPPER.readValue(Files.readString(path), SavedExploration.class);
         if (!state.identity().equals(request.identity())) {
-            throw new IOException(path + " is of another exploration (" + state.identity() + ")");
+            throw new IOException(path + " was written with different options (" + state.identity() + ")");
         }
         totals.restore(
                 state.runs(),
@@ -71,7 +71,7 @@ public final class StateFile {
         try {
             FileOutput.write(path, MAPPER.writeValueAsString(state).getBytes(StandardCharsets.UTF_8));
         } catch (JsonProcessingException e) {
-            throw new AssertionError("a state that can't be written", e);
+            throw new AssertionError("the state cannot be serialized", e);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param evidence sentences
  */
 record Violation(String check, String anomaly, List<String> evidence) implements Serializable {
-    /** Far more events than such a run can need. */
+    /** Simulated time stands still while events keep firing. */
     static final String HANG = "hang";
     /** The simulator itself failed. */
     static final String CRASH = "internal-error";

@@ -4,11 +4,11 @@ import dsqlsim.explore.Totals.Finding;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.ScenarioReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Arrays;
 
 /** A finding as a file: the shrunken scenario in the ordinary language, its story on top as a comment. */
 public final class ViolationFile {
@@ -17,38 +17,64 @@ public final class ViolationFile {
     /** Writes a finding, shrunk if wanted. */
     public static void write(Path file, Finding finding, Request request, boolean shrunk)
             throws UnwritableOutputException {
+        FileOutput.write(file, content(file, finding, request, body(finding, request, shrunk)));
+    }
+
+    /** Writes a finding to the first {@code violation-N.yaml} of a folder that is free or has the same content, and returns that file. */
+    public static Path writeNumbered(Path folder, Finding finding, Request request, boolean shrunk)
+            throws UnwritableOutputException {
+        String body = body(finding, request, shrunk);
+        for (int number = 1; ; number++) {
+            Path file = folder.resolve("violation-" + number + ".yaml");
+            byte[] content = content(file, finding, request, body);
+            if (!Files.exists(file) || hasContent(file, content)) {
+                FileOutput.write(file, content);
+                return file;
+            }
+        }
+    }
+
+    private static boolean hasContent(Path file, byte[] content) {
+        try {
+            return Files.size(file) == content.length && Arrays.equals(Files.readAllBytes(file), content);
+        } catch (IOException e) {
+            return false; // An unreadable file is left alone.
+        }
+    }
+
+    /** The option that makes {@code replay} apply the checks of a request, with a leading space; empty for the default. */
+    public static String budgetOption(Request request) {
+        return request.budget() == Budget.ANY
+                ? ""
+                : " --budget " + request.budget().label();
+    }
+
+    private static byte[] content(Path file, Finding finding, Request request, String body) {
+        String header = "# Found by dsqlsim explore: run " + finding.number() + " of seed " + request.seed()
+                + ", budget " + request.budget().label() + ". Reproduce: dsqlsim replay " + file.getFileName()
+                + budgetOption(request) + "\n#\n";
+        return (header + body).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The explanation as comments, followed by the scenario. */
+    private static String body(Finding finding, Request request, boolean shrunk) {
         Draft draft = shrunk
                 ? Shrinker.shrink(finding.text(), finding.violation(), request.budget())
                         .draft()
                 : Draft.of(finding.text());
         draft.put("name", finding.check() + "-" + finding.number());
         StringBuilder text = new StringBuilder();
-        String budget = request.budget() == Budget.ANY
-                ? ""
-                : " --budget " + request.budget().label();
-        String command = "dsqlsim replay " + file.getFileName() + budget;
-        text.append("# Found by exploration: run ")
-                .append(finding.number())
-                .append(" of seed ")
-                .append(request.seed())
-                .append(", budget ")
-                .append(request.budget().label())
-                .append(". Tell it again: ")
-                .append(command)
-                .append("\n#\n");
-        for (String sentence : story(file, draft.text(), request.budget()).sentences()) {
+        for (String sentence : story(draft.text(), request.budget()).sentences()) {
             text.append("# ").append(sentence).append('\n');
         }
-        text.append(draft.text());
-        FileOutput.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+        return text.append(draft.text()).toString();
     }
 
-    private static ViolationStory story(Path file, String text, Budget budget) {
+    private static ViolationStory story(String text, Budget budget) {
         try {
-            Scenario scenario = ScenarioReader.read(String.valueOf(file.getFileName()), text, List.of());
-            return ViolationStory.of(scenario, budget);
+            return ViolationStory.of(Checked.read(text), budget);
         } catch (InvalidScenario e) {
-            throw new IllegalStateException("a shrunken scenario that can't be read", e);
+            throw new IllegalStateException("the shrunk scenario is invalid", e);
         }
     }
 }

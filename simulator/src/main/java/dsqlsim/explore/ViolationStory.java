@@ -52,7 +52,7 @@ public final class ViolationStory {
         try {
             return Checked.known(draft.text(), scenario, budget, result);
         } catch (InvalidScenario e) {
-            return result; // It has expectations of a time that a longer twin does not end at, or the like.
+            return result; // The longer control run is invalid, for example because of an expectation.
         }
     }
 
@@ -80,7 +80,7 @@ public final class ViolationStory {
         names.forEach((id, name) -> lines.add(life(name, recorded.attempts().get(id))));
         scenario.faults().forEach(fault -> lines.add(told(fault)));
         if (scenario.faults().isEmpty() && violated()) {
-            lines.add("No fault was needed.");
+            lines.add("The violation occurs without any fault.");
         }
         return lines;
     }
@@ -138,7 +138,7 @@ public final class ViolationStory {
         rows(line, " read rows ", attempt, 0, attempt.plan.reads);
         rows(
                 line,
-                attempt.plan.blind ? " wrote blindly rows " : " updated rows ",
+                attempt.plan.blind ? " overwrote rows " : " updated rows ",
                 attempt,
                 attempt.plan.reads,
                 attempt.plan.rows.length);
@@ -150,8 +150,8 @@ public final class ViolationStory {
         }
         line.append(
                 attempt.outcome == null
-                        ? ", and was open at the end"
-                        : ", and was told '" + attempt.outcome.label() + "' at " + seconds(attempt.endedAt));
+                        ? ", and was still open at the end of the run"
+                        : ", and ended with outcome '" + attempt.outcome.label() + "' at " + seconds(attempt.endedAt));
         return line.append('.').toString();
     }
 
@@ -168,7 +168,9 @@ public final class ViolationStory {
         String window = " from " + seconds(fault.atNanos())
                 + (fault.lasts() ? " on" : " to " + seconds(fault.atNanos() + fault.forNanos()));
         return "Fault " + fault.id() + " (" + fault.kind() + window + ") "
-                + (neededFor(fault) ? "made it possible: without it nothing is violated." : "is not needed for it.");
+                + (neededFor(fault)
+                        ? "is required: the violation does not occur without it."
+                        : "is not required for the violation.");
     }
 
     private boolean neededFor(Fault fault) {
@@ -178,8 +180,10 @@ public final class ViolationStory {
         try {
             Scenario twin = ScenarioReader.read(
                     scenario.source().path(), without.text(), scenario.source().overrides());
-            return Checked.run(twin, budget).violations().stream()
-                    .noneMatch(each -> violations.stream().anyMatch(each::like));
+            boolean liveness = violations.stream().anyMatch(each -> each.check().equals(Violation.STUCK));
+            Checked.Result result = Checked.run(twin, budget);
+            return (liveness ? known(twin, budget, result) : result)
+                    .violations().stream().noneMatch(each -> violations.stream().anyMatch(each::like));
         } catch (InvalidScenario e) {
             return true; // Something else speaks of the fault; there is no such run without it.
         }
@@ -251,7 +255,7 @@ public final class ViolationStory {
         /**
          * One line of it.
          *
-         * @param lane where: {@code clients}, {@code shard 0}, {@code place 1}, {@code system}
+         * @param lane where: {@code clients}, {@code shard 0}, {@code storage 1}, {@code system}
          * @param attempt whose; 0 for nobody's
          */
         record StoryLine(long at, String lane, long attempt, String what) {}
@@ -302,17 +306,17 @@ public final class ViolationStory {
                 }
                 lines.add(at, new StoryLine(attempt.commitSentAt, "clients", attempt.id, "sends COMMIT"));
             }
-            add(attempt.endedAt, "clients", attempt.id, "is told: %s", attempt.outcome.label());
+            add(attempt.endedAt, "clients", attempt.id, "outcome: %s", attempt.outcome.label());
         }
 
         @Override
         public void abandoned(long attempt, int workload, long now) {
-            add(now, "clients", attempt, "try abandoned, again");
+            add(now, "clients", attempt, "commit round abandoned, retrying");
         }
 
         @Override
         public void leads(int shard, int node, long epoch, long now) {
-            add(now, "shard " + shard, 0, "epoch %d leads", epoch);
+            add(now, "shard " + shard, 0, "new leader, epoch %d", epoch);
         }
 
         @Override
@@ -329,12 +333,12 @@ public final class ViolationStory {
 
         @Override
         public void delivered(int place, int shard, long sequence, long timestamp, long attempt, int[] rows, long now) {
-            add(now, "place " + place, attempt, "shows entry %d of shard %d", sequence, shard);
+            add(now, "storage " + place, attempt, "applies entry %d of shard %d", sequence, shard);
         }
 
         @Override
         public void restored(int place, int shard, long sequence, long now) {
-            add(now, "place " + place, 0, "restored to entry %d of shard %d", sequence, shard);
+            add(now, "storage " + place, 0, "restored to entry %d of shard %d", sequence, shard);
         }
 
         @Override
@@ -346,7 +350,7 @@ public final class ViolationStory {
 
         @Override
         public void clockLied(int node, long errorNanos, long now) {
-            add(now, "system", 0, "a clock lied by %.3f ms", errorNanos / 1e6);
+            add(now, "system", 0, "clock %.3f ms outside its error bound", errorNanos / 1e6);
         }
 
         @Override
@@ -356,7 +360,7 @@ public final class ViolationStory {
 
         @Override
         public void healed(int fault, long now) {
-            add(now, "faults", 0, "%s heals", scenario.faults().get(fault).id());
+            add(now, "faults", 0, "%s ends", scenario.faults().get(fault).id());
         }
     }
 }

@@ -17,10 +17,14 @@ public final class Simulation {
     /** No event runs further ahead, in nanoseconds: less than the shortest {@linkplain #idleUntil idle time} that anybody makes use of. */
     private static final long AHEAD_MAX = 1_000_000_000L;
 
+    private static final int POLL_EVERY_EVENTS = 4096;
+
     private final TimingWheel near = new TimingWheel();
     private final LadderQueue far = new LadderQueue();
     private final long seed;
 
+    private Runnable poll = () -> {};
+    private long nextPollEvent;
     private EventListener listener;
     private long listensAfter = Long.MAX_VALUE;
     private long now;
@@ -135,6 +139,10 @@ public final class Simulation {
     public void runUntil(long horizonNanos) {
         horizon = Math.min(horizonNanos, LAST_NANOS);
         while (!stopped) {
+            if (fired >= nextPollEvent) {
+                nextPollEvent = fired + POLL_EVERY_EVENTS;
+                poll.run();
+            }
             if (!step()) {
                 now = Math.max(now, horizonNanos);
                 return;
@@ -170,6 +178,11 @@ public final class Simulation {
         } else if (event != null) {
             fire(event);
         }
+    }
+
+    /** Sets an action that runs between events, once every few thousand. It may throw to abandon the run and must not change its state. */
+    public void poll(Runnable action) {
+        poll = action;
     }
 
     /** Ends {@link #runUntil} after the event that is firing. */

@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.JournalMessages.Promise;
+import dsqlsim.kernel.LongMap;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 
@@ -23,6 +24,8 @@ final class Promising {
     private final World world;
     private final Config config;
     private final Timer timer;
+    /** The times of scheduled on-demand promises. Waiting commits repeat their request at every release, and one timer serves them all. */
+    private final LongMap promisesDue = new LongMap();
 
     private long floor = -1;
     private long promises;
@@ -91,8 +94,14 @@ final class Promising {
         long wait = start - (self.clock.earliest() + leader.lead());
         if (wait <= 0) {
             promise();
-        } else {
-            new Timer(self, Kinds.TIMER, this::promise).set(wait);
+        } else if (!promisesDue.contains(world.now() + wait)) {
+            long due = world.now() + wait;
+            promisesDue.put(due, start);
+            new Timer(self, Kinds.TIMER, () -> {
+                        promisesDue.remove(due);
+                        promise();
+                    })
+                    .set(wait);
         }
     }
 

@@ -1,0 +1,56 @@
+package dsqlsim.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.scenario.InvalidScenario;
+import org.junit.jupiter.api.Test;
+
+/** A protocol that stays safe but serves only some clients during a survivable fault is a liveness violation. */
+class PartialServiceTest {
+    private static final String SCENARIO = """
+            dsqlsim: 1
+            duration: 12s
+            topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1, partitions: 1}
+            workload:
+              - {name: shop, region: us-east-1, arrivals: 30/s, transactions: {reads: 1, writes: 1}, timeout: %s}
+            faults:
+              - {id: f1, at: 1500ms, for: 7s, crash: {role: storage, zone: us-east-1a}}
+            settings:
+              adjudicator.promise-interval: 20ms
+              storage.replacement-time: 100ms
+              query-processor.read-timeout: %s
+            """;
+
+    private static Checked.Result run(String clientTimeout, String readTimeout) throws InvalidScenario {
+        return Checked.run(SCENARIO.formatted(clientTimeout, readTimeout), Budget.SURVIVABLE);
+    }
+
+    /** Without a read timeout, the query processors of one zone never try another zone's storage replica. */
+    @Test
+    void reportsClientsThatAreNeverFailedOver() throws InvalidScenario {
+        assertThat(run("500ms", "never").violations()).singleElement().satisfies(each -> {
+            assertThat(each.kind()).isEqualTo("liveness/partial-service");
+            assertThat(each.evidence().get(0)).contains("write attempts of workload", "fault f1 is survivable");
+        });
+    }
+
+    @Test
+    void acceptsAProtocolThatFailsReadsOver() throws InvalidScenario {
+        assertThat(run("500ms", "10ms").violations()).isEmpty();
+    }
+
+    @Test
+    void ignoresClientsWhoseTimeoutIsTooShortForAHealthyDatabase() throws InvalidScenario {
+        assertThat(run("2ms", "10ms").violations()).isEmpty();
+    }
+
+    /** {@code -Ddsqlsim.partial=N} checks N generated scenarios for false alarms. */
+    @Test
+    void raisesNoFalseAlarmOnGeneratedScenarios() throws InterruptedException {
+        int runs = Integer.getInteger("dsqlsim.partial", 20);
+        Request request = new Request(30, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, null, null, false, false, 1);
+        assertThat(new Exploration(request, new Totals(), each -> {}).run().findings())
+                .isEmpty();
+    }
+}
