@@ -16,13 +16,13 @@
 @elseif(block instanceof KeyFigures key)
 <ul class="cards">
 @for(Headline figure : key.figures())
-<li class="card ${figure.tone().style()}"><a class="label" href="#def-${figure.definition()}">${figure.label()}</a><span class="value">${figure.value()}</span><span class="note">${figure.note()}</span></li>
+<li class="card ${figure.tone().style()}"><a class="label" href="#def-${figure.definition()}">${figure.label()}</a><span class="value">${figure.value()}</span>@if(figure.status() != null)<span class="objective">Objective ${figure.objective()} <span class="tag">${figure.status().label()}</span></span>@endif<span class="note">${figure.note()}</span></li>
 @endfor
 </ul>
 @elseif(block instanceof Picture picture)
 <figure>
 <figcaption>${picture.caption()}<ul class="legend">@for(LegendEntry entry : picture.legend())<li><i class="${entry.style()}"></i>${entry.name()}</li>@endfor</ul></figcaption>
-<div class="scroll" tabindex="0" role="region" aria-label="Picture: ${picture.caption()}">$unsafe{picture.drawing().get()}</div>
+<div class="scroll" tabindex="0" role="region" aria-label="Chart: ${picture.caption()}">$unsafe{picture.drawing().get()}</div>
 </figure>
 @elseif(block instanceof CommandToRepeat command)
 <pre tabindex="0">${command.text()}</pre>

@@ -1,20 +1,11 @@
-@import dsqlsim.report.ComposedReport.Section
-@import dsqlsim.report.Gist
-@import dsqlsim.report.Headline
-@import dsqlsim.report.HtmlReport
-@import dsqlsim.report.RunResult
-@import dsqlsim.report.VerdictWords
-@param HtmlReport page
-!{RunResult result = page.result();}
-<header class="${Headline.tone(result).style()}">
+@import dsqlsim.report.ComposedReport.ReportHead
+@param ReportHead head
+<header class="${head.tone().style()}">
 <div class="inner">
-<h1>@for(String sentence : Gist.sentences(result))<span>${sentence}</span> @endfor</h1>
-<p class="question">${result.scenario().question()}</p>
-<p class="identity"><span class="badge ${VerdictWords.tone(result.verdict()).style()}">${VerdictWords.expected(result)}</span><span>${result.scenario().name()} on ${result.run().architecture()}</span><span>again: <code>${result.run().reproduce()}</code></span></p>
+@if(!head.answer().isEmpty())<p class="verdict">@if(!head.verdict().isEmpty())<span class="badge">${head.verdict()}</span>@endif<span>${head.subject()}</span></p>@endif
+<h1>${head.answer().isEmpty() ? head.subject() : head.answer()}</h1>
+@if(!head.failures().isEmpty())<ul class="failures">@for(String failure : head.firstFailures())<li>${failure}</li>@endfor</ul>@endif
+@if(!head.summary().isEmpty())<p class="summary">${head.summary()}</p>@endif
+@if(!head.question().isEmpty())<p class="question">${head.question()}</p>@endif
 </div>
 </header>
-<nav aria-label="Sections"><ul>
-@for(Section section : page.sections())
-<li><a href="#${section.id()}">${section.label()}</a></li>
-@endfor
-</ul></nav>

@@ -1,11 +1,11 @@
 <section id="limits" aria-labelledby="limits-title">
-<h2 id="limits-title">What this simulation does not show</h2>
+<h2 id="limits-title">Limitations</h2>
 <ul class="limits">
-<li>It is a model of what has been published. How the real system is built inside is known in part only; what is inferred or assumed is marked so in the assumptions, and those decide most recovery times.</li>
-<li>No SQL is parsed, planned or executed: a statement is a set of rows that are read or written, and takes the time that its distribution says.</li>
-<li>Sizes of rows, indexes, memory, and the bandwidth of links are not modelled; nor are authentication, the network beside delays, losses and cuts, or anything that the scenario does not name.</li>
-<li>Faults are as clean as their definitions. What really fails is often several things at once, and half.</li>
-<li>One run is one draw. Run it with other seeds or <code>--set repeat=100</code> before you quote a figure.</li>
-<li>dsqlsim is no product of AWS, and promises nothing in its name.</li>
+<li>The model is based on published information. The internals of the real service are only partly known. Parameters marked "inferred" are estimates, and they determine most recovery times.</li>
+<li>The simulator does not parse, plan or execute SQL. A statement is a set of rows that are read or written, with a latency sampled from a distribution.</li>
+<li>Row sizes, indexes, memory, link bandwidth and authentication are not modelled. The network model covers only delay, packet loss and partitions.</li>
+<li>Only the faults in the scenario occur, exactly as defined. Real incidents often combine several partial failures with operator errors.</li>
+<li>One run is one random sample. Use other seeds or <code>--set repeat=100</code> before you quote a figure.</li>
+<li>dsqlsim is not an AWS product, and its results are not a service guarantee.</li>
 </ul>
 </section>

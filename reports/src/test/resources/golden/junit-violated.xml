@@ -8,26 +8,26 @@
 <property name="version" value="0.1.0"/>
 <property name="reproduce" value="dsqlsim run region-isolation --seed 1"/>
 </properties>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="rpo == 0s" time="0"><failure message="found 412 ms">line 38
-To run it again: dsqlsim run region-isolation --seed 1</failure>
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="rpo == 0s" time="0"><failure message="measured 412 ms">line 38
+Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="abort-rate &lt; 2% during &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" time="0"><failure message="there was no sample">line 41
-To run it again: dsqlsim run region-isolation --seed 1</failure>
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="abort-rate &lt; 2% during &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" time="0"><failure message="unknown: no samples">line 41
+Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="safety(durability) == violated" time="0"><system-out>found violated</system-out>
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="safety(durability) == violated" time="0"><system-out>measured violated</system-out>
 </testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="3 acknowledged commits were lost, reaching back 412 ms; 17 acknowledged commits come back only with the failed part. For users in us-east-1: writes were away for 41.3 s. For users in us-east-2: writes did not recover, reads did not recover.">
-To run it again: dsqlsim run region-isolation --seed 1</failure>
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes did not recover, reads did not recover.">
+Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="3 acknowledged commits were lost, reaching back 412 ms; 17 acknowledged commits come back only with the failed part. For users in us-east-1: writes were away for 41.3 s. For users in us-east-2: writes did not recover, reads did not recover.">
-To run it again: dsqlsim run region-isolation --seed 1</failure>
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes did not recover, reads did not recover.">
+Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="durability" time="0"><failure message="167,980 examined, found {lost-commit=3}">transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
 &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
-To run it again: dsqlsim run region-isolation --seed 1</failure>
+Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="snapshot-isolation" time="0"><skipped message="0 examined">
-To run it again: dsqlsim run region-isolation --seed 1</skipped>
+Reproduce: dsqlsim run region-isolation --seed 1</skipped>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="linearizable-reads" time="0"><system-out>12 examined, found {stale-read=4}</system-out>
 </testcase>

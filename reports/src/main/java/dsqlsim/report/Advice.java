@@ -9,144 +9,157 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Advice on shortening an outage, by its parts: first what users of the database can turn, then what only the service can. */
+/** The phases of a recovery: their names, the model parameters behind them, and advice on shortening them. */
 final class Advice {
     private static final String UNEXPLAINED = "unexplained";
-    /** A smaller share of an outage is not worth a word. */
-    private static final double LITTLE = 0.05;
-    /** Of each side so many are named, the longest first. */
+    /** A phase with a smaller share of the outage is not mentioned. */
+    private static final double MINOR_SHARE = 0.05;
+    /** The number of phases that the advice names, the longest first. */
     private static final int NAMED = 2;
 
     /**
-     * A reason why a part took time.
+     * A phase of a recovery.
      *
-     * @param what what happened meanwhile: {@code 2.5 s of ...}
-     * @param follows what its length follows
-     * @param yours whether users of the database can turn that
+     * @param remedy the user's way to shorten it; null if the operator of the database controls it
+     * @param parameters the model parameters that can determine its length, in any architecture
      */
-    private record Reason(String what, String follows, boolean yours) {}
+    private record RecoveryPhase(String label, String remedy, List<String> parameters) {}
 
-    private static final Map<String, Reason> REASONS = new LinkedHashMap<>();
+    private static final Map<String, RecoveryPhase> PHASES = new LinkedHashMap<>();
 
     static {
-        service(
+        String otherRegion = "give clients another region to fail over to (routing)";
+        phase(
                 "detect",
-                "noticing that something was gone",
-                "membership.detect, aurora.failover-detect, or health checks");
-        service("evict", "agreeing to go on without it", "membership.vote-time");
-        yours("decide", "deciding to act", "who is called, and how fast they act");
-        service("elect", "putting another in the lead", "adjudicator.election-timeout, or the time of a promotion");
-        service("rebuild", "restarting or replacing what was lost", "the time of a new machine and of a restore");
-        yours("reroute", "clients turning to another endpoint", "timeout, retry, routing");
-        yours("dns", "names that led to where service was not", "routing.dns-ttl, or a driver that knows the members");
-        yours("fault", "waiting for the end of the fault", "another region to turn to: routing");
-        yours("readmit", "waiting until the region was let in again", "another region to turn to: routing");
-        yours("retry", "clients sitting out their own timeouts and pauses", "timeout, retry, connections");
-        service("catch-up", "working off what had piled up", "the load, router.connect-rate, or journal.catch-up-rate");
-        service(UNEXPLAINED, "", "");
+                "detection",
+                null,
+                "membership.detect",
+                "aurora.failover-detect",
+                "aurora.driver-detect",
+                "active-active-lww.takeover-timeout",
+                "self-managed.failover-after",
+                "self-managed.detect");
+        phase("evict", "region eviction", null, "membership.vote-time");
+        phase(
+                "decide",
+                "operator decision",
+                "automate the failover or shorten the on-call response",
+                "compare.decision-time",
+                "self-managed.decide");
+        phase(
+                "elect",
+                "failover",
+                null,
+                "adjudicator.election-timeout",
+                "aurora.promotion-time",
+                "self-managed.promote-time");
+        phase(
+                "rebuild",
+                "restart or restore",
+                null,
+                "aurora-global.failover-time",
+                "aurora.restart-time",
+                "aurora.instance-creation",
+                "self-managed.restart-time",
+                "self-managed.provision",
+                "self-managed.restore-bandwidth");
+        phase("reroute", "client rerouting", "tune timeout, retry or routing");
+        phase("dns", "DNS update", "lower routing.dns-ttl or use a topology-aware driver");
+        phase("fault", "waiting for the fault to end", otherRegion);
+        phase("readmit", "region readmission", otherRegion, "membership.stable-time");
+        phase("retry", "client retry", "tune timeout, retry or connections");
+        phase("catch-up", "backlog catch-up", null, "router.connect-rate", "journal.catch-up-rate");
+        phase(UNEXPLAINED, UNEXPLAINED, null);
     }
 
-    /** The causes of the same parts where the database is one's own. */
-    private static final Map<String, String> OWN = Map.of(
-            "detect", "self-managed.failover-after, self-managed.detect",
-            "elect", "self-managed.promote-time",
-            "rebuild", "self-managed.restart-time, self-managed.provision, self-managed.restore-bandwidth",
-            "catch-up", "the load, connections");
-
-    /** The parts that are known. */
-    static final Set<String> NAMES = REASONS.keySet();
-
-    /** What happens in a part, in a few words; its name if nobody knows. */
-    static String what(String part) {
-        Reason reason = REASONS.get(part);
-        return reason == null || reason.what.isEmpty() ? part : reason.what;
-    }
+    /** The names of the known phases. */
+    static final Set<String> NAMES = PHASES.keySet();
 
     private Advice() {}
 
-    private static void yours(String part, String what, String follows) {
-        REASONS.put(part, new Reason(what, follows, true));
+    private static void phase(String name, String label, String remedy, String... parameters) {
+        PHASES.put(name, new RecoveryPhase(label, remedy, List.of(parameters)));
     }
 
-    private static void service(String part, String what, String follows) {
-        REASONS.put(part, new Reason(what, follows, false));
+    /** The label of a phase; its name if it is not known. */
+    static String what(String part) {
+        RecoveryPhase phase = PHASES.get(part);
+        return phase == null ? part : phase.label;
     }
 
-    /**
-     * A few sentences on an outage that is called {@code 4.2 s for writes in us-east-1}; empty when its parts are not known. {@code
-     * own}: its users run the database themselves.
-     */
-    static Optional<String> on(RecoveryTime time, String outage, boolean own) {
-        String yours = reasons(time, true, own);
-        String service = reasons(time, false, own);
-        double unexplained = time.parts().getOrDefault(UNEXPLAINED, 0.0);
-        List<String> said = new ArrayList<>();
-        if (!yours.isEmpty()) {
-            said.add("you can shorten " + yours + ".");
-        }
-        if (!service.isEmpty()) {
-            said.add("only the service can shorten " + service + ".");
-        }
-        if (unexplained >= LITTLE * time.seconds()) {
-            said.add("nothing that happened explains " + Figures.duration(unexplained) + ".");
-        }
-        return said.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Of the " + outage + " " + said.get(0)
-                        + said.stream().skip(1).map(Advice::sentence).collect(Collectors.joining()));
-    }
-
-    /** How much of an outage follows constants that nobody has published, and which; empty when little does. */
-    static Optional<String> unpublished(RunResult result, RecoveryTime time) {
-        Map<String, String> guesses = new LinkedHashMap<>();
-        double length = 0;
-        for (Map.Entry<String, Double> part : time.parts().entrySet()) {
-            Reason reason = REASONS.get(part.getKey());
-            List<AssumptionUse> follows = reason == null
-                    ? List.of()
-                    : result.assumptions().stream()
-                            .filter(each -> each.confidence().equals("inferred"))
-                            .filter(each ->
-                                    List.of(reason.follows.split("[, ]+")).contains(each.id()))
-                            .toList();
-            if (!follows.isEmpty() && part.getValue() >= LITTLE * time.seconds()) {
-                length += part.getValue();
-                follows.forEach(each -> guesses.put(each.id(), each.id() + " (" + each.value() + ")"));
+    /** Advice on an outage that is described as {@code 4.2 s write outage in us-east-1}; empty when its phases are not known. */
+    static Optional<String> on(RunResult result, RecoveryTime time, String outage) {
+        List<String> sentences = new ArrayList<>();
+        List<String> provider = new ArrayList<>();
+        for (Map.Entry<String, Double> part : major(time.parts(), time.seconds())) {
+            RecoveryPhase phase = PHASES.get(part.getKey());
+            String length = Figures.duration(part.getValue());
+            String remedy = remedy(result, phase);
+            if (part.getKey().equals(UNEXPLAINED)) {
+                sentences.add("No recorded event explains " + length + " of the " + outage + ".");
+            } else if (remedy != null && sentences.size() < NAMED) {
+                String share = length.equals(Figures.duration(time.seconds())) ? "all" : length;
+                sentences.add(Story.capitalized(phase.label) + " accounts for " + share
+                        + (sentences.isEmpty() ? " of the " + outage : "") + ". To reduce this, " + remedy + ".");
+            } else if (remedy == null
+                    && provider.size() < NAMED
+                    && !result.run().selfOperated()) {
+                provider.add(phase.label + " (" + length + ")");
             }
         }
-        return guesses.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Figures.duration(length) + " of the " + Figures.duration(time.seconds())
-                        + " rest on what nobody has published: " + String.join(", ", guesses.values()) + ".");
+        if (!provider.isEmpty()) {
+            sentences.add("The provider controls " + String.join(" and ", provider)
+                    + (sentences.isEmpty() ? " in the " + outage : "") + ".");
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 
-    private static String sentence(String text) {
-        return " " + Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    /** Users who operate the database themselves can also change its parameters. */
+    private static String remedy(RunResult result, RecoveryPhase phase) {
+        List<String> ids =
+                used(result, phase.parameters).stream().map(AssumptionUse::id).toList();
+        return phase.remedy == null && result.run().selfOperated() && !ids.isEmpty()
+                ? "tune " + String.join(" or ", ids)
+                : phase.remedy;
     }
 
-    private static String length(double part, double whole) {
-        return part >= (1 - LITTLE) * whole ? "all: " : Figures.duration(part) + " of ";
+    /** The main unpublished assumption behind an outage. If the run recorded which timers fired, only those are named. */
+    static Optional<String> unpublished(RunResult result, RecoveryTime time) {
+        Map<String, String> timers =
+                time.downtime() == null ? Map.of() : time.downtime().timers();
+        return unpublished(result, time.parts(), timers, time.seconds(), "the RTO");
     }
 
-    private static String reasons(RecoveryTime time, boolean yours, boolean own) {
-        List<Map.Entry<String, Double>> parts = time.parts().entrySet().stream()
-                .filter(part -> !part.getKey().equals(UNEXPLAINED))
-                .filter(part ->
-                        REASONS.containsKey(part.getKey()) && (own || REASONS.get(part.getKey()).yours) == yours)
-                .filter(part -> part.getValue() >= LITTLE * time.seconds())
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .limit(NAMED)
+    /** The unpublished parameters behind the longest phase that has any; empty if no major phase has. */
+    static Optional<String> unpublished(
+            RunResult result, Map<String, Double> parts, Map<String, String> timers, double seconds, String subject) {
+        for (Map.Entry<String, Double> part : major(parts, seconds)) {
+            String fired = timers.get(part.getKey());
+            List<String> ids = fired == null ? PHASES.get(part.getKey()).parameters : List.of(fired);
+            List<String> assumed = used(result, ids).stream()
+                    .filter(each -> each.confidence().equals("inferred"))
+                    .map(each -> each.id() + " = " + each.value())
+                    .toList();
+            if (!assumed.isEmpty()) {
+                return Optional.of("Assumed, not published: " + String.join(", ", assumed) + " (" + what(part.getKey())
+                        + " is " + Math.round(100 * part.getValue() / seconds) + " % of " + subject + ").");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<AssumptionUse> used(RunResult result, List<String> ids) {
+        return result.assumptions().stream()
+                .filter(each -> ids.contains(each.id()))
                 .toList();
-        return parts.stream()
-                .map(part -> length(part.getValue(), time.seconds()) + REASONS.get(part.getKey()).what + " ("
-                        + follows(part.getKey(), own) + ")")
-                .collect(Collectors.joining(", and "));
     }
 
-    private static String follows(String part, boolean own) {
-        String usual = REASONS.get(part).follows;
-        return own ? OWN.getOrDefault(part, usual) : usual;
+    /** The known phases with a relevant share of the outage, the longest first. */
+    private static List<Map.Entry<String, Double>> major(Map<String, Double> parts, double seconds) {
+        return parts.entrySet().stream()
+                .filter(part -> PHASES.containsKey(part.getKey()) && part.getValue() >= MINOR_SHARE * seconds)
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .toList();
     }
 }

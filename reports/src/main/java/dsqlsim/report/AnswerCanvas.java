@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.Tone;
 import java.awt.AlphaComposite;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -26,7 +27,7 @@ final class AnswerCanvas {
     /** So many points of the picture are one here: it stays sharp on dense screens. */
     private static final int DENSITY = 2;
 
-    private static final int LINES_MAX = 4;
+    private static final int LINES_MAX = 3;
     private static final float BAND = 0.5f;
     private static final String STYLE = Resources.text("dsqlsim/report/page.css");
 
@@ -55,17 +56,21 @@ final class AnswerCanvas {
         return bytes.toByteArray();
     }
 
-    /** Each sentence begins a line, in smaller letters if there are many; then the question. Returns where the next line stands. */
-    double head(List<String> sentences, String question) {
-        List<String> lines = lines(sentences, 42);
-        double size = lines.size() > 2 ? 32 : 42;
-        lines = lines.size() > 2 ? lines(sentences, size) : lines;
-        double y = 24 + size;
+    /** Draws the status badge and subject, the answer with one sentence per line, and a subtitle. Returns the next baseline. */
+    double head(PassStatus status, String subject, List<String> sentences, String question) {
+        double badge = FontOutlines.BOLD.width(status.label(), 22) + 28;
+        rect(status.tone() == Tone.PLAIN ? "soft" : status.tone().style(), LEFT, 26, badge, 36);
+        text(FontOutlines.BOLD, "page", status.label(), LEFT + 14, 52, 22);
+        String beside = FontOutlines.REGULAR.clipped(subject, 19, RIGHT - LEFT - badge - 16);
+        text(FontOutlines.REGULAR, "soft", beside, LEFT + badge + 16, 51, 19);
+        double size = lines(sentences, 32).size() > 2 ? 24 : 32;
+        List<String> lines = lines(sentences, size);
+        double y = 74 + size;
         for (String line : lines.subList(0, Math.min(LINES_MAX, lines.size()))) {
             text(FontOutlines.BOLD, "ink", line, LEFT, y, size);
             y += size * 1.2;
         }
-        return paragraph("soft", question, y - size * 0.2 + 6, 19, 2);
+        return paragraph("soft", question, y - size * 0.2 - 2, 17, 2);
     }
 
     private static List<String> lines(List<String> sentences, double size) {
@@ -86,7 +91,7 @@ final class AnswerCanvas {
 
     /** The last line: where the picture comes from. */
     void foot(String text) {
-        String origin = FontOutlines.REGULAR.clipped("Simulated, not measured: " + text, 14, RIGHT - LEFT);
+        String origin = FontOutlines.REGULAR.clipped("Simulated, not measured. " + text, 14, RIGHT - LEFT);
         text(FontOutlines.REGULAR, "soft", origin, LEFT, HEIGHT - 20, 14);
     }
 

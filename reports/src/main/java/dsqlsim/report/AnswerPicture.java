@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -14,11 +15,12 @@ import java.util.List;
 final class AnswerPicture {
     private static final double LEFT = AnswerCanvas.LEFT;
     private static final double RIGHT = AnswerCanvas.RIGHT;
-    private static final double CARDS = 462;
-    private static final double CARD_HEIGHT = 100;
+    private static final double CARDS = 466;
+    private static final double CARD_HEIGHT = 116;
     private static final double LONG_SECONDS = 7_200;
     private static final int COLUMNS = 200;
     private static final int REGIONS_MAX = 4;
+    private static final int CARDS_MAX = 6;
 
     private final RunResult result;
     private final AnswerCanvas poster;
@@ -40,16 +42,15 @@ final class AnswerPicture {
     }
 
     private void draw() {
-        double y = poster.head(Gist.sentences(result), result.scenario().question());
+        ReportHead head = RunReport.of(result, List.of()).head();
+        double y = poster.head(PassStatus.of(result), head.subject(), Gist.sentences(result), head.question());
         if (!result.timeline().series().isEmpty()) {
             timeline(y + 26, CARDS - 52);
         }
         cards();
-        Story.certainty(result)
-                .ifPresent(sure -> poster.paragraph("ink", "How sure? " + sure, CARDS + CARD_HEIGHT + 30, 16, 2));
+        Story.certainty(result).ifPresent(sure -> poster.paragraph("ink", sure, CARDS + CARD_HEIGHT + 26, 15, 2));
         RunSummary run = result.run();
-        poster.foot(run.architecture() + ", seed " + run.seed() + ", dsqlsim " + run.version() + ". Again: "
-                + run.reproduce());
+        poster.foot("dsqlsim " + run.version() + ". Reproduce: " + run.reproduce());
     }
 
     // ---- over time: a row for the users of each region
@@ -78,7 +79,7 @@ final class AnswerPicture {
             area(sum(coarse, Series.COMMITTED, regions.get(i)), usual, left, foot, row - 10);
         }
         name(coarse, left, top - 9);
-        poster.text(FontOutlines.REGULAR, "soft", "Transactions that succeed, over time", LEFT, top - 9, 15);
+        poster.text(FontOutlines.REGULAR, "soft", "Committed transactions per second", LEFT, top - 9, 15);
         for (int tick = 0; tick <= 4; tick++) {
             double seconds =
                     result.timeline().from() + (coarse.end() - result.timeline().from()) * tick / 4;
@@ -107,9 +108,7 @@ final class AnswerPicture {
     private void name(CoarseTimeline coarse, double left, double y) {
         result.faults().stream().findFirst().ifPresent(fault -> {
             int others = result.faults().size() - 1;
-            String label = fault.id() + ": " + fault.kind()
-                    + (fault.description() == null ? "" : ", " + fault.description())
-                    + (others == 0 ? "" : ", and " + others + " more");
+            String label = "Fault: " + Story.what(fault) + (others == 0 ? "" : ", and " + others + " more");
             String shown = FontOutlines.REGULAR.clipped(label, 15, RIGHT - LEFT - 300);
             double x = Math.min(x(coarse, fault.at(), left), RIGHT - FontOutlines.REGULAR.width(shown, 15));
             poster.text(FontOutlines.REGULAR, "unsure", shown, Math.max(x, LEFT + 290), y, 15);
@@ -152,14 +151,14 @@ final class AnswerPicture {
         }
         path.lineTo(RIGHT, foot);
         path.closePath();
-        poster.fill("committed", path);
+        poster.fill("w0", path);
     }
 
     // ---- the figures, and what they rest on
 
     private void cards() {
-        List<Headline> figures = Headline.of(result);
-        double gap = 14;
+        List<Headline> figures = Headline.of(result).stream().limit(CARDS_MAX).toList();
+        double gap = 10;
         double width = (RIGHT - LEFT - gap * (figures.size() - 1)) / Math.max(1, figures.size());
         for (int i = 0; i < figures.size(); i++) {
             Headline figure = figures.get(i);
@@ -169,10 +168,15 @@ final class AnswerPicture {
             poster.rect(plain ? "line" : figure.tone().style(), x, CARDS, 4, CARD_HEIGHT);
             double inner = width - 26;
             poster.fitted(FontOutlines.REGULAR, "soft", figure.label(), x + 16, CARDS + 24, 14, inner);
-            String colour =
-                    plain || figure.tone() == Tone.GOOD ? "ink" : figure.tone().style();
+            String colour = plain ? "ink" : figure.tone().style();
             poster.fitted(FontOutlines.BOLD, colour, figure.value(), x + 16, CARDS + 54, 28, inner);
             double y = CARDS + 73;
+            if (figure.status() != null) {
+                String objective = "Objective " + figure.objective() + ": "
+                        + figure.status().label();
+                poster.fitted(FontOutlines.BOLD, colour, objective, x + 16, y, 13, inner);
+                y += 17;
+            }
             for (String line : FontOutlines.REGULAR.lines(figure.note(), 12, inner, 2)) {
                 poster.text(FontOutlines.REGULAR, "soft", line, x + 16, y, 12);
                 y += 15;

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.Timeline.Series;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,16 @@ final class CoarseTimeline {
                 sum.set(i, values.get(i) + (sum.get(i) == null ? 0 : sum.get(i)));
             }
         }
+    }
+
+    /** The highest rate that a throughput axis shows: twice the usual peak of the offered load. Infinite without load. */
+    double throughputLimit() {
+        double[] offered = sum(Series.OFFERED).stream()
+                .filter(value -> value != null && value > 0)
+                .mapToDouble(Double::doubleValue)
+                .toArray();
+        Arrays.sort(offered);
+        return offered.length == 0 ? Double.POSITIVE_INFINITY : 2 * offered[(int) (0.98 * (offered.length - 1))];
     }
 
     /** Aborted / (committed + aborted) of a workload. */

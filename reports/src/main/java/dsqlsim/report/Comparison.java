@@ -329,7 +329,7 @@ public record Comparison(
 
         /** As tables write it. */
         public String label() {
-            return this == NOT_PROMISED ? "not promised" : name();
+            return this == NOT_PROMISED ? "not guaranteed" : name();
         }
     }
 }

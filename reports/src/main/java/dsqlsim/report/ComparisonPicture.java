@@ -1,59 +1,62 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.Tone;
 import java.util.List;
 
-/** The answer of a comparison as one picture: who stands out, the worst of each design, and how sure that is. */
+/** The first screen of a comparison as one picture: the status, the answer, and a row for each architecture. */
 final class ComparisonPicture {
-    private static final double TITLES = 176;
-    private static final double ROW = 46;
+    private static final double NAMES = 190;
+    private static final double ROW_MAX = 46;
+    private static final double TABLE_BOTTOM = 560;
     private static final double GAP = 14;
-    private static final int GUESSES_MAX = 3;
 
     private ComparisonPicture() {}
 
     /** The picture, as PNG. */
     static byte[] png(Comparison comparison) {
-        ComparisonSummary summary = new ComparisonSummary(comparison, true);
-        AnswerCanvas poster = new AnswerCanvas("link");
-        double y =
-                poster.head(List.of(summary.headline()), comparison.scenario().question()) + 12;
-        y = table(poster, comparison.worst(), summary, y) + 22;
-        for (String guess : summary.guesses().stream().limit(GUESSES_MAX).toList()) {
-            y = poster.paragraph("ink", guess, y, 14, 1) + 2;
-        }
-        poster.foot("seed " + comparison.seed() + ", dsqlsim " + comparison.version() + ". Again: "
-                + comparison.reproduce());
+        ComparisonSummary summary = new ComparisonSummary(comparison, false);
+        ComparisonColumns columns = new ComparisonColumns(comparison);
+        PassStatus status = summary.status();
+        AnswerCanvas poster = new AnswerCanvas(
+                status.tone() == Tone.PLAIN ? "soft" : status.tone().style());
+        String subject = ComparisonReport.headline(comparison).head().subject();
+        double y = poster.head(status, subject, List.of(summary.headline()), summary.conditions()) + 12;
+        y = table(poster, comparison.worst(), columns.main(), y) + 22;
+        y = poster.paragraph("soft", String.join(" ", columns.footnotes()), y, 14, 2) + 4;
+        poster.paragraph("ink", summary.assumption().orElse(""), y, 14, 1);
+        poster.foot("dsqlsim " + comparison.version() + ". Reproduce: " + comparison.reproduce());
         return poster.png();
     }
 
-    /** Returns where it ends. */
-    private static double table(AnswerCanvas poster, List<WorstCase> designs, ComparisonSummary summary, double top) {
-        double width = (AnswerCanvas.RIGHT - AnswerCanvas.LEFT - TITLES) / designs.size();
+    /** Returns the bottom of the table. */
+    private static double table(
+            AnswerCanvas poster, List<WorstCase> designs, List<ComparisonColumns.Column> columns, double top) {
+        double width = (AnswerCanvas.RIGHT - AnswerCanvas.LEFT - NAMES) / columns.size();
         double y = top + 14;
-        poster.text(FontOutlines.REGULAR, "soft", "the worst of each", AnswerCanvas.LEFT, y, 14);
-        for (int i = 0; i < designs.size(); i++) {
-            String name = designs.get(i).architecture();
-            poster.fitted(FontOutlines.BOLD, "ink", name, left(i, width), y, 15, width - GAP);
+        poster.text(FontOutlines.REGULAR, "soft", "Architecture", AnswerCanvas.LEFT, y, 14);
+        for (int i = 0; i < columns.size(); i++) {
+            poster.fitted(FontOutlines.REGULAR, "soft", columns.get(i).title(), left(i, width), y, 14, width - GAP);
         }
         y += 10;
-        for (ComparisonSummary.Row row : summary.rows()) {
+        double row = Math.min(ROW_MAX, (TABLE_BOTTOM - y) / designs.size());
+        for (WorstCase design : designs) {
             poster.rect("line", AnswerCanvas.LEFT, y, AnswerCanvas.RIGHT - AnswerCanvas.LEFT, 1);
-            poster.text(FontOutlines.REGULAR, "soft", row.title(), AnswerCanvas.LEFT, y + 20, 14);
-            for (int i = 0; i < designs.size(); i++) {
-                boolean bad = summary.isDamage(row, designs.get(i));
-                FontOutlines letters = bad ? FontOutlines.BOLD : FontOutlines.REGULAR;
+            poster.fitted(FontOutlines.BOLD, "ink", design.architecture(), AnswerCanvas.LEFT, y + 20, 15, NAMES - GAP);
+            for (int i = 0; i < columns.size(); i++) {
+                Tone tone = columns.get(i).tone(design);
+                FontOutlines letters = tone.isVerdict() ? FontOutlines.BOLD : FontOutlines.REGULAR;
                 double next = y + 20;
-                for (String line : letters.lines(row.cells().get(i), 14, width - GAP, 2)) {
-                    poster.text(letters, bad ? "bad" : "ink", line, left(i, width), next, 14);
+                for (String line : letters.lines(columns.get(i).text(design), 14, width - GAP, 2)) {
+                    poster.text(letters, tone.isVerdict() ? tone.style() : "ink", line, left(i, width), next, 14);
                     next += 17;
                 }
             }
-            y += ROW;
+            y += row;
         }
         return y;
     }
 
     private static double left(int column, double width) {
-        return AnswerCanvas.LEFT + TITLES + column * width;
+        return AnswerCanvas.LEFT + NAMES + column * width;
     }
 }

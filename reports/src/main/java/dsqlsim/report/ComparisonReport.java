@@ -17,6 +17,7 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.WorkloadResult.ErrorCount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,106 +32,195 @@ public final class ComparisonReport {
     private final Comparison comparison;
     private final List<String> designs;
     private final boolean repeated;
+    private final ComparisonSummary summary;
+    private final ComparisonColumns columns;
 
     private ComparisonReport(Comparison comparison) {
         this.comparison = comparison;
         this.designs =
                 comparison.designs().stream().map(ComparedDesign::architecture).toList();
         this.repeated = comparison.repeat() > 1;
+        this.summary = new ComparisonSummary(comparison, false);
+        this.columns = new ComparisonColumns(comparison);
     }
 
     /** The report of a comparison. */
     public static ComposedReport of(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
         return new ComposedReport(
-                new ReportHead(
-                        new ComparisonSummary(comparison, false).sentence(),
-                        Tone.PLAIN,
-                        "",
-                        comparison.scenario().name() + " on " + report.designs.size() + " designs",
-                        comparison.scenario().question(),
-                        report.repeated ? comparison.repeat() + " replications each, paired by their seeds." : ""),
+                report.head(),
                 List.of(
-                        report.overTime(),
                         report.summary(),
-                        report.figures(),
-                        report.promises(),
-                        report.reasons(),
-                        report.differences(),
+                        report.rto(),
+                        report.details(),
+                        report.uncertainty(),
+                        report.overTime(),
+                        report.errors().collapsed(),
+                        report.figures().collapsed(),
+                        report.promises().collapsed(),
+                        report.reasons().collapsed(),
+                        report.differences().collapsed(),
                         report.notes(),
                         report.again()));
     }
 
-    /** The part that is to be read first, and no more. */
+    /** The first screen alone. */
     public static ComposedReport headline(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
-        ComparisonSummary summary = new ComparisonSummary(comparison, true);
-        return new ComposedReport(
-                null,
-                List.of(report.answer(), new Section("summary", summary.title(), "", List.of(report.worst(summary)))));
+        return new ComposedReport(report.head(), List.of(report.summary()));
     }
 
-    /** How sure that is, what to know, and how to see it again. */
+    /** The continuation of {@link #headline}: secondary figures, the uncertainty of each RTO, notes, and the command to reproduce it. */
     public static ComposedReport certainty(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
-        ComparisonSummary summary = new ComparisonSummary(comparison, true);
-        List<ReportText> sure =
-                new ArrayList<>(summary.guesses().stream().map(ReportText::new).toList());
-        if (report.repeated) {
-            summary.losses().forEach(each -> sure.add(new ReportText(each)));
-        }
-        if (!sure.isEmpty() && !summary.sentence().isEmpty()) {
-            sure.add(new ReportText((report.repeated ? "By the worst of all draws: " : "") + summary.sentence()));
-        }
-        String draws = report.repeated ? ", by " + comparison.repeat() + " draws of chance" : "";
         return new ComposedReport(
-                null,
-                List.of(
-                        new Section("certainty", "How sure that is" + draws, "", sure),
-                        report.notes(),
-                        report.again()));
+                null, List.of(report.details(), report.uncertainty(), report.notes(), report.again()));
     }
 
-    // ---- the worst of each design
+    // ---- the worst result of each architecture
 
-    private Section answer() {
-        String sentence = new ComparisonSummary(comparison, false).sentence();
-        return new Section(
-                "answer", "", sentence.isEmpty() ? List.of() : List.of(new ReportText(Tone.STRONG, sentence)));
-    }
-
-    private Section overTime() {
-        String hint =
-                "Equal axes. Shaded: the faults, and in red the time until the last users had recovered. A colour for"
-                        + " each workload; the thin line is the median.";
-        return new Section(
-                "time",
-                "Over time",
-                List.of(
-                        new ReportText(Tone.SOFT, hint).only(FULL),
-                        new Picture("", List.of(), () -> SmallMultiples.draw(comparison.hardest()))));
+    private ReportHead head() {
+        PassStatus status = summary.status();
+        return new ReportHead(
+                summary.headline(),
+                status.tone(),
+                status.label(),
+                comparison.scenario().name() + " on "
+                        + Figures.counted(comparison.worst().size(), "architecture") + " (simulated)",
+                "", // The scenario's question names one failed region, but a comparison fails each in turn.
+                summary.objectives(),
+                summary.failures());
     }
 
     private Section summary() {
-        ComparisonSummary whole = new ComparisonSummary(comparison, true);
+        TableOf<WorstCase> table =
+                new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described);
+        for (ComparisonColumns.Column column : columns.main()) {
+            if (column.title().equals("Result")) {
+                table.name(column.title(), column::text, column::tone);
+            } else {
+                table.figure(column.title(), column::text, column::tone);
+            }
+        }
+        if (!comparison.failedRegions().isEmpty()) {
+            table.figure("Failed region", each -> each.struck() == null ? Figures.NONE : each.struck())
+                    .only(DETAIL);
+        }
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(worst(new ComparisonSummary(comparison, false)).only(BRIEF));
-        blocks.add(worst(whole).only(DETAIL));
-        whole.guesses().forEach(each -> blocks.add(new ReportText(each).only(DETAIL)));
-        return new Section("summary", whole.title(), "", blocks);
+        blocks.add(new ReportText(summary.title() + "."));
+        blocks.add(table.table("Worst result of each architecture").asRecords());
+        blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.footnotes())));
+        summary.tradeOff().ifPresent(each -> blocks.add(new ReportText(each)));
+        summary.assumption().ifPresent(each -> blocks.add(new ReportText(each)));
+        return new Section("summary", "", blocks);
     }
 
-    private ReportTable worst(ComparisonSummary summary) {
-        TableOf<ComparisonSummary.Row> table = new TableOf<>(summary.rows()).name("", ComparisonSummary.Row::title);
-        for (int i = 0; i < comparison.worst().size(); i++) {
-            WorstCase design = comparison.worst().get(i);
-            int column = i;
-            table.figure(
-                    design.architecture(),
-                    row -> row.cells().get(column),
-                    row -> summary.isDamage(row, design) ? Tone.BAD : Tone.PLAIN);
+    /** The passing architectures, the cheapest first, then the others in their order. */
+    private List<WorstCase> ranked() {
+        List<WorstCase> ranked = new ArrayList<>(comparison.passing());
+        comparison.worst().stream()
+                .filter(each -> each.verdict() != Verdict.MET)
+                .forEach(ranked::add);
+        return ranked;
+    }
+
+    private String described(WorstCase design) {
+        String about = comparison.designs().stream()
+                .filter(each -> each.architecture().equals(design.architecture()) && each.description() != null)
+                .map(each -> "<span class=\"about\">" + Svg.escaped(each.description()) + "</span>")
+                .collect(Collectors.joining());
+        return "<span class=\"strong\">" + Svg.escaped(design.architecture()) + "</span>" + about;
+    }
+
+    private Section rto() {
+        Double objective =
+                summary.stated().size() == 1 ? summary.stated().get(0).rto() : null;
+        String caption = "Log scale."
+                + (objective == null
+                        ? ""
+                        : " The dashed line is the objective of " + Figures.duration(objective) + ".");
+        return new Section(
+                "rto",
+                "RTO by architecture",
+                columns.hasFaults() ? List.of(new Picture(caption, List.of(), () -> rtoBars(objective))) : List.of());
+    }
+
+    private String rtoBars(Double objective) {
+        List<WorstCase> ran = ranked().stream().filter(WorstCase::ran).toList();
+        double longest = ran.stream()
+                .mapToDouble(each -> each.rto() == null ? 0 : each.rto())
+                .max()
+                .orElse(0);
+        double shortest = ran.stream()
+                .filter(each -> each.rto() != null && each.rto() > 0)
+                .mapToDouble(WorstCase::rto)
+                .min()
+                .orElse(1);
+        BarChart.LogAxis axis = BarChart.LogAxis.ofTime(
+                objective == null ? shortest : Math.min(shortest, objective),
+                Math.max(longest, objective == null ? 0 : objective));
+        BarChart chart = new BarChart();
+        for (WorstCase each : ran) {
+            double length = !each.recovered() ? 1 : each.rto() == null ? 0 : axis.place(each.rto());
+            Verdict verdict = each.detail() == null ? null : each.detail().rtoVerdict();
+            String style = verdict != null ? PassStatus.of(verdict).tone().style() : each.recovered() ? "" : "bad";
+            String limit = objective == null ? "" : BarChart.mark("limit", axis.place(objective));
+            chart.row(
+                    each.architecture(),
+                    BarChart.span(style, 0, length) + limit,
+                    each.recovered() ? columns.outage(each) : "not recovered");
         }
-        return table.table("The worst of each design").sideBySide();
+        chart.axis(axis);
+        return chart.html();
+    }
+
+    private Section details() {
+        TableOf<WorstCase> table = new TableOf<>(ranked()).name("Architecture", WorstCase::architecture);
+        columns.secondary().forEach(column -> table.figure(column.title(), column::text));
+        return new Section(
+                "details",
+                "Details (" + comparison.statistic() + ")",
+                "",
+                columns.secondary().isEmpty()
+                        ? List.of()
+                        : List.of(table.table("Details").asRecords()));
+    }
+
+    private Section uncertainty() {
+        return new Section(
+                "certainty",
+                "Uncertainty of the RTO",
+                "",
+                summary.guesses().stream().map(ReportText::new).toList());
+    }
+
+    private Section overTime() {
+        List<RunResult> results = ranked().stream()
+                .filter(WorstCase::ran)
+                .map(comparison::hardest)
+                .toList();
+        return new Section(
+                "time",
+                "Timeline" + first(),
+                List.of(new Picture("", SmallMultiples.legend(results), () -> SmallMultiples.draw(results))));
+    }
+
+    private record DesignError(String design, ErrorCount error) {}
+
+    private Section errors() {
+        List<DesignError> errors = new ArrayList<>();
+        for (RunResult result : columns.haveEqualLengths() ? comparison.hardest() : List.<RunResult>of()) {
+            ErrorTable.errors(result)
+                    .forEach(each -> errors.add(new DesignError(result.run().architecture(), each)));
+        }
+        ReportTable table = new TableOf<>(errors)
+                .name("architecture", DesignError::design)
+                .name("error", each -> ErrorTable.label(each.error))
+                .name("SQLSTATE", each -> ErrorTable.sqlState(each.error))
+                .count("attempts", each -> each.error.attempts())
+                .count("failed transactions", each -> each.error.transactions())
+                .table("Errors by cause");
+        return new Section("errors", "Errors by cause" + first(), "", List.of(table));
     }
 
     // ---- all figures
@@ -144,19 +234,18 @@ public final class ComparisonReport {
                     row -> row.cells().get(column).text(),
                     row -> row.cells().get(column).best() ? Tone.STRONG : Tone.PLAIN);
         }
-        boolean struck = comparison.results().size() > designs.size();
-        String best = "the best of its row" + (repeated ? "; means of " + comparison.repeat() + " replications" : "");
+        String best = "best value in the row";
         return new Section(
                 "figures",
-                "All figures" + (struck ? ", each design with the region struck that hurts it most" : ""),
+                "All metrics (" + comparison.statistic() + ")",
                 "",
                 List.of(
-                        table.table("Figures of all designs").sideBySide(),
+                        table.table("All metrics").sideBySide(),
                         new ReportText(Tone.SOFT, "* " + best).only(BRIEF),
                         new ReportText(Tone.SOFT, "Bold: " + best + ".").only(DETAIL)));
     }
 
-    // ---- what was promised
+    // ---- guarantees
 
     private Section promises() {
         List<ReportBlock> blocks = new ArrayList<>();
@@ -165,19 +254,19 @@ public final class ComparisonReport {
             blocks.add(new Points(promises(design), Integer.MAX_VALUE));
         }
         blocks.add(new TableOf<>(comparison.promises())
-                .name("promise", PromiseResult::promise)
-                .name("design", PromiseResult::architecture)
-                .name("verdict", each -> each.verdict().label(), each -> tone(each.verdict()))
-                .prose("found", PromiseResult::found)
-                .figure("at most", each -> Figures.duration(each.bound()))
-                .prose("promised by", PromiseResult::source)
-                .table("All promises, who gives them and what was examined")
+                .name("guarantee", PromiseResult::promise)
+                .name("architecture", PromiseResult::architecture)
+                .name("result", each -> each.verdict().label(), each -> tone(each.verdict()))
+                .prose("observed", PromiseResult::found)
+                .figure("limit", each -> Figures.duration(each.bound()))
+                .prose("source", PromiseResult::source)
+                .table("All guarantees with their sources")
                 .only(FULL));
-        return new Section("promises", "Promised and found" + first(), "", blocks);
+        return new Section("promises", "Guarantees" + first(), "", blocks);
     }
 
     private String first() {
-        return repeated ? ", of the first replication" : "";
+        return repeated ? " (run 1 of " + comparison.repeat() + ")" : "";
     }
 
     private static Tone tone(PromiseVerdict verdict) {
@@ -210,7 +299,7 @@ public final class ComparisonReport {
             lines.add(0, line(PromiseVerdict.HOLDS, names(holds)));
         }
         if (!unseen.isEmpty()) {
-            lines.add(line(PromiseVerdict.NOT_PROMISED, "and not found broken here: " + names(unseen)));
+            lines.add(line(PromiseVerdict.NOT_PROMISED, "no violation observed: " + names(unseen)));
         }
         return lines;
     }
@@ -220,7 +309,7 @@ public final class ComparisonReport {
     }
 
     private static ReportText line(PromiseVerdict verdict, String text) {
-        return new ReportText(tone(verdict), String.format(Locale.ROOT, "%-13s", verdict.label()))
+        return new ReportText(tone(verdict), String.format(Locale.ROOT, "%-14s", verdict.label()))
                 .then(Tone.PLAIN, text);
     }
 
@@ -231,7 +320,7 @@ public final class ComparisonReport {
         comparison.table().forEach(row -> titles.merge(row.why(), row.title(), (a, b) -> a + ", " + b));
         List<ReportText> reasons = new ArrayList<>();
         titles.forEach((why, of) -> reasons.add(new ReportText(Tone.SOFT, of + ":").then(Tone.PLAIN, why)));
-        return new Section("why", "Why" + first(), "", reasons);
+        return new Section("why", "Explanation" + first(), "", reasons);
     }
 
     private Section differences() {
@@ -253,9 +342,9 @@ public final class ComparisonReport {
         designs.stream().skip(1).forEach(design -> blocks.add(differences(design, real)));
         return new Section(
                 "differences",
-                (repeated ? "Paired differences to " : "Differences to ")
+                (repeated ? "Mean paired differences from " : "Differences from ")
                         + designs.get(0)
-                        + (repeated ? ", 95 % confidence intervals without 0" : ", of one run each"),
+                        + (repeated ? " (significant at 95 % confidence)" : ""),
                 "",
                 blocks);
     }
@@ -264,21 +353,21 @@ public final class ComparisonReport {
         return new TableOf<>(real.stream()
                         .filter(each -> design.equals(each.architecture()))
                         .toList())
-                .name("figure", MetricDifference::name)
+                .name("metric", MetricDifference::name)
                 .figure(designs.get(0), each -> Figures.value(each.a(), each.unit()))
                 .figure(design, each -> Figures.value(each.b(), each.unit()))
                 .figure("difference", each -> Figures.value(each.difference(), each.unit()))
-                .figure("interval", each -> each.interval().text(each.unit()))
-                .table("All of " + design)
+                .figure("95 % confidence", each -> each.interval().text(each.unit()))
+                .table("All differences of " + design)
                 .only(FULL);
     }
 
-    // ---- what to know
+    // ---- notes
 
     private Section notes() {
         return new Section(
                 "notes",
-                "What to know",
+                "Notes",
                 "",
                 comparison.notes().stream().map(ReportText::new).toList());
     }
@@ -286,16 +375,19 @@ public final class ComparisonReport {
     private Section again() {
         String asked = comparison.workloadFingerprint() == null
                 ? ""
-                : ", all were asked the same: workload fingerprint " + comparison.workloadFingerprint();
+                : ", workload fingerprint " + comparison.workloadFingerprint();
         String fingerprints = comparison.results().stream()
                 .map(each -> each.run().architecture() + " " + each.run().fingerprint())
                 .collect(Collectors.joining(", ", "fingerprints: ", ""));
         return new Section(
                 "again",
-                "Run it again",
+                "Reproduce",
                 List.of(
-                        new ReportText("seed " + comparison.seed() + asked + ", dsqlsim " + comparison.version()),
-                        new ReportText(fingerprints),
+                        new ReportText("seed " + comparison.seed() + asked + ", "
+                                + Story.program(
+                                        comparison.version(),
+                                        comparison.results().get(0).run().model())),
+                        new ReportText(Tone.SOFT, fingerprints).only(DETAIL),
                         new CommandToRepeat(comparison.reproduce())));
     }
 }

@@ -14,6 +14,8 @@ import java.util.function.Supplier;
  * @param head null where a report goes on that was begun before
  */
 public record ComposedReport(ReportHead head, List<Section> sections) {
+    private static final int FAILURES_SHOWN = 5;
+
     public ComposedReport {
         sections = List.copyOf(sections);
     }
@@ -74,9 +76,34 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
      * @param verdict in a word, or empty where nothing is judged
      * @param subject what was run on what
      * @param summary the reasons of the verdict in a sentence, or empty
+     * @param failures one line for each check that did not pass
      */
     public record ReportHead(
-            String answer, Tone tone, String verdict, String subject, String question, String summary) {}
+            String answer,
+            Tone tone,
+            String verdict,
+            String subject,
+            String question,
+            String summary,
+            List<String> failures) {
+        public ReportHead {
+            failures = List.copyOf(failures);
+        }
+
+        /** A head without failed checks. */
+        public ReportHead(String answer, Tone tone, String verdict, String subject, String question, String summary) {
+            this(answer, tone, verdict, subject, question, summary, List.of());
+        }
+
+        /** The failures that a first screen has room for, and a line that counts the others. */
+        public List<String> firstFailures() {
+            List<String> first = new ArrayList<>(failures.subList(0, Math.min(FAILURES_SHOWN, failures.size())));
+            if (failures.size() > FAILURES_SHOWN) {
+                first.add(failures.size() - FAILURES_SHOWN + " more checks did not pass.");
+            }
+            return first;
+        }
+    }
 
     /** A piece of a section. */
     public sealed interface ReportBlock
@@ -103,11 +130,23 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
      * @param titled where the title is shown; a table may speak for itself on a first screen
      * @param lead the gist of the section in a few words, or empty
      * @param most how many blocks a first screen shows
+     * @param folded true if a page shows only the title until the reader opens it
      */
-    public record Section(String id, String title, Importance titled, String lead, List<ReportBlock> blocks, int most)
+    public record Section(
+            String id, String title, Importance titled, String lead, List<ReportBlock> blocks, int most, boolean folded)
             implements ReportBlock {
         public Section {
             blocks = List.copyOf(blocks);
+        }
+
+        /** A section that a page shows open. */
+        public Section(String id, String title, Importance titled, String lead, List<ReportBlock> blocks, int most) {
+            this(id, title, titled, lead, blocks, most, false);
+        }
+
+        /** The same, collapsed on a page. */
+        Section collapsed() {
+            return new Section(id, title, titled, lead, blocks, most, true);
         }
 
         /** One without a title on a first screen. */
@@ -122,7 +161,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
         /** The same with fewer blocks on a first screen. */
         Section atMost(int number) {
-            return new Section(id, title, titled, lead, blocks, number);
+            return new Section(id, title, titled, lead, blocks, number, folded);
         }
 
         @Override
@@ -137,7 +176,8 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                             .map(each -> each.showing(shown))
                             .filter(each -> !each.isEmpty())
                             .toList(),
-                    most);
+                    most,
+                    folded);
         }
 
         @Override
@@ -147,7 +187,21 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
         /** The name in a list of sections: {@code Faults}. */
         public String label() {
-            return Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' ');
+            return switch (id) {
+                case "answer" -> "Summary";
+                case "time" -> "Timeline";
+                case "places" -> "Topology";
+                case "lens" -> "Traces";
+                case "limits" -> "Limitations";
+                case "again" -> "Reproduce";
+                case "promises" -> "Guarantees";
+                case "figures" -> "Results";
+                case "rto" -> "RTO";
+                case "why" -> "Explanation";
+                case "certainty" -> "Uncertainty";
+                case "first-event" -> "First divergence";
+                default -> Story.capitalized(id.replace('-', ' '));
+            };
         }
     }
 
@@ -191,11 +245,35 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         }
     }
 
-    /** The figures that answer the question. */
-    public record KeyFigures(List<Headline> figures) implements ReportBlock {
-        @Override
-        public Importance importance() {
-            return Importance.DETAIL;
+    /**
+     * The figures that answer the question.
+     *
+     * @param statistic the label of their statistic, such as {@code worst of 20 runs}; empty for a single run
+     */
+    public record KeyFigures(List<Headline> figures, String statistic) implements ReportBlock {
+        /** The figures of a single run. */
+        public KeyFigures(List<Headline> figures) {
+            this(figures, "");
+        }
+
+        /** The figures as a table, with a column for objectives if there are any. */
+        ReportTable table() {
+            ReportTable.TableOf<Headline> table = new ReportTable.TableOf<>(figures)
+                    .name("Metric", Headline::label)
+                    .figure(
+                            statistic.isEmpty() ? "Result" : Story.capitalized(statistic),
+                            Headline::value,
+                            each -> Tone.STRONG);
+            if (figures.stream().anyMatch(each -> each.status() != null)) {
+                table.figure("Objective", Headline::objective)
+                        .name(
+                                "",
+                                each -> each.status() == null
+                                        ? ""
+                                        : each.status().label(),
+                                Headline::tone);
+            }
+            return table.prose("", Headline::note).table("Key figures");
         }
 
         @Override
@@ -235,6 +313,6 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         }
     }
 
-    /** The command line that gives the same again. */
+    /** The command line that reproduces the result. */
     public record CommandToRepeat(String text) implements ReportBlock {}
 }

@@ -41,12 +41,12 @@ public final class DiffReport {
                 .name("", each -> each, each -> Tone.STRONG)
                 .name("run", each -> side(each).label())
                 .name(
-                        "design",
+                        "architecture",
                         each -> side(each).architecture() + ", seed "
                                 + side(each).seed())
                 .name("fingerprint", each -> side(each).fingerprint())
-                .table("The two runs");
-        return new Section("runs", "The two runs", List.of(table));
+                .table("Runs compared");
+        return new Section("runs", "Runs compared", List.of(table));
     }
 
     private Diff.Side side(String letter) {
@@ -54,23 +54,21 @@ public final class DiffReport {
     }
 
     private Section firstEvent() {
-        return new Section("first-event", "Where they part", List.of(new ReportText(parting())));
+        return new Section("first-event", "First divergence", List.of(new ReportText(parting())));
     }
 
     private String parting() {
         Diff.FirstEvent first = diff.firstEvent();
         if (first == null) {
-            return "All their events agree.";
+            return "Both runs have identical events.";
         }
-        String which = first.number() == null
-                ? "event on the time line"
-                : "event (number " + Figures.count(first.number()) + ")";
-        return "The first " + which + " that differs, at " + Figures.moment(first.at()) + ": a " + said(first.a())
-                + ", b " + said(first.b()) + ".";
+        String number = first.number() == null ? "" : " (event " + Figures.count(first.number()) + ")";
+        return "The runs first diverge at " + Figures.moment(first.at()) + number + ". Run a: " + said(first.a())
+                + ". Run b: " + said(first.b()) + ".";
     }
 
     private static String said(String event) {
-        return event == null ? "has none then" : "has " + event;
+        return event == null ? "no event" : event;
     }
 
     // ---- metrics
@@ -87,14 +85,14 @@ public final class DiffReport {
                 .figure("a", each -> Figures.value(each.a(), each.unit()))
                 .figure("b", each -> Figures.value(each.b(), each.unit()))
                 .figure("b - a", DiffReport::difference)
-                .figure(paired ? "95 % interval" : "", each -> each.interval().text(each.unit()))
+                .figure(paired ? "95 % confidence" : "", each -> each.interval().text(each.unit()))
                 .table("Metrics that differ")
                 .atMost(METRICS_SHOWN));
         blocks.add(new ReportText(
                 real.isEmpty()
                         ? "No metric differs."
-                        : diff.metrics().size() - real.size() + " metrics are the same"
-                                + (paired ? ", or not surely different." : ".")));
+                        : diff.metrics().size() - real.size() + " metrics are identical"
+                                + (paired ? " or do not differ significantly." : ".")));
         return new Section("metrics", "Metrics", blocks);
     }
 
@@ -112,31 +110,31 @@ public final class DiffReport {
             return new Section("transactions", "", List.of());
         }
         List<String> parts = new ArrayList<>();
-        add(parts, changes.gaveUp(), "gave up in a alone");
-        add(parts, changes.rescued(), "gave up in b alone");
-        add(parts, changes.aborted(), "were aborted more often in a");
-        add(parts, changes.failed(), "failed and were retried more often in a");
-        add(parts, changes.delayed(), "ended later in a");
-        add(parts, changes.hastened(), "ended sooner in a");
-        add(parts, changes.same(), "fared the same");
+        add(parts, changes.gaveUp(), "failed only in a");
+        add(parts, changes.rescued(), "failed only in b");
+        add(parts, changes.aborted(), "had more aborts in a");
+        add(parts, changes.failed(), "had more failed attempts in a");
+        add(parts, changes.delayed(), "finished later in a");
+        add(parts, changes.hastened(), "finished earlier in a");
+        add(parts, changes.same(), "were unaffected");
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new ReportText("Of " + Figures.count(changes.matched()) + " transactions that both were asked for, "
-                + String.join(", ", parts) + ". All delays together: "
+        blocks.add(new ReportText("Of " + Figures.count(changes.matched()) + " transactions offered in both runs, "
+                + String.join(", ", parts) + ". Total delay: "
                 + Figures.duration(changes.delaySeconds()) + "."));
         if (changes.onlyA() + changes.onlyB() > 0) {
-            blocks.add(new ReportText(Figures.count(changes.onlyA()) + " were offered in a alone, "
-                    + Figures.count(changes.onlyB()) + " in b alone."));
+            blocks.add(new ReportText(Figures.count(changes.onlyA()) + " transactions were offered only in a, and "
+                    + Figures.count(changes.onlyB()) + " only in b."));
         }
         blocks.add(new TableOf<>(changes.worst())
                 .name("transaction", TransactionChanges.Changed::id)
                 .name("workload", TransactionChanges.Changed::workload)
-                .name("fared worse in a", TransactionChanges.Changed::change)
+                .name("change in a", TransactionChanges.Changed::change)
                 .moment("offered", TransactionChanges.Changed::offered)
                 .prose("a", each -> fate(each.a()))
                 .prose("b", each -> fate(each.b()))
-                .table("Transactions that fared worst in a")
+                .table("Most affected transactions in a")
                 .atMost(TRANSACTIONS_SHOWN));
-        return new Section("transactions", "Transaction by transaction", blocks);
+        return new Section("transactions", "Affected transactions", blocks);
     }
 
     private static void add(List<String> parts, long count, String what) {
@@ -157,7 +155,7 @@ public final class DiffReport {
     private Section warnings() {
         return new Section(
                 "warnings",
-                "What to know",
+                "Warnings",
                 diff.warnings().stream()
                         .map(each -> new ReportText("Warning: " + each + "."))
                         .toList());

@@ -4,6 +4,8 @@ import static dsqlsim.report.ComposedReport.Importance.BRIEF;
 import static dsqlsim.report.ComposedReport.Importance.DETAIL;
 import static dsqlsim.report.ComposedReport.Importance.FULL;
 
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
@@ -32,14 +34,39 @@ final class FaultReport {
     Section section(FaultResult fault) {
         List<ReportBlock> blocks = new ArrayList<>();
         RecoveryPoint rpo = fault.rpo();
-        blocks.add(new ReportText("RPO ").then(rpo.lost() > 0 ? Tone.BAD : Tone.PLAIN, Story.rpo(rpo)));
+        boolean only = result.faults().size() == 1; // The key figures of the report then say the same.
+        DataLoss loss = DataLoss.of(result, List.of(fault));
+        ReportText lost = new ReportText("RPO:")
+                .then(loss.isNone() ? Tone.PLAIN : Tone.BAD, loss.rpo() + " (" + loss.counts() + ")");
+        blocks.add(only ? lost.only(DETAIL) : lost);
         if (fault.objective() != null) {
-            blocks.add(objective(fault.disruption(), fault.objective()));
+            ReportText objective = objective(fault.disruption(), fault.objective());
+            blocks.add(only ? objective.only(DETAIL) : objective);
         }
+        if (!only) {
+            WorstOutage.of(result, List.of(fault))
+                    .filter(each -> each.seconds() > 0)
+                    .ifPresent(each -> blocks.add(new ReportText(each.sentence())));
+        }
+        if (!only && WorstOutage.isUnknown(fault)) {
+            blocks.add(new ReportText("The RTO is unknown: " + WorstOutage.reason(fault) + "."));
+        }
+        blocks.add(new Points(
+                WorstOutage.degraded(result, fault).stream()
+                        .map(each -> new ReportText(
+                                "Tolerated partial failure" + FigureOverRuns.firstRun(result) + ": " + each.sentence()))
+                        .toList(),
+                REASONS_MAX));
         blocks.add(regions(fault));
-        blocks.add(recovery("Time to recovery", "users in", fault.rto(), each -> FigureOverRuns.of(result, fault, each))
+        blocks.add(recovery(
+                        "RTO by client region",
+                        "clients in",
+                        fault.rto(),
+                        each -> FigureOverRuns.of(result, fault, each))
                 .only(DETAIL));
-        Story.range(fault).ifPresent(range -> blocks.add(new ReportText(range).only(BRIEF)));
+        if (!only) {
+            Story.range(result, fault).ifPresent(range -> blocks.add(new ReportText(range)));
+        }
         boolean room = result.faults().size() <= REASONS_MAX;
         Story.why(result, fault).map(ReportText::new).ifPresent(why -> blocks.add(room ? why : why.only(DETAIL)));
         blocks.add(new TableOf<>(rpo.transactions())
@@ -47,20 +74,33 @@ final class FaultReport {
                 .name("workload", LostTransaction::workload)
                 .moment("acknowledged at", LostTransaction::acknowledged)
                 .prose("keys", each -> String.join(", ", each.keys()))
-                .table("Lost commits, the first " + rpo.transactions().size())
+                .table("Lost commits (first " + rpo.transactions().size() + ")")
                 .only(FULL));
-        blocks.add(recovery("The same per regional endpoint", "endpoint", fault.endpointRto(), Story::rto)
+        blocks.add(workloads(fault));
+        blocks.add(recovery(
+                        "RTO by regional endpoint" + FigureOverRuns.firstRun(result),
+                        "endpoint",
+                        fault.endpointRto(),
+                        Story::rto)
                 .only(FULL));
-        return new Section(fault.id(), fault.id(), Story.what(fault), blocks);
+        return new Section(
+                fault.id(),
+                "Fault " + fault.id(),
+                only ? DETAIL : Importance.FIRST,
+                Story.what(fault),
+                blocks,
+                Integer.MAX_VALUE);
     }
 
     private static ReportText objective(String disruption, ObjectiveResult objective) {
-        String allowed = "objective for " + disruption + ": RTO " + Figures.duration(objective.rto()) + ", RPO "
-                + Figures.duration(objective.rpo()) + " ";
+        String allowed = "Objective for " + disruption + " faults: " + Story.limits(objective.rto(), objective.rpo())
+                + (objective.served() == null || objective.rto() == null
+                        ? ""
+                        : ", with " + Figures.share(objective.served()) + " of requests served");
         return new ReportText(allowed).then(VerdictWords.tone(objective.verdict()), VerdictWords.of(objective));
     }
 
-    /** A line for each region: its recovery by operation, and the parts of the longest. */
+    /** A line for each region with its RTO by operation. */
     private ReportTable regions(FaultResult fault) {
         List<String> regions =
                 fault.rto().stream().map(RecoveryTime::region).distinct().toList();
@@ -76,9 +116,35 @@ final class FaultReport {
                                 .findFirst()
                                 .map(time -> new ReportText(tone(time), FigureOverRuns.of(result, fault, time)))
                                 .orElse(new ReportText(Figures.NONE))));
-        return table.name("", region -> longest(fault, region), region -> Tone.SOFT)
-                .table("Time to recovery")
-                .only(BRIEF);
+        return table.table("RTO by client region").only(BRIEF);
+    }
+
+    private ReportTable workloads(FaultResult fault) {
+        return new TableOf<>(fault.workloadRto())
+                .name("workload", each -> each.workload() == null ? Figures.NONE : each.workload())
+                .name("region", RecoveryTime::region)
+                .name("operation", RecoveryTime::operation)
+                .figure("RTO", Story::rto, FaultReport::tone)
+                .count(
+                        "outages",
+                        each -> each.downtime() == null ? 0 : each.downtime().count())
+                .duration(
+                        "total downtime",
+                        each -> each.downtime() == null
+                                ? null
+                                : (Double) each.downtime().total())
+                .share(
+                        "not served",
+                        each -> each.downtime() == null
+                                ? null
+                                : (Double) each.downtime().unserved())
+                .share(
+                        "failed",
+                        each -> each.downtime() == null
+                                ? null
+                                : (Double) each.downtime().failed())
+                .table("RTO by workload" + FigureOverRuns.firstRun(result))
+                .only(FULL);
     }
 
     private static Stream<RecoveryTime> times(FaultResult fault, String region) {
@@ -89,17 +155,6 @@ final class FaultReport {
         return time.seconds() == null ? Tone.BAD : Tone.PLAIN;
     }
 
-    private String longest(FaultResult fault, String region) {
-        String run = result.replications().scalars().isEmpty() ? "" : "first run: ";
-        return times(fault, region)
-                .filter(time -> time.seconds() != null
-                        && time.seconds() > 0
-                        && !time.parts().isEmpty())
-                .reduce((a, b) -> b.seconds() > a.seconds() ? b : a)
-                .map(time -> run + time.operation() + " = " + OutageParts.sum(time))
-                .orElse("");
-    }
-
     /** The same with a line for each operation, and all there is to say of it. */
     private ReportTable recovery(
             String title, String who, List<RecoveryTime> times, Function<RecoveryTime, String> figure) {
@@ -108,17 +163,17 @@ final class FaultReport {
                 .mapToDouble(RecoveryTime::seconds)
                 .max()
                 .orElse(0);
-        boolean one = result.replications().scalars().isEmpty();
         return new TableOf<>(times)
                 .name(who, RecoveryTime::region)
                 .name("operation", RecoveryTime::operation)
                 .figure("RTO", figure, FaultReport::tone)
                 .drawn(
-                        one ? "parts" : "parts, in the first run",
+                        "breakdown" + FigureOverRuns.firstRun(result),
                         OutageParts::sum,
                         time -> OutageParts.bar(time, longest))
-                .figure("slower", Story::slower)
+                .figure("p95 before / during", Story::slower)
                 .only(FULL)
-                .table(title);
+                .table(title)
+                .asRecords();
     }
 }

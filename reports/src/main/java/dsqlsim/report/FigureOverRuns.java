@@ -4,69 +4,65 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import java.util.Optional;
 
-/** A figure for people: of a run with replications the median of all and both ends, never one draw. */
+/** A figure of a run with replications. Reports show the worst run, because one failing run fails the result. */
 final class FigureOverRuns {
     private FigureOverRuns() {}
 
-    /**
-     * A figure, and how far runs are apart in it.
-     *
-     * @param spread such as {@code 3.06 s to 5.31 s in 20 runs}; empty for a single run
-     */
-    record Figure(String value, String spread) {
-        String text() {
-            return spread.isEmpty() ? value : value + " (" + spread + ")";
-        }
-
-        /** The note beside the value. */
-        String note(String more) {
-            return spread.isEmpty() ? more : spread + "; " + more;
-        }
+    /** The label of the statistic: {@code worst of 20 runs}; empty for a single run. */
+    static String statistic(RunResult result) {
+        return isRepeated(result)
+                ? "worst of " + Figures.count(result.replications().count()) + " runs"
+                : "";
     }
 
-    /** The text for a scalar of a result; {@code single} is what the first run, or the only one, gave. */
-    static String of(RunResult result, String scalar, String single) {
-        return figure(result, scalar, single).text();
+    /** The label of details that only the first replication has: {@code " (run 1 of 20)"}; empty for a single run. */
+    static String firstRun(RunResult result) {
+        return isRepeated(result)
+                ? " (run 1 of " + Figures.count(result.replications().count()) + ")"
+                : "";
     }
 
-    static Figure figure(RunResult result, String scalar, String single) {
-        int runs = result.replications().count();
-        return find(result, scalar).map(found -> figure(found, runs)).orElseGet(() -> new Figure(single, ""));
+    /** The first replication as a result of its own. */
+    static RunResult first(RunResult result) {
+        return result.with(result.run(), result.verdict(), Replications.ONE, result.warnings());
     }
 
-    /** The same of an RTO, which some runs may not have: not recovered is then said. */
+    static boolean isRepeated(RunResult result) {
+        return !result.replications().scalars().isEmpty();
+    }
+
+    /** The highest value of a metric over all runs; {@code single} if there is one run or no such metric. */
+    static Double highest(RunResult result, String scalar, Double single) {
+        return find(result, scalar).map(Scalar::max).orElse(single);
+    }
+
+    /** The lowest value of a metric over all runs; {@code single} if there is one run or no such metric. */
+    static Double lowest(RunResult result, String scalar, Double single) {
+        return find(result, scalar).map(Scalar::min).orElse(single);
+    }
+
+    /** The worst RTO over all runs, as text. */
     static String of(RunResult result, FaultResult fault, RecoveryTime time) {
-        return figure(result, fault, time).text();
-    }
-
-    static Figure figure(RunResult result, FaultResult fault, RecoveryTime time) {
-        int runs = result.replications().count();
         Optional<Scalar> found = find(result, name(result, fault, time));
-        if (found.isEmpty()) {
-            return new Figure(Story.rto(time), "");
+        if (found.isEmpty() || found.get().count() + found.get().never() == 0) {
+            return Story.rto(time);
         }
-        int never = found.get().never();
-        if (never == 0) {
-            return figure(found.get(), runs);
-        }
-        String often = "in " + never + " of " + runs + " runs";
-        return never >= found.get().count()
-                ? new Figure("not recovered", often)
-                : new Figure(Figures.value(found.get().p50(), found.get().unit()), "not recovered " + often);
+        return found.get().never() > 0
+                ? "not recovered in " + found.get().never() + " of "
+                        + result.replications().count() + " runs"
+                : Figures.duration(found.get().max());
     }
 
-    /** The median of an RTO over all runs, in seconds; infinite where most did not recover. */
+    /** The worst RTO over all runs, in seconds; infinite if any run did not recover. */
     static double seconds(RunResult result, FaultResult fault, RecoveryTime time) {
         Optional<Scalar> found = find(result, name(result, fault, time));
-        if (found.isEmpty()) {
+        if (found.isEmpty() || found.get().count() + found.get().never() == 0) {
             return time.seconds() == null ? Double.POSITIVE_INFINITY : time.seconds();
         }
-        return found.get().never() >= found.get().count()
-                ? Double.POSITIVE_INFINITY
-                : found.get().p50();
+        return found.get().never() > 0 ? Double.POSITIVE_INFINITY : found.get().max();
     }
 
-    /** With several faults each has scalars of its own. */
+    /** The name of a metric for one fault. With several faults each has metrics of its own. */
     static String during(RunResult result, FaultResult fault, String scalar) {
         return result.faults().size() == 1 ? scalar : scalar + " during " + fault.id();
     }
@@ -79,15 +75,5 @@ final class FigureOverRuns {
         return result.replications().scalars().stream()
                 .filter(each -> each.name().equals(scalar))
                 .findFirst();
-    }
-
-    private static Figure figure(Scalar scalar, int runs) {
-        boolean same = scalar.count() == 0 || scalar.min().equals(scalar.max());
-        return new Figure(
-                Figures.value(scalar.p50(), scalar.unit()),
-                same
-                        ? "in all " + runs + " runs"
-                        : Figures.value(scalar.min(), scalar.unit()) + " to "
-                                + Figures.value(scalar.max(), scalar.unit()) + " in " + runs + " runs");
     }
 }

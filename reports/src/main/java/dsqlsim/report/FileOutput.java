@@ -45,10 +45,11 @@ public final class FileOutput {
     public static void requireWritable(Path target) throws UnwritableOutputException {
         Path folder = target.toAbsolutePath().getParent();
         if (Files.isDirectory(target)) {
-            throw new UnwritableOutputException(target, "it is a folder", null);
+            throw new UnwritableOutputException(target, "the path is a directory", null);
         }
         if (folder == null || !Files.isDirectory(folder)) {
-            throw new UnwritableOutputException(target, "the folder " + target.getParent() + " does not exist", null);
+            throw new UnwritableOutputException(
+                    target, "the directory " + target.getParent() + " does not exist", null);
         }
         if (Files.exists(target) ? !Files.isWritable(target) : !Files.isWritable(folder)) {
             throw new UnwritableOutputException(target, "permission denied", null);
@@ -60,7 +61,7 @@ public final class FileOutput {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new UnwritableOutputException(folder, "no such folder can be made", e);
+            throw new UnwritableOutputException(folder, "the directory cannot be created", e);
         }
     }
 

@@ -30,25 +30,25 @@ public final class ImpactReport {
     public static ComposedReport of(Impact impact) {
         ImpactReport report = new ImpactReport(impact);
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new ReportText("| is where the scenario is, - the way to the low end, = to the high end.")
+        blocks.add(new ReportText("Legend: | baseline, - change at the low value, = change at the high value.")
                 .only(Importance.BRIEF));
         impact.metrics().forEach(each -> blocks.add(report.tornado(each)));
         List<ReportBlock> again = new ArrayList<>();
         impact.refused()
-                .forEach(each -> again.add(new ReportText(
-                        "Not tried: " + each.id() + " at " + each.setting() + ", " + each.reason() + ".")));
-        again.add(new ReportText("seed " + impact.seed() + ", dsqlsim " + impact.version()));
+                .forEach(each -> again.add(
+                        new ReportText("Skipped " + each.id() + " = " + each.setting() + ": " + each.reason() + ".")));
+        again.add(new ReportText("seed " + impact.seed() + ", " + Story.program(impact.version(), impact.model())));
         again.add(new CommandToRepeat(impact.reproduce()));
         return new ComposedReport(
                 new ReportHead(
                         "",
                         Tone.PLAIN,
                         "",
-                        "What " + impact.scenario().name() + " hinges on, " + impact.architecture() + ", "
-                                + impact.runs() + " runs with the same draws",
-                        "Each assumption at both ends of its plausible range, one at a time.",
+                        "Sensitivity of " + impact.scenario().name() + " on " + impact.architecture() + ", "
+                                + impact.runs() + " runs with common random numbers",
+                        "Each model parameter is set to both ends of its plausible range, one parameter at a time.",
                         ""),
-                List.of(new Section("metrics", "", blocks), new Section("again", "Run it again", again)));
+                List.of(new Section("metrics", "", blocks), new Section("again", "Reproduce", again)));
     }
 
     private Section tornado(Impact.Tornado tornado) {
@@ -60,31 +60,32 @@ public final class ImpactReport {
         BarScale scale = BarScale.of(moving.stream().limit(SHOWN).toList(), base);
         ReportTable table = new TableOf<>(moving)
                 .name("", Bar::id)
-                .figure("at the low end", each -> figure(each.low(), unit))
+                .figure("at the low value", each -> figure(each.low(), unit))
                 .prose("", scale::text, each -> Tone.UNSURE)
                 .only(Importance.BRIEF)
-                .column(CellKind.NAME, "at the high end", each -> new ReportText(figure(each.high(), unit)))
+                .column(CellKind.NAME, "at the high value", each -> new ReportText(figure(each.high(), unit)))
                 .prose(
-                        "range, and how well it is known",
+                        "range and confidence",
                         each -> each.low().setting() + " .. " + each.high().setting() + ", " + each.confidence(),
                         each -> Tone.SOFT)
-                .figure("now", Bar::value)
+                .figure("baseline", Bar::value)
                 .only(Importance.DETAIL)
-                .figure("swing", each -> each.swing() == null ? "without end" : Figures.value(each.swing(), unit))
+                .figure("swing", each -> each.swing() == null ? "unbounded" : Figures.value(each.swing(), unit))
                 .only(Importance.DETAIL)
-                .table("The assumptions that move " + tornado.metric())
+                .table("Parameters that affect " + tornado.metric())
                 .atMost(SHOWN);
         return new Section(
                 tornado.metric(),
-                tornado.metric() + ", now " + (base == null ? "without a value" : Figures.value(base, unit)),
+                tornado.metric() + ", baseline " + (base == null ? "not measured" : Figures.value(base, unit)),
                 moving.isEmpty()
-                        ? "nothing moves it"
-                        : moving.size() + " of " + tornado.entries().size() + " assumptions move it",
+                        ? "not sensitive to any parameter"
+                        : "sensitive to " + moving.size() + " of "
+                                + tornado.entries().size() + " parameters",
                 List.of(table));
     }
 
     private static String figure(Impact.End end, String unit) {
-        return end.value() == null ? "none" : Figures.value(end.value(), unit);
+        return end.value() == null ? "no value" : Figures.value(end.value(), unit);
     }
 
     /** The scale on which the bars of a tornado are drawn in letters; {@code base} is null where the metric has no value. */

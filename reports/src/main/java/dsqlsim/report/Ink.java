@@ -34,7 +34,8 @@ final class Ink {
     /** The verdict on the whole, which stands out. */
     String badge(Tone tone, String verdict) {
         String word = verdict.toUpperCase(Locale.ROOT);
-        String code = tone == Tone.GOOD ? "1;30;42" : tone == Tone.UNSURE ? "1;30;43" : "1;37;41";
+        String code =
+                tone == Tone.GOOD ? "1;30;42" : tone == Tone.UNSURE ? "1;30;43" : tone == Tone.BAD ? "1;37;41" : "1;7";
         return colour ? paint(code, " " + word + " ") : word;
     }
 

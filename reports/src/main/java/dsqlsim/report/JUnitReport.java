@@ -46,13 +46,18 @@ public final class JUnitReport {
     }
 
     private static JUnitCase of(RunResult result, ExpectationResult expectation) {
-        String found = "found " + Story.found(result, expectation);
+        String found = "measured " + Story.found(result, expectation);
         String where = expectation.line() == 0 ? "command line" : "line " + expectation.line();
         return switch (expectation.verdict()) {
             case MET -> new JUnitCase("expectations", expectation.text(), Ending.PASSED, found, where);
             case MISSED -> new JUnitCase("expectations", expectation.text(), Ending.FAILED, found, where);
             case UNKNOWN ->
-                new JUnitCase("expectations", expectation.text(), Ending.FAILED, "there was no sample", where);
+                new JUnitCase(
+                        "expectations",
+                        expectation.text(),
+                        Ending.FAILED,
+                        "unknown: " + (expectation.found() == null ? "no samples" : expectation.found()),
+                        where);
         };
     }
 
@@ -103,7 +108,9 @@ public final class JUnitReport {
     /** All cases are of the first replication; another may have failed. */
     private static JUnitCase elsewhere(RunResult result) {
         String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
-        return new JUnitCase("run", "every replication", Ending.FAILED, verdict, String.join("\n", result.warnings()));
+        List<String> reasons = new ArrayList<>(Story.failures(result));
+        reasons.addAll(result.warnings());
+        return new JUnitCase("run", "overall result", Ending.FAILED, verdict, String.join("\n", reasons));
     }
 
     private static void write(RunResult result, List<JUnitCase> cases, XMLStreamWriter xml) throws XMLStreamException {
@@ -134,6 +141,9 @@ public final class JUnitReport {
         property(xml, "seed", Long.toString(result.run().seed()));
         property(xml, "fingerprint", result.run().fingerprint());
         property(xml, "version", result.run().version());
+        if (result.run().model() != null) {
+            property(xml, "model", result.run().model());
+        }
         property(xml, "reproduce", result.run().reproduce());
         end(xml);
     }
@@ -159,7 +169,7 @@ public final class JUnitReport {
         } else {
             attribute(xml, "message", one.message());
             xml.writeCharacters(
-                    valid(one.detail() + "\nTo run it again: " + result.run().reproduce()));
+                    valid(one.detail() + "\nReproduce: " + result.run().reproduce()));
         }
         xml.writeEndElement();
         end(xml);

@@ -33,14 +33,15 @@ public final class MarkdownReport {
     }
 
     private void head(ReportHead head) {
-        String verdict = head.verdict().isEmpty() ? "" : ": " + head.verdict();
-        text.append("## ").append(escaped(head.subject() + verdict)).append('\n');
+        String verdict = head.verdict().isEmpty() ? "" : head.verdict() + ": ";
+        text.append("## ").append(escaped(verdict + head.subject())).append('\n');
         if (!head.question().isEmpty()) {
             paragraph("*" + escaped(head.question()) + "*");
         }
         if (!head.answer().isEmpty()) {
             paragraph(("**" + escaped(head.answer()) + "** " + escaped(head.summary())).strip());
         }
+        points(head.failures().stream().map(MarkdownReport::escaped).toList());
     }
 
     private void section(Section section, String level) {
@@ -61,10 +62,7 @@ public final class MarkdownReport {
         } else if (block instanceof Points points) {
             points(points.sentences().stream().map(MarkdownReport::text).toList());
         } else if (block instanceof KeyFigures key) {
-            points(key.figures().stream()
-                    .map(each -> escaped(each.label()) + ": **" + escaped(each.value()) + "** (" + escaped(each.note())
-                            + ")")
-                    .toList());
+            table(key.table());
         } else if (block instanceof ReportTable table) {
             table(table);
         } else if (block instanceof CommandToRepeat command) {
@@ -106,6 +104,17 @@ public final class MarkdownReport {
         boolean bold = phrase.tone() == Tone.STRONG || phrase.tone() == Tone.UNSURE || phrase.tone() == Tone.BAD;
         String safe = escaped(phrase.text().strip());
         return bold && !safe.isEmpty() ? "**" + safe + "**" : safe;
+    }
+
+    /** Text as a code span, in a fence that is longer than any run of backticks in it. */
+    static String code(String text) {
+        String safe = Ink.safe(text);
+        String fence = "`";
+        while (safe.contains(fence)) {
+            fence += "`";
+        }
+        String padding = fence.length() > 1 ? " " : "";
+        return fence + padding + safe + padding + fence;
     }
 
     /** Text from a scenario: nothing in it is Markdown or HTML. */

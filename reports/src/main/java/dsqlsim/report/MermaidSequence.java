@@ -43,11 +43,11 @@ public final class MermaidSequence {
             String fate = arrow.arrives() == null
                     ? ", never arrives"
                     : ", " + Figures.duration(arrow.arrives() - arrow.leaves())
-                            + (arrow.held() ? ", held on its way" : "");
+                            + (arrow.held() ? ", delayed in transit" : "");
             lines.add(new Line(
                     arrow.leaves(),
-                    "n" + arrow.from() + sign + "n" + arrow.to() + ": " + (arrow.other() ? "(the other) " : "")
-                            + plain(arrow.name()) + fate));
+                    "n" + arrow.from() + sign + "n" + arrow.to() + ": "
+                            + (arrow.other() ? "(conflicting transaction) " : "") + plain(arrow.name()) + fate));
         }
         for (Exemplar.Span span : exemplar.spans()) {
             if (span.waits()) {

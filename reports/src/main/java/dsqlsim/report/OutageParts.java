@@ -8,10 +8,15 @@ import java.util.stream.Collectors;
 public final class OutageParts {
     private OutageParts() {}
 
-    /** {@code detect 3.2 s + evict 204 ms}; empty when nothing is known. */
+    /** The label of a recovery phase: {@code detection} for {@code detect}. */
+    public static String label(String part) {
+        return Advice.what(part);
+    }
+
+    /** {@code detection 3.2 s + region eviction 204 ms}; empty when nothing is known. */
     public static String sum(RecoveryTime time) {
         return time.parts().entrySet().stream()
-                .map(part -> part.getKey() + " " + Figures.duration(part.getValue()))
+                .map(part -> label(part.getKey()) + " " + Figures.duration(part.getValue()))
                 .collect(Collectors.joining(" + "));
     }
 
@@ -22,8 +27,8 @@ public final class OutageParts {
         time.parts().forEach((name, seconds) -> {
             String style = "class=\"part " + (Advice.NAMES.contains(name) ? name : "other") + "\"";
             bar.append("<span " + style + " style=\"width:" + percent(seconds, time.seconds()) + "%\"></span>");
-            key.append("<span class=\"key\"><i " + style + "></i>" + Svg.escaped(name) + " " + Figures.duration(seconds)
-                    + "</span> ");
+            key.append("<span class=\"key\"><i " + style + "></i>" + Svg.escaped(label(name)) + " "
+                    + Figures.duration(seconds) + "</span> ");
         });
         String whole = time.seconds() == null || longest == 0
                 ? ""

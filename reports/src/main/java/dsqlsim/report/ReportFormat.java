@@ -53,7 +53,7 @@ public enum ReportFormat {
             case JUNIT -> JUnitReport.render(result, requirements);
             case CSV -> CsvReport.render(result);
             case NOTE -> AnswerNote.render(result);
-            case PICTURE -> throw new IllegalStateException("a picture is no text");
+            case PICTURE -> throw new IllegalStateException("a picture is not text");
         };
     }
 
@@ -62,7 +62,7 @@ public enum ReportFormat {
         return switch (this) {
             case PICTURE -> ComparisonPicture.png(comparison);
             case NOTE -> AnswerNote.render(comparison).getBytes(StandardCharsets.UTF_8);
-            default -> throw new IllegalArgumentException(this + " is of a single run");
+            default -> throw new IllegalArgumentException(this + " is a format for a single run");
         };
     }
 
@@ -72,43 +72,57 @@ public enum ReportFormat {
 
         /** The lines: the answer, the picture, what went wrong, the figures, and what they rest on. */
         static String render(RunResult result) {
-            String gist = MarkdownReport.escaped(Gist.of(result));
+            String gist = MarkdownReport.escaped(PassStatus.of(result).label() + ": " + Gist.of(result));
             String asked = MarkdownReport.escaped(result.scenario().question());
             String faults = result.faults().stream().map(AnswerNote::fault).collect(Collectors.joining("; "));
-            String figures = Headline.of(result).stream()
-                    .map(each -> each.label() + " **" + each.value() + "** (" + each.note() + ")")
-                    .collect(Collectors.joining("; "));
+            String figures =
+                    Headline.of(result).stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
             String sure = Story.certainty(result)
-                    .map(certainty -> "How sure? " + MarkdownReport.escaped(certainty) + " ")
+                    .map(certainty -> MarkdownReport.escaped(certainty) + " ")
                     .orElse("");
             RunSummary run = result.run();
             return "**" + gist + "**\n"
-                    + "![Transactions over time, and the figures below](" + ReportFormat.PICTURE.fileName() + ")\n"
+                    + "![Throughput over time and key figures](" + ReportFormat.PICTURE.fileName() + ")\n"
                     + "- " + MarkdownReport.escaped(run.architecture())
                     + (faults.isEmpty() ? ", no fault" : "; " + faults)
                     + ". " + asked + "\n"
-                    + "- " + figures + "\n"
-                    + "- " + sure + "Simulated, not measured. Again: `" + Ink.safe(run.reproduce()) + "`\n";
+                    + "- "
+                    + (FigureOverRuns.isRepeated(result)
+                            ? Story.capitalized(FigureOverRuns.statistic(result)) + ": "
+                            : "")
+                    + figures + "\n"
+                    + "- " + sure + reproduce(run.reproduce());
         }
 
         /** The same of a comparison: the answer, the picture, loss, outage and cost of each design, and how sure that is. */
         static String render(Comparison comparison) {
             ComparisonSummary summary = new ComparisonSummary(comparison, false);
-            String guesses =
-                    summary.guesses().isEmpty() ? "" : "How sure? " + String.join(" ", summary.guesses()) + " ";
-            return "**" + MarkdownReport.escaped(summary.headline()) + "**\n"
-                    + "![The worst of each design, side by side](" + ReportFormat.PICTURE.fileName() + ")\n"
-                    + "- " + MarkdownReport.escaped(comparison.scenario().question()) + "\n"
+            String guesses = summary.guesses().isEmpty() ? "" : String.join(" ", summary.guesses()) + " ";
+            return "**" + MarkdownReport.escaped(summary.status().label() + ": " + summary.headline()) + "**\n"
+                    + "![Worst result of each architecture](" + ReportFormat.PICTURE.fileName() + ")\n"
+                    + "- " + MarkdownReport.escaped(summary.conditions()) + "\n"
                     + "- " + designs(comparison, summary) + "\n"
-                    + "- " + MarkdownReport.escaped(guesses) + "Simulated, not measured. Again: `"
-                    + Ink.safe(comparison.reproduce()) + "`\n";
+                    + "- " + MarkdownReport.escaped(guesses) + reproduce(comparison.reproduce());
+        }
+
+        private static String reproduce(String command) {
+            return "Simulated, not measured. Reproduce: " + MarkdownReport.code(command) + "\n";
+        }
+
+        private static String figure(Headline figure) {
+            String objective = figure.status() == null
+                    ? ""
+                    : "; objective " + figure.objective() + ": "
+                            + figure.status().label();
+            return MarkdownReport.escaped(figure.label()) + " **" + MarkdownReport.escaped(figure.value()) + "** ("
+                    + MarkdownReport.escaped(figure.note() + objective) + ")";
         }
 
         private static String designs(Comparison comparison, ComparisonSummary summary) {
             List<String> designs = new ArrayList<>();
             for (int i = 0; i < comparison.worst().size(); i++) {
                 int column = i;
-                String figures = summary.deciding().stream()
+                String figures = summary.rows().stream()
                         .map(row -> row.title() + ": " + row.cells().get(column))
                         .collect(Collectors.joining("; "));
                 designs.add(

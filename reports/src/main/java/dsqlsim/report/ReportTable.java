@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param title read where the table is folded, and by those who don't see it
  * @param most how many rows a first screen shows
  * @param alike true if there is a column for each of several designs or workloads after the first
+ * @param records true if a narrow page shows each row as a block with a line for each column
  */
 public record ReportTable(
         Importance importance,
@@ -26,8 +27,24 @@ public record ReportTable(
         List<TableColumn> columns,
         List<List<ReportText>> rows,
         int most,
-        boolean alike)
+        boolean alike,
+        boolean records)
         implements ReportBlock {
+    /** A table that scrolls on a narrow page. */
+    public ReportTable(
+            Importance importance,
+            String title,
+            List<TableColumn> columns,
+            List<List<ReportText>> rows,
+            int most,
+            boolean alike) {
+        this(importance, title, columns, rows, most, alike, false);
+    }
+
+    /** The same, with each row as a block on a narrow page. */
+    ReportTable asRecords() {
+        return new ReportTable(importance, title, columns, rows, most, alike, true);
+    }
 
     /** The kind of what stands in a column. */
     public enum CellKind {
@@ -49,12 +66,12 @@ public record ReportTable(
 
     /** The same for those with more room, or less. */
     ReportTable only(Importance other) {
-        return new ReportTable(other, title, columns, rows, most, alike);
+        return new ReportTable(other, title, columns, rows, most, alike, records);
     }
 
     /** The same with fewer rows on a first screen. */
     ReportTable atMost(int number) {
-        return new ReportTable(importance, title, columns, rows, number, alike);
+        return new ReportTable(importance, title, columns, rows, number, alike, records);
     }
 
     /** The same, where columns after the first are alike. */
@@ -92,7 +109,8 @@ public record ReportTable(
                 those(columns, kept),
                 rows.stream().map(row -> those(row, kept)).toList(),
                 most,
-                alike);
+                alike,
+                records);
     }
 
     private static <T> List<T> those(List<T> all, int[] kept) {

@@ -16,7 +16,7 @@ final class Resources {
     static byte[] bytes(String path) {
         try (InputStream stream = Resources.class.getClassLoader().getResourceAsStream(path)) {
             if (stream == null) {
-                throw new IllegalStateException("the program is incomplete: it lacks " + path);
+                throw new IllegalStateException("the installation is incomplete: missing resource " + path);
             }
             return stream.readAllBytes();
         } catch (IOException e) {

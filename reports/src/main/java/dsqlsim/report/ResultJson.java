@@ -59,7 +59,7 @@ public final class ResultJson {
         try {
             return WRITER.writeValueAsString(content) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a result that cannot be written: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("cannot write the result: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -84,11 +84,11 @@ public final class ResultJson {
             String path = mapping.getPath().stream()
                     .map(each -> each.getFieldName() == null ? "[" + each.getIndex() + "]" : "." + each.getFieldName())
                     .collect(Collectors.joining());
-            return "'" + path.substring(1) + "' is not what a result has there";
+            return "'" + path.substring(1) + "' is missing or has an invalid value";
         }
         String where =
                 e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
-        return (e instanceof JsonEOFException ? "it ends in the middle," : "no JSON") + where;
+        return (e instanceof JsonEOFException ? "the file is truncated" : "invalid JSON") + where;
     }
 
     /** A number as in the file. */
@@ -112,7 +112,7 @@ public final class ResultJson {
         }
         if (format.intValue() != RunResult.FORMAT) {
             throw new UnreadableResultException(
-                    "result format " + format.intValue() + " is not known; this version reads format "
+                    "result format " + format.intValue() + " is not supported; this version reads format "
                             + RunResult.FORMAT,
                     null);
         }

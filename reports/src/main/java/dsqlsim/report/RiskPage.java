@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportPage.Template;
 import dsqlsim.report.RiskResult.RiskOfDesign;
@@ -29,6 +30,16 @@ public final class RiskPage {
     /** The answer in a sentence or two. */
     public String title() {
         return report.head().answer();
+    }
+
+    /** The first lines of the page. */
+    public ReportHead head() {
+        return report.head();
+    }
+
+    /** The chart of expected annual data loss. */
+    public String losses() {
+        return RiskPicture.losses(designs());
     }
 
     /** The sections after the pictures. */

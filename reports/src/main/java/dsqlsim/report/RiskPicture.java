@@ -1,25 +1,24 @@
 package dsqlsim.report;
 
+import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.LongerAway;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RiskResult.ShareOfMinutes;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** The pictures of a risk page: how likely a long time away is, minutes a year, and what they come from. */
 final class RiskPicture {
     private static final int COLOURS = 6;
-    private static final double WIDTH = 720;
-    private static final double LEFT = 130;
-    private static final double RIGHT = 700;
-    private static final double TOP = 14;
-    private static final double BOTTOM = 300;
-    private static final double ROW = 34;
-    private static final double NAMES = 175;
+    private static final double WIDE = 720;
+    private static final double NARROW = 350;
+    private static final double LEFT = 56;
+    private static final double TOP = 30;
+    private static final double BOTTOM = 280;
     /** Once in so many years is not drawn any more. */
     private static final double RAREST = 1e-4;
 
@@ -37,38 +36,38 @@ final class RiskPicture {
 
     /** A curve for each design: the probability that users are away for longer, at least once a year. */
     static String curves(List<RiskOfDesign> designs) {
+        return Svg.responsive(curves(designs, WIDE), curves(designs, NARROW));
+    }
+
+    private static String curves(List<RiskOfDesign> designs, double width) {
         Svg svg = new Svg();
-        Scale across = Scale.logarithmic(1, 1e6);
+        double right = width - 12;
         Scale up = Scale.logarithmic(RAREST, 1);
+        svg.text("axis", "start", 0, 14, "Annual probability");
         for (double years = 1; years <= 1 / RAREST; years *= 10) {
             double y = y(up, 1 / years);
-            svg.line("grid", LEFT, y, RIGHT, y);
-            svg.text(
-                    "axis",
-                    "end",
-                    LEFT - 8,
-                    y + 4,
-                    years == 1 ? "every year" : "1 in " + Figures.count((long) years) + " years");
+            svg.line("grid", LEFT, y, right, y);
+            svg.text("axis", "end", LEFT - 8, y + 4, Figures.share(1 / years));
         }
-        for (int i = 0; i < TIMES.length; i++) {
-            double x = x(across, TIMES[i]);
+        for (int i = 0; i < TIMES.length; i += width < WIDE ? 2 : 1) {
+            double x = x(TIMES[i], right);
             svg.line("tick", x, BOTTOM, x, BOTTOM + 5);
             svg.text("axis", "middle", x, BOTTOM + 20, TIME_NAMES[i]);
         }
-        svg.text("axis", "end", RIGHT, BOTTOM + 40, "users are away for longer than this, at a time");
+        svg.text("axis", "end", right, BOTTOM + 40, "Outage duration");
         for (int i = 0; i < designs.size(); i++) {
             List<LongerAway> points = designs.get(i).longer();
-            svg.path("line dashed " + colour(i), path(points, LongerAway::high, across, up));
-            svg.path("line " + colour(i), path(points, LongerAway::mean, across, up));
+            svg.path("line dashed " + colour(i), path(points, LongerAway::high, right, up));
+            svg.path("line " + colour(i), path(points, LongerAway::mean, right, up));
         }
         return svg.picture(
                 "plot",
-                WIDTH,
+                width,
                 BOTTOM + 50,
-                "How likely a time away is that is longer, for each design; the tables have the figures");
+                "Annual probability of an outage longer than a given duration, for each architecture");
     }
 
-    private static String path(List<LongerAway> points, ToDoubleFunction<LongerAway> height, Scale across, Scale up) {
+    private static String path(List<LongerAway> points, ToDoubleFunction<LongerAway> height, double right, Scale up) {
         StringBuilder path = new StringBuilder();
         for (LongerAway each : points) {
             double value = height.applyAsDouble(each);
@@ -76,53 +75,69 @@ final class RiskPicture {
                 break;
             }
             path.append(path.isEmpty() ? 'M' : 'L')
-                    .append(String.format(Locale.ROOT, "%.1f %.1f", x(across, each.than()), y(up, value)));
+                    .append(String.format(Locale.ROOT, "%.1f %.1f", x(each.than(), right), y(up, value)));
         }
         return path.isEmpty() ? "M0 0" : path.toString();
     }
 
-    private static double x(Scale across, double seconds) {
-        return LEFT + (RIGHT - LEFT) * across.place(seconds);
+    private static double x(double seconds, double right) {
+        return LEFT + (right - LEFT) * Scale.logarithmic(1, 1e6).place(seconds);
     }
 
     private static double y(Scale up, double probability) {
         return BOTTOM - (BOTTOM - TOP) * up.place(probability);
     }
 
-    // ---- minutes a year
+    // ---- annual downtime and data loss
 
-    /** A row for each design: the time away in a year, and its bounds. */
+    /** A row for each architecture: expected annual downtime and its confidence interval. */
     static String minutes(List<RiskOfDesign> designs) {
-        Svg svg = new Svg();
-        Scale across = Scale.logarithmic(0.1, 1e6);
-        double bottom = TOP + ROW * designs.size();
-        for (int i = 0; i < TIMES.length; i++) {
-            double x = along(across, TIMES[i]);
-            svg.line("grid", x, TOP, x, bottom);
-            svg.text("axis", "middle", x, bottom + 18, TIME_NAMES[i]);
-        }
+        List<BoundedFigure> seconds = designs.stream()
+                .map(RiskOfDesign::minutesAway)
+                .map(each -> new BoundedFigure(60 * each.mean(), 60 * each.low(), 60 * each.high()))
+                .toList();
+        return intervals(
+                designs, seconds, BarChart.LogAxis.ofTime(least(seconds), most(seconds)), RiskReport::downtime);
+    }
+
+    /** A row for each architecture: expected commits lost per year and the confidence interval. */
+    static String losses(List<RiskOfDesign> designs) {
+        List<BoundedFigure> lost =
+                designs.stream().map(RiskOfDesign::commitsLost).toList();
+        return intervals(
+                designs, lost, BarChart.LogAxis.ofCount(Math.max(0.01, least(lost)), most(lost)), RiskReport::lost);
+    }
+
+    private static double least(List<BoundedFigure> figures) {
+        return figures.stream()
+                .mapToDouble(each -> each.low() > 0 ? each.low() : each.mean())
+                .filter(each -> each > 0)
+                .min()
+                .orElse(1);
+    }
+
+    private static double most(List<BoundedFigure> figures) {
+        return figures.stream().mapToDouble(BoundedFigure::high).max().orElse(1);
+    }
+
+    private static String intervals(
+            List<RiskOfDesign> designs,
+            List<BoundedFigure> figures,
+            BarChart.LogAxis axis,
+            Function<RiskOfDesign, String> value) {
+        BarChart chart = new BarChart();
         for (int i = 0; i < designs.size(); i++) {
-            RiskOfDesign design = designs.get(i);
-            double y = TOP + ROW * (i + 0.5);
-            double from = along(across, design.minutesAway().low() * 60);
-            double to = along(across, design.minutesAway().high() * 60);
-            svg.text("name", "end", NAMES - 12, y + 4, design.architecture());
-            svg.rect("range " + colour(i), from, y - 8, Math.max(2, to - from), 16);
-            if (design.minutesAway().mean() > 0) {
-                double x = along(across, design.minutesAway().mean() * 60);
-                svg.circle("dot " + colour(i), x, y, 6);
-            }
+            BoundedFigure figure = figures.get(i);
+            String interval =
+                    BarChart.span("interval " + colour(i), axis.place(figure.low()), axis.place(figure.high()));
+            String point = figure.mean() > 0 ? BarChart.mark("point " + colour(i), axis.place(figure.mean())) : "";
+            chart.row(designs.get(i).architecture(), interval + point, value.apply(designs.get(i)));
         }
-        svg.text("axis", "end", RIGHT, bottom + 38, "users are away in a year");
-        return svg.picture(
-                "plot", WIDTH, bottom + 46, "For how long users are away in a year, with bounds, for each design");
+        chart.axis(axis);
+        return chart.html();
     }
 
-    private static double along(Scale across, double seconds) {
-        return NAMES + (RIGHT - NAMES) * across.place(seconds);
-    }
-
-    // ---- what they come from
+    // ---- causes
 
     /** The kinds of failures that any minutes come from, in their order; each has a colour. */
     static List<String> kinds(List<RiskOfDesign> designs) {
@@ -145,27 +160,23 @@ final class RiskPicture {
 
     /** A row for each design that is ever away, divided by the kinds of failures. */
     static String causes(List<RiskOfDesign> designs) {
-        Svg svg = new Svg();
         List<String> all = kinds(designs);
-        List<RiskOfDesign> away = new ArrayList<>(designs);
-        away.removeIf(each -> each.causes().isEmpty());
-        for (int i = 0; i < away.size(); i++) {
-            Map<String, Double> minutes = kinds(away.get(i));
+        BarChart chart = new BarChart();
+        for (RiskOfDesign design : designs) {
+            Map<String, Double> minutes = kinds(design);
             double sum =
                     minutes.values().stream().mapToDouble(Double::doubleValue).sum();
-            double y = TOP + ROW * i;
-            double x = NAMES;
-            svg.text("name", "end", NAMES - 12, y + ROW / 2 + 4, away.get(i).architecture());
+            StringBuilder parts = new StringBuilder();
+            double from = 0;
             for (Map.Entry<String, Double> each : minutes.entrySet()) {
-                double width = (RIGHT - NAMES) * each.getValue() / sum;
-                svg.rect("part " + colour(all.indexOf(each.getKey())), x, y + 7, width, ROW - 14);
-                x += width;
+                double to = from + each.getValue() / sum;
+                parts.append(BarChart.span(colour(all.indexOf(each.getKey())), from, to));
+                from = to;
+            }
+            if (sum > 0) {
+                chart.row(design.architecture(), parts.toString(), RiskReport.downtime(design));
             }
         }
-        return svg.picture(
-                "plot",
-                WIDTH,
-                TOP + ROW * away.size(),
-                "The kinds of failures that the time away comes from, for each design");
+        return chart.html();
     }
 }

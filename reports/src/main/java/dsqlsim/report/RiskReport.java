@@ -9,9 +9,11 @@ import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.FailureSource;
+import dsqlsim.report.RiskResult.JudgedObjective;
 import dsqlsim.report.RiskResult.LongerAway;
 import dsqlsim.report.RiskResult.OtherRate;
 import dsqlsim.report.RiskResult.RiskOfDesign;
@@ -43,18 +45,20 @@ public final class RiskReport {
     /** The report; {@code longerThan}: the times in seconds that were asked for. */
     public static ComposedReport of(RiskResult result, List<Double> longerThan) {
         RiskReport report = new RiskReport(result, longerThan);
+        PassStatus status =
+                PassStatus.best(report.ran.stream().map(RiskOfDesign::verdict).toList());
         return new ComposedReport(
                 new ReportHead(
-                        answer(result),
-                        Tone.PLAIN,
+                        report.answer(),
+                        status.tone(),
+                        status.label(),
+                        result.scenario().name() + ": annual downtime and data loss on "
+                                + Figures.counted(result.designs().size(), "architecture") + " (simulated)",
                         "",
-                        result.scenario().name() + ", a year on "
-                                + (result.designs().size() == 1
-                                        ? "1 design"
-                                        : result.designs().size() + " designs"),
-                        result.scenario().question(),
-                        ""),
+                        report.conditions()),
                 List.of(
+                        report.summary(),
+                        report.objectives(),
                         report.year(),
                         report.rates(),
                         report.causes(),
@@ -67,47 +71,147 @@ public final class RiskReport {
 
     // ---- the answer
 
-    /** For how long users are away on each design, those together that can't be told apart, and what may not have been seen. */
-    static String answer(RiskResult result) {
-        Map<String, List<String>> designs = new LinkedHashMap<>();
-        result.ran().stream()
-                .sorted(Comparator.comparingDouble(each -> each.minutesAway().mean()))
-                .forEach(each -> designs.computeIfAbsent(time(each.minutesAway().mean()), none -> new ArrayList<>())
-                        .add(each.architecture()));
-        if (designs.isEmpty()) {
-            return "No design could be run.";
+    /** The best architecture, with its downtime, availability and data loss. */
+    private String answer() {
+        if (ran.isEmpty()) {
+            return "No architecture could be simulated.";
         }
-        List<String> parts = new ArrayList<>();
-        designs.forEach((time, names) -> parts.add(time + " on " + String.join(" and ", names)));
-        double unseen = result.ran().stream()
-                .mapToDouble(
-                        each -> each.minutesAway().high() - each.minutesAway().mean())
-                .max()
-                .orElse(0);
-        return "In a year users are away for " + String.join(", ", parts)
-                + ". What the runs did not show may add up to " + time(unseen) + ".";
+        RiskOfDesign best = ranked().get(0);
+        String figures = downtime(best) + " of downtime per year (" + availability(best) + " availability)";
+        String loss = best.commitsLost().mean() == 0
+                ? "No run lost a commit."
+                : "Expected data loss: " + commits(best.commitsLost().mean()) + " commits per year.";
+        long passing =
+                ran.stream().filter(each -> each.verdict() == Verdict.MET).count();
+        if (ran.size() == 1) {
+            return best.architecture() + " has " + figures + ". " + loss;
+        }
+        String lead = best.verdict() == null
+                ? "Lowest downtime: "
+                : passing == 0
+                        ? "No architecture passes. Lowest downtime: "
+                        : passing + " of " + ran.size() + " architectures "
+                                + (passing == 1 ? "passes: " : "pass. Lowest downtime: ");
+        return lead + best.architecture() + ", with " + figures + ". " + loss;
+    }
+
+    /** The passing architectures first, each group by expected downtime. */
+    private List<RiskOfDesign> ranked() {
+        return ran.stream()
+                .sorted(Comparator.comparing((RiskOfDesign each) -> each.verdict() != Verdict.MET)
+                        .thenComparingDouble(each -> each.minutesAway().mean()))
+                .toList();
+    }
+
+    private String conditions() {
+        List<StatedObjective> stated = ran.isEmpty()
+                ? List.of()
+                : ran.get(0).objectives().stream()
+                        .map(JudgedObjective::objective)
+                        .toList();
+        return stated.isEmpty() ? "Nothing was expected: no RTO or RPO objective is stated." : Story.objectives(stated);
+    }
+
+    /** An effect that no run showed is given by its upper bound. */
+    static String downtime(RiskOfDesign design) {
+        BoundedFigure minutes = design.minutesAway();
+        return minutes.mean() == 0 ? "at most " + time(minutes.high()) : time(minutes.mean());
+    }
+
+    private static String availability(RiskOfDesign design) {
+        BoundedFigure share = design.availability();
+        return design.minutesAway().mean() == 0
+                ? "at least " + Figures.share(share.low())
+                : Figures.share(share.mean());
+    }
+
+    static String lost(RiskOfDesign design) {
+        double mean = design.commitsLost().mean();
+        return (mean == 0 ? "none seen" : commits(mean)) + (design.overwrites() ? "*" : "");
+    }
+
+    private Section summary() {
+        TableOf<RiskOfDesign> table = new TableOf<>(ranked()).name("Architecture", RiskOfDesign::architecture);
+        if (ran.stream().anyMatch(each -> each.verdict() != null)) {
+            table.name(
+                    "Result",
+                    each -> PassStatus.of(each.verdict()).label(),
+                    each -> PassStatus.of(each.verdict()).tone());
+        }
+        table.figure("Annual downtime", RiskReport::downtime)
+                .figure("95 % upper bound", each -> time(each.minutesAway().high()))
+                .figure("Availability", RiskReport::availability)
+                .figure("Commits lost per year", RiskReport::lost);
+        List<ReportBlock> blocks = new ArrayList<>();
+        blocks.add(table.table("Annual downtime and data loss").asRecords());
+        blocks.add(
+                new ReportText(
+                        Tone.SOFT,
+                        "Expected values from " + runs()
+                                + " runs per architecture. The upper bound includes outcomes that these runs did not show; more runs (--runs) lower it."));
+        if (ran.stream().anyMatch(RiskOfDesign::overwrites)) {
+            blocks.add(new ReportText(
+                    Tone.SOFT,
+                    "* This architecture also overwrites updates silently. They are not counted as lost commits."));
+        }
+        if (result.failures().stream().anyMatch(FailureSource::assumed)) {
+            blocks.add(new ReportText(
+                    "Assumed, not published: the failure rates (risk.*), estimated from public incident reports."));
+        }
+        return new Section("summary", "", blocks);
+    }
+
+    private record ObjectiveOfDesign(String design, JudgedObjective judged) {}
+
+    private Section objectives() {
+        List<ObjectiveOfDesign> all = new ArrayList<>();
+        ranked().forEach(design ->
+                design.objectives().forEach(each -> all.add(new ObjectiveOfDesign(design.architecture(), each))));
+        ReportTable table = new TableOf<>(all)
+                .name("architecture", ObjectiveOfDesign::design)
+                .name("fault type", each -> each.judged.objective().disruption())
+                .duration("RTO", each -> each.judged.rto())
+                .column(
+                        CellKind.NAME,
+                        "RTO objective",
+                        each -> judged(each.judged.objective().rto(), each.judged.rtoVerdict()))
+                .duration("RPO", each -> each.judged.rpo())
+                .column(
+                        CellKind.NAME,
+                        "RPO objective",
+                        each -> judged(each.judged.objective().rpo(), each.judged.rpoVerdict()))
+                .table("Objectives")
+                .asRecords();
+        return new Section("objectives", "Objectives (worst single failure)", "", List.of(table));
+    }
+
+    private static ReportText judged(Double allowed, Verdict verdict) {
+        ReportText limit = new ReportText(Figures.duration(allowed));
+        return verdict == null
+                ? limit
+                : limit.then(
+                        PassStatus.of(verdict).tone(), PassStatus.of(verdict).label());
     }
 
     private Section year() {
-        TableOf<RiskOfDesign> table = new TableOf<>(ran)
-                .name("design", RiskOfDesign::architecture)
-                .figure("users away", each -> bounded(each.minutesAway(), RiskReport::time))
+        TableOf<RiskOfDesign> table = new TableOf<>(ranked())
+                .name("architecture", RiskOfDesign::architecture)
+                .figure("downtime", each -> bounded(each.minutesAway(), RiskReport::time))
                 .figure("commits lost", each -> bounded(each.commitsLost(), RiskReport::commits))
-                .figure("any lost", each -> bounded(each.anyLost(), RiskReport::share));
+                .figure("P(data loss)", each -> bounded(each.anyLost(), RiskReport::share));
         for (double each : longerThan) {
-            table.figure("away > " + round(each), design -> longer(design.longerThan(each)));
+            table.figure("P(outage > " + round(each) + ")", design -> longer(design.longerThan(each)));
         }
         return new Section(
-                "year",
-                "In a year",
+                "confidence",
+                "Annual figures with 95 % confidence intervals",
                 "",
                 List.of(
-                        table.table("A year of each design"),
+                        table.table("Confidence intervals").asRecords(),
                         new ReportText(
                                 Tone.SOFT,
-                                "In brackets: 95 % bounds, with what may not have been seen in " + runs()
-                                        + " runs a design (--runs). \"" + NOT_SEEN.strip()
-                                        + "\": not seen at all, and no more than that.")));
+                                "P is the probability of at least one such event in a year. \"" + NOT_SEEN.strip()
+                                        + "\" marks the upper bound of an outcome that no run showed.")));
     }
 
     private String runs() {
@@ -132,7 +236,7 @@ public final class RiskReport {
                 : Figures.rounded(java.math.BigDecimal.valueOf(value), 2).doubleValue();
     }
 
-    private static String commits(Double count) {
+    static String commits(Double count) {
         return Figures.digits(coarse(count));
     }
 
@@ -160,31 +264,31 @@ public final class RiskReport {
     // ---- what it rests on
 
     private Section rates() {
-        TableOf<RiskOfDesign> table = new TableOf<>(ran).name("design", RiskOfDesign::architecture);
+        TableOf<RiskOfDesign> table = new TableOf<>(ranked()).name("architecture", RiskOfDesign::architecture);
         List<Double> factors = ran.isEmpty()
                 ? List.of()
                 : ran.get(0).rates().stream().map(OtherRate::factor).toList();
         for (int i = 0; i < factors.size(); i++) {
             int which = i;
-            String title = factors.get(i) < 1 ? "a tenth" : "ten times";
+            String title = Figures.digits(factors.get(i)) + " x failure rate";
             table.figure(title, each -> bounded(each.rates().get(which).minutesAway(), RiskReport::time));
         }
         return new Section(
                 "rates",
-                "Users away a year, if all failed a tenth or ten times as often",
+                "Annual downtime at other failure rates",
                 "",
-                List.of(table.table("Other rates")));
+                List.of(table.table("Other failure rates").asRecords()));
     }
 
     /** Something that costs a design minutes. */
     private record CauseOfDesign(String design, ShareOfMinutes share, double all) {}
 
     private Section causes() {
-        return shares("causes", "Which failures that comes from", RiskOfDesign::causes);
+        return shares("causes", "Downtime by failure", RiskOfDesign::causes);
     }
 
     private Section parts() {
-        return shares("parts", "What the time goes to", RiskOfDesign::parts);
+        return shares("phases", "Downtime by recovery phase", RiskOfDesign::parts);
     }
 
     private Section shares(String id, String title, Function<RiskOfDesign, List<ShareOfMinutes>> of) {
@@ -206,14 +310,14 @@ public final class RiskReport {
                 id,
                 title,
                 "",
-                List.of(table(title, first), table("All of them", all).only(FULL)));
+                List.of(table(title, first), table("Full list", all).only(FULL)));
     }
 
     private static ReportTable table(String title, List<CauseOfDesign> causes) {
         return new TableOf<>(causes)
-                .name("design", CauseOfDesign::design)
-                .name("what", each -> Advice.what(each.share.what()))
-                .figure("a year", each -> time(each.share.minutes()))
+                .name("architecture", CauseOfDesign::design)
+                .name("cause", each -> Advice.what(each.share.what()))
+                .figure("per year", each -> time(each.share.minutes()))
                 .figure("share", each -> share(each.share.minutes() / each.all))
                 .table(title);
     }
@@ -228,15 +332,15 @@ public final class RiskReport {
                 .toList();
         return new Section(
                 "changes",
-                "Which single setting saves most",
+                "Most effective parameter change",
                 "",
                 List.of(new TableOf<>(best)
-                        .name("design", ChangeOfDesign::design)
-                        .name("setting", each -> each.change.setting())
+                        .name("architecture", ChangeOfDesign::design)
+                        .name("parameter", each -> each.change.setting())
                         .figure("from", each -> each.change.from())
                         .figure("to", each -> each.change.to())
-                        .figure("saves a year", each -> time(each.change.saved()))
-                        .table("Changes that save most")));
+                        .figure("downtime saved per year", each -> time(each.change.saved()))
+                        .table("Most effective parameter changes")));
     }
 
     private Section failures() {
@@ -249,48 +353,60 @@ public final class RiskReport {
         boolean assumed = result.failures().stream().anyMatch(FailureSource::assumed);
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new TableOf<>(List.copyOf(alike.values()))
-                .name("what", RiskReport::places)
-                .figure("each, a year", each -> Figures.digits(each.get(0).perYear()))
-                .figure("lasts", each -> Figures.duration(each.get(0).mean()))
-                .table("What fails"));
+                .name("failure", RiskReport::places)
+                .figure("per year, each", each -> Figures.digits(each.get(0).perYear()))
+                .figure("mean duration", each -> Figures.duration(each.get(0).mean()))
+                .table("Failure rates"));
         if (assumed) {
             blocks.add(new ReportText(
                     Tone.SOFT,
-                    "Counted from published incidents (dsqlsim assumptions, risk.*), and no more than a guess"
-                            + " for your places: say what you know in 'risk'."));
+                    "These rates are estimates from public incident reports (dsqlsim assumptions, risk.*)."
+                            + " Put your own rates in the scenario's 'risk' section."));
         }
-        return new Section("failures", "What fails how often, and for how long on average", "", blocks);
+        return new Section("failures", "Failure rates", "", blocks);
     }
 
     private static String places(List<FailureSource> alike) {
         FailureSource first = alike.get(0);
-        return alike.size() == 1 ? first.what() : first.what().replaceFirst(" .*", "") + " of any of " + alike.size();
+        return alike.size() == 1
+                ? first.what()
+                : first.what().replaceFirst(" .*", "") + " (" + alike.size() + " locations)";
     }
 
     private Section notes() {
         List<ReportText> notes = new ArrayList<>();
         result.designs().stream()
                 .filter(each -> each.error() != null)
-                .forEach(each -> notes.add(
-                        new ReportText(each.architecture() + " failed, a mistake of dsqlsim: " + each.error() + ".")));
-        notes.add(
-                new ReportText("Users are away while those of any region can't read, write or connect. Failures come at"
-                                + " random and know nothing of each other; a long one is run until nothing changes any"
-                                + " more, and what users have then is taken to last for as long as it does"
-                                + " (risk.settled-after).")
-                        .only(DETAIL));
-        notes.add(new ReportText("Nobody restores a backup while a place may come back.").only(DETAIL));
+                .forEach(each -> notes.add(new ReportText(each.architecture()
+                        + " could not be simulated because of an internal error: " + each.error() + ".")));
+        ran.stream().filter(each -> !each.notRun().isEmpty()).forEach(each -> notes.add(new ReportText(notRun(each))));
+        notes.add(new ReportText("Downtime is the time in which clients of any region cannot read, write or connect."
+                        + " Failures occur at random and independently. A long failure is simulated until recovery"
+                        + " ends or the system settles; that state is then extrapolated (risk.settled-after).")
+                .only(DETAIL));
+        notes.add(new ReportText("Operators do not restore a backup while a failed zone or region may still recover.")
+                .only(DETAIL));
         result.leftOut()
-                .forEach(each ->
-                        notes.add(new ReportText("Left out: " + each.architecture() + ", as " + each.reason() + ".")));
+                .forEach(each -> notes.add(
+                        new ReportText("Not compared: " + each.architecture() + ", because " + each.reason() + ".")));
         result.warnings().forEach(each -> notes.add(new ReportText("Warning: " + each + ".")));
-        return new Section("notes", "What to know", "", notes);
+        return new Section("notes", "Notes", "", notes);
+    }
+
+    private static String notRun(RiskOfDesign design) {
+        List<String> named = design.notRun().stream()
+                .limit(CAUSES_SHOWN)
+                .map(each -> String.join(" with ", each.what()))
+                .toList();
+        int others = design.notRun().size() - named.size();
+        return "Not simulated on " + design.architecture() + ": " + String.join("; ", named)
+                + (others == 0 ? "" : "; and " + others + " more combinations (see not-run in the JSON file)") + ".";
     }
 
     private Section again() {
         return new Section(
                 "again",
-                "Run it again",
+                "Reproduce",
                 List.of(
                         new ReportText("seed " + result.seed() + ", dsqlsim " + result.version()),
                         new CommandToRepeat(result.reproduce())));

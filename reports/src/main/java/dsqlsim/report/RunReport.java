@@ -16,6 +16,7 @@ import dsqlsim.report.ComposedReport.ShareLine;
 import dsqlsim.report.ComposedReport.SharesOverTime;
 import dsqlsim.report.ComposedReport.Stretches;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.AssumptionUse;
@@ -39,6 +40,7 @@ public final class RunReport {
     /** The faults on a first screen. */
     static final int FAULTS_SHOWN = 4;
 
+    private static final int FAULTS_NAMED = 3;
     private static final int EVIDENCE_SHOWN = 2;
     private static final int EXPECTATIONS_SHOWN = 12;
     private static final int REPLICATED_SHOWN = 8;
@@ -55,9 +57,10 @@ public final class RunReport {
     public static ComposedReport of(RunResult result, List<Requirement> requirements) {
         RunReport report = new RunReport(result);
         return new ComposedReport(
-                report.head(requirements.stream().allMatch(Requirement::isMet)),
+                report.head(requirements),
                 List.of(
                         report.answer(requirements),
+                        report.errors(),
                         report.faults(),
                         report.events(),
                         report.availability(),
@@ -70,30 +73,62 @@ public final class RunReport {
                         report.again()));
     }
 
-    private ReportHead head(boolean requirementsMet) {
+    private ReportHead head(List<Requirement> requirements) {
+        List<String> failures = new ArrayList<>(Story.failures(result));
+        List<Requirement> missed =
+                requirements.stream().filter(each -> !each.isMet()).toList();
+        missed.forEach(each -> failures.add("Requirement missed: " + each.name() + "."));
+        PassStatus status = PassStatus.of(result);
+        if (!missed.isEmpty()) {
+            status = PassStatus.FAIL;
+        } else if (status == PassStatus.NO_OBJECTIVES && !requirements.isEmpty()) {
+            status = PassStatus.PASS;
+        }
+        String statistic = FigureOverRuns.statistic(result);
         return new ReportHead(
                 Gist.of(result),
-                VerdictWords.tone(result.verdict()),
-                VerdictWords.of(result.verdict()) + (requirementsMet ? "" : ", but not all that was required"),
-                result.scenario().name() + " on " + result.run().architecture(),
+                status.tone(),
+                status.label(),
+                result.scenario().name() + " on " + result.run().architecture() + " (simulated"
+                        + (statistic.isEmpty() ? "" : ", " + statistic) + ")",
                 result.scenario().question(),
-                Story.verdict(result));
+                Story.verdict(result),
+                failures);
     }
 
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new KeyFigures(Headline.of(result)));
-        Story.certainty(result)
-                .ifPresent(sure -> blocks.add(new ReportText(Tone.STRONG, "How sure?")
-                        .then(Tone.PLAIN, sure)
-                        .only(DETAIL)));
+        result.faults().stream()
+                .limit(FAULTS_NAMED)
+                .forEach(each -> blocks.add(new ReportText("Fault " + each.id() + ": " + Story.what(each))));
+        if (result.faults().size() > FAULTS_NAMED) {
+            blocks.add(
+                    new ReportText("... and " + Figures.counted(result.faults().size() - FAULTS_NAMED, "more fault")));
+        }
+        blocks.add(new KeyFigures(Headline.of(result), FigureOverRuns.statistic(result)));
+        WorstOutage.of(result, result.faults())
+                .filter(WorstOutage::hasPhases)
+                .ifPresent(worst -> blocks.add(breakdown(worst.time())));
+        Story.certainty(result).ifPresent(assumed -> blocks.add(new ReportText(assumed)));
         for (Requirement each : requirements) {
-            ReportText name = new ReportText(each.name() + ":");
-            blocks.add(each.isMet() ? name.then(Tone.GOOD, "met") : name.then(Tone.BAD, "missed"));
+            ReportText name = new ReportText("Requirement: " + each.name());
+            blocks.add(each.isMet() ? name.then(Tone.GOOD, "PASS") : name.then(Tone.BAD, "FAIL"));
             blocks.add(evidence(each.unmet()));
         }
         blocks.addAll(warnings(DETAIL));
         return new Section("answer", "", blocks);
+    }
+
+    private ReportText breakdown(RecoveryTime time) {
+        String title = "RTO breakdown" + FigureOverRuns.firstRun(result) + ": ";
+        return ReportText.drawn(
+                title + OutageParts.sum(time),
+                "<span class=\"breakdown\">" + title + Figures.duration(time.seconds())
+                        + OutageParts.bar(time, time.seconds()) + "</span>");
+    }
+
+    private Section errors() {
+        return new Section("errors", "Errors by cause", List.of(ErrorTable.of(result)));
     }
 
     /** A terminal has them at its end, where it is read first; everything else at its top. */
@@ -117,22 +152,22 @@ public final class RunReport {
         List<ReportBlock> blocks = new ArrayList<>();
         Story.leaders(result).ifPresent(sentence -> blocks.add(new ReportText(sentence)));
         int all = result.events().size();
-        blocks.add(events("What happened inside", highlights()).only(DETAIL));
+        blocks.add(events("Key events", highlights()).only(DETAIL));
         blocks.add(events(
                         all > EVENTS_MAX
-                                ? "The first " + EVENTS_MAX + " of " + Figures.count(all) + " events"
+                                ? "First " + EVENTS_MAX + " of " + Figures.count(all) + " events"
                                 : "All events",
                         result.events().subList(0, Math.min(EVENTS_MAX, all)))
                 .only(FULL));
         blocks.add(new TableOf<>(result.failoverGaps())
                 .moment("at", FailoverGap::at)
                 .count("shard", FailoverGap::shard)
-                .name("cause", FailoverGap::cause)
-                .duration("to the election", FailoverGap::leaderGap)
-                .duration("to the first commit", FailoverGap::gap)
-                .table("Changes of leadership")
+                .name("cause", Story::cause)
+                .duration("time to election", FailoverGap::leaderGap)
+                .duration("time to first commit", FailoverGap::gap)
+                .table("Leader changes")
                 .only(FULL));
-        return new Section("events", "What happened inside", blocks);
+        return new Section("events", "System events" + FigureOverRuns.firstRun(result), blocks);
     }
 
     private static ReportTable events(String title, List<SystemEvent> events) {
@@ -146,7 +181,7 @@ public final class RunReport {
         Timeline timeline = result.timeline();
         double length = CoarseTimeline.length(timeline) * timeline.bucket();
         List<ShareLine> curves = timeline.series().stream()
-                .filter(each -> each.name().equals(Series.AVAILABILITY))
+                .filter(each -> each.name().equals(Availability.series(timeline)))
                 .map(each ->
                         new ShareLine(each.workload() == null ? "all" : each.workload(), each.values(), whole(each)))
                 .toList();
@@ -161,15 +196,18 @@ public final class RunReport {
                                 })
                                 .toList()))
                 .toList();
-        String title = "Availability over time, " + Figures.moment(timeline.from()) + " to "
-                + Figures.moment(timeline.from() + length);
+        String title = Availability.title(timeline) + FigureOverRuns.firstRun(result) + ", "
+                + Figures.moment(timeline.from()) + " to " + Figures.moment(timeline.from() + length);
         return new Section("availability", title, "", List.of(new SharesOverTime(curves, marks)));
     }
 
     private String whole(Series series) {
         return result.workloads().stream()
                 .filter(workload -> workload.name().equals(series.workload()))
-                .map(workload -> Figures.share(workload.availability()))
+                .map(workload -> Figures.share(
+                        series.name().equals(Series.AVAILABILITY)
+                                ? workload.availability()
+                                : workload.availabilityTime()))
                 .findFirst()
                 .orElse("");
     }
@@ -179,30 +217,33 @@ public final class RunReport {
     private Section safety() {
         List<String> fine = checks(check -> check.verdict() == SafetyVerdict.OK && !check.idle());
         List<String> idle = checks(SafetyResult::idle);
-        String lead = fine.size() + " of " + (result.safety().size() - idle.size()) + " checks ok"
-                + (fine.isEmpty() ? "" : ": " + String.join(", ", fine))
-                + (idle.isEmpty() ? "" : "; nothing to look at for " + String.join(", ", idle));
+        List<String> unguaranteed = checks(check -> check.verdict() == SafetyVerdict.NOT_PROMISED);
+        String lead = fine.size() + " of " + (result.safety().size() - idle.size() - unguaranteed.size())
+                + " checks passed" + (idle.isEmpty() ? "" : "; not exercised: " + String.join(", ", idle));
         List<ReportBlock> blocks = new ArrayList<>();
+        if (!fine.isEmpty()) {
+            blocks.add(new ReportText("Passed: " + String.join(", ", fine) + ".").only(DETAIL));
+        }
         for (SafetyResult check : result.safety()) {
             if (check.verdict() != SafetyVerdict.OK) {
                 String found = check.anomalies().entrySet().stream()
                         .map(each -> ", " + Figures.count(each.getValue()) + " " + each.getKey())
                         .collect(Collectors.joining());
-                blocks.add(
-                        new ReportText(VerdictWords.tone(check), check.check() + " " + VerdictWords.of(check) + found));
+                blocks.add(new ReportText(
+                        VerdictWords.tone(check), check.check() + ": " + VerdictWords.of(check) + found));
                 blocks.add(evidence(check.evidence()));
             }
         }
         String unseen = Story.incidents(result);
         if (!unseen.isEmpty()) {
-            blocks.add(new ReportText(Tone.UNSURE, "Nobody was told of:").then(Tone.PLAIN, unseen));
+            blocks.add(new ReportText(Tone.UNSURE, "Anomalies without a client error:").then(Tone.PLAIN, unseen));
         }
         blocks.add(new TableOf<>(result.safety())
-                .name("verdict", VerdictWords::of, VerdictWords::tone)
+                .name("result", VerdictWords::of, VerdictWords::tone)
                 .name("check", SafetyResult::check)
                 .count("examined", SafetyResult::examined)
-                .prose("what it says", SafetyResult::meaning)
-                .table("Safety checks, and what each says")
+                .prose("meaning", SafetyResult::meaning)
+                .table("All safety checks")
                 .only(FULL));
         return new Section("safety", "Safety", result.safety().isEmpty() ? "" : lead, blocks);
     }
@@ -220,14 +261,17 @@ public final class RunReport {
                 .sorted(Comparator.comparing(each -> each.verdict() == Verdict.MET))
                 .toList();
         ReportTable table = new TableOf<>(missedFirst)
-                .name("verdict", each -> VerdictWords.of(each.verdict()), each -> VerdictWords.tone(each.verdict()))
+                .name(
+                        "result",
+                        each -> PassStatus.of(each.verdict()).label(),
+                        each -> VerdictWords.tone(each.verdict()))
                 .code("expectation", ExpectationResult::text)
-                .name("found", each -> Story.found(result, each))
+                .name("measured", each -> Story.found(result, each))
                 .figure("line", each -> each.line() == 0 ? "" : Integer.toString(each.line()))
                 .only(DETAIL)
                 .table("Expectations")
                 .atMost(EXPECTATIONS_SHOWN);
-        String met = Story.expectations(result, Verdict.MET) + " of " + missedFirst.size() + " met";
+        String met = Story.expectations(result, Verdict.MET) + " of " + missedFirst.size() + " passed";
         return new Section("expectations", "Expectations", table.isEmpty() ? "" : met, List.of(table));
     }
 
@@ -243,7 +287,7 @@ public final class RunReport {
                 .drawn("distribution, min to max", each -> "", ReplicationStrip::draw)
                 .only(FULL)
                 .figure("mean", each -> Figures.value(each.mean(), each.unit()))
-                .figure("95 % interval", each -> each.interval().text(each.unit()))
+                .figure("95 % confidence", each -> each.interval().text(each.unit()))
                 .figure("sd", each -> Figures.value(each.sd(), each.unit()))
                 .only(FULL)
                 .figure("min", each -> Figures.value(each.min(), each.unit()))
@@ -255,37 +299,37 @@ public final class RunReport {
                 .figure("max", each -> Figures.value(each.max(), each.unit()))
                 .table("Replications")
                 .atMost(REPLICATED_SHOWN);
-        String hint =
-                "Headlines are their median and both ends; charts, tables and single transactions are of the first."
-                        + " In the strips a dot is a replication, the line the mean, the bar its interval. "
-                        + (all.scalars().size() - all.varied().size())
-                        + " more figures are the same in all runs, or have no sample; the result file has them.";
+        String hint = "The summary shows the worst run. Charts, workload tables and traces show run 1."
+                + " In the distributions, a dot is one run, the line is the mean and the bar is its 95 % confidence interval. "
+                + (all.scalars().size() - all.varied().size())
+                + " other metrics are identical in all runs or have no samples; see the result file.";
         return new Section("replications", "Replications", List.of(new ReportText(Tone.SOFT, hint).only(FULL), table));
     }
 
     private Section assumptions() {
         List<AssumptionUse> changed =
                 result.assumptions().stream().filter(AssumptionUse::overridden).toList();
-        String kinds =
-                "The result is as good as the numbers it stands on. Documented ones are in a vendor's documentation,"
-                        + " stated ones were said by its engineers, measured ones come from published measurements;"
-                        + " inferred ones are our best guess and deserve a sweep."
-                        + (changed.isEmpty() ? " The scenario changed none of them." : " The scenario changed these:");
+        String kinds = "Each model parameter has a confidence level. Documented: in the vendor's documentation."
+                + " Stated: said by the vendor's engineers. Measured: from a published measurement."
+                + " Inferred: an estimate; test its effect with a sweep."
+                + (changed.isEmpty()
+                        ? " This scenario overrides no parameter."
+                        : " This scenario has these overrides:");
         return new Section(
                 "assumptions",
                 "Assumptions",
                 List.of(
                         new ReportText(kinds).only(FULL),
-                        assumptions("Assumptions changed by this scenario", changed)
-                                .only(DETAIL),
-                        assumptions("All assumptions", result.assumptions()).only(FULL)));
+                        assumptions("Overrides", changed).only(DETAIL),
+                        assumptions("All model parameters", result.assumptions())
+                                .only(FULL)));
     }
 
     private static ReportTable assumptions(String title, List<AssumptionUse> entries) {
         return new TableOf<>(entries)
-                .code("assumption", AssumptionUse::id)
+                .code("parameter", AssumptionUse::id)
                 .name("value", AssumptionUse::value, each -> each.overridden() ? Tone.STRONG : Tone.PLAIN)
-                .name("by default", each -> each.standard() == null ? "" : each.standard())
+                .name("default", each -> each.standard() == null ? "" : each.standard())
                 .name(
                         "confidence",
                         AssumptionUse::confidence,
@@ -296,16 +340,17 @@ public final class RunReport {
 
     private Section again() {
         RunSummary run = result.run();
-        String same = "The same scenario, seed and version give the same result, to the byte, on every machine.";
-        String size = Figures.duration(run.simulated()) + " simulated, of which " + Figures.duration(run.warmup())
-                + " warm-up are not counted; " + Figures.count(run.events()) + " events, "
+        String same = "The same scenario, seed and version give a byte-identical result on every machine.";
+        String size = Figures.duration(run.simulated()) + " simulated, including " + Figures.duration(run.warmup())
+                + " of warm-up that is excluded from the statistics; " + Figures.count(run.events()) + " events, "
                 + Figures.count(run.messages()) + " messages. Scenario: "
                 + result.scenario().path() + ", SHA-256 "
                 + result.scenario().sha256() + ".";
-        String identity = "seed " + run.seed() + ", fingerprint " + run.fingerprint() + ", dsqlsim " + run.version();
+        String identity = "seed " + run.seed() + ", fingerprint " + run.fingerprint() + ", "
+                + Story.program(run.version(), run.model());
         return new Section(
                 "again",
-                "Run it again",
+                "Reproduce",
                 List.of(
                         new ReportText(same).only(FULL),
                         new ReportText(Tone.SOFT, identity),

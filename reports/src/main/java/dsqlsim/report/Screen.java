@@ -35,6 +35,11 @@ final class Screen {
         lines.addAll(table.lines("  ", width < USUAL ? width : Integer.MAX_VALUE));
     }
 
+    /** Adds a table whose last column wraps at any screen width. */
+    void fitted(TextTable table) {
+        lines.addAll(table.lines("  ", width));
+    }
+
     /** Says that there is more than was shown, if so. */
     void more(int count, String what) {
         if (count > 0) {

@@ -1,166 +1,159 @@
 package dsqlsim.report;
 
 import dsqlsim.report.FaultResult.FaultWindow;
+import dsqlsim.report.Plot.LegendEntry;
+import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.DoubleStream;
 
-/** The same measures over time for each design, side by side on equal axes. */
+/** Throughput, availability and latency over time: one panel for each architecture, all on equal axes. */
 final class SmallMultiples {
-    private static final double LEFT = 76;
-    private static final double WIDTH = 1_010;
-    private static final double PANEL_MIN = 190;
-    private static final double GAP = 18;
-    private static final double TOP = 40;
-    private static final double HEIGHT = 96;
-    private static final double ROW = HEIGHT + 40;
+    private static final double LEFT = 56;
+    private static final double RIGHT = 322;
+    private static final double WIDTH = 326;
+    private static final double TOP = 24;
+    private static final double HEIGHT = 72;
+    private static final double ROW = HEIGHT + 34;
     private static final int COLUMNS = 200;
-    /** What is worked off at once after an outage must not flatten all else: higher than so many times the median is cut off. */
-    private static final double USUAL = 3;
+    private static final int COLOURS = 6;
 
     private final List<RunResult> results;
     private final List<CoarseTimeline> runs;
-    private final double panel;
     private final double end;
-    private final Svg svg = new Svg();
+    private final Scale throughput;
+    private final Scale latency;
 
     private SmallMultiples(List<RunResult> results) {
         this.results = results;
         runs = results.stream()
                 .map(each -> CoarseTimeline.atMost(each.timeline(), COLUMNS))
                 .toList();
-        panel = Math.max(PANEL_MIN, (WIDTH - LEFT) / results.size() - GAP);
         end = runs.stream().mapToDouble(CoarseTimeline::end).max().orElse(1);
+        throughput = Scale.linear(runs.stream()
+                .mapToDouble(run -> Math.min(peak(run), run.throughputLimit()))
+                .max()
+                .orElse(1));
+        latency = Scale.logarithmic(
+                samples(Series.LATENCY_P50).min().orElse(0.001),
+                samples(Series.LATENCY_P99).max().orElse(1));
     }
 
-    /** An SVG element; empty when there is nothing to draw. */
+    /** The markup of all panels; empty when there is nothing to draw. */
     static String draw(List<RunResult> results) {
         boolean drawable =
                 results.stream().anyMatch(each -> !each.timeline().series().isEmpty());
         return drawable ? new SmallMultiples(results).draw() : "";
     }
 
-    private String draw() {
-        for (int i = 0; i < results.size(); i++) {
-            svg.text("name", "start", x(i), 16, results.get(i).run().architecture());
-            faults(i);
+    /** The meaning of the colours and shaded areas. */
+    static List<LegendEntry> legend(List<RunResult> results) {
+        List<LegendEntry> legend = new ArrayList<>();
+        legend.add(new LegendEntry("fault", "fault active"));
+        legend.add(new LegendEntry("outage", "downtime"));
+        legend.add(new LegendEntry("line committed", "all workloads"));
+        List<WorkloadResult> workloads =
+                results.isEmpty() ? List.of() : results.get(0).workloads();
+        for (int i = 0; i < workloads.size(); i++) {
+            legend.add(new LegendEntry("line w" + i % COLOURS, workloads.get(i).name()));
         }
-        double peak = highest(Series.COMMITTED, true);
-        double committed = Math.min(peak, USUAL * median(Series.COMMITTED));
-        String title = "Committed per second"
-                + (committed < peak ? ", peaks of up to " + Figures.value(peak, "1/s") + " cut off" : "");
-        row(0, title, Scale.linear(committed), "1/s", Series.COMMITTED, true);
-        row(1, "Availability", Scale.linear(1), "share", Series.AVAILABILITY, false);
-        Scale latency = Scale.logarithmic(lowest(), highest(Series.LATENCY_P99, false));
-        row(2, "Latency of transactions, p50 and p99", latency, "s", Series.LATENCY_P99, false);
-        for (int i = 0; i < results.size(); i++) {
-            for (String workload : runs.get(i).workloads()) {
-                line(i, 2, latency, runs.get(i).values(Series.LATENCY_P50, workload), "thin");
-            }
-            svg.text("axis", "start", x(i), top(2) + HEIGHT + 15, "0 s");
-            svg.text("axis", "end", x(i) + panel, top(2) + HEIGHT + 15, Figures.moment(end));
-        }
-        return svg.picture(
-                "multiples", x(results.size()), top(2) + HEIGHT + 22, "Each design over time, on equal axes");
+        return legend;
     }
 
-    private void faults(int design) {
-        for (FaultResult fault : results.get(design).faults()) {
+    private String draw() {
+        StringBuilder panels = new StringBuilder("<div class=\"panels\">");
+        for (int i = 0; i < results.size(); i++) {
+            RunSummary run = results.get(i).run();
+            String failed = run.struck() == null ? "" : "<span>Fault in " + Svg.escaped(run.struck()) + "</span>";
+            panels.append("<figure><figcaption>" + Svg.escaped(run.architecture()) + failed + "</figcaption>")
+                    .append(panel(results.get(i), runs.get(i)))
+                    .append("</figure>");
+        }
+        return panels.append("</div>").toString();
+    }
+
+    private String panel(RunResult result, CoarseTimeline run) {
+        Svg svg = new Svg();
+        boolean clipped = peak(run) > throughput.ticks().get(2);
+        frame(svg, result, 0, "Commits per second" + (clipped ? " (peak clipped)" : ""), throughput, "1/s");
+        svg.path("committed", path(run, 0, throughput, run.sum(Series.COMMITTED)));
+        Scale share = Scale.linear(1);
+        frame(svg, result, 1, Availability.title(result.timeline()), share, "share");
+        frame(svg, result, 2, "Latency: p50 solid, p99 dashed", latency, "s");
+        int index = 0;
+        for (String workload : run.workloads()) {
+            String colour = "w" + index++ % COLOURS;
+            svg.path(colour, path(run, 1, share, run.values(Availability.series(result.timeline()), workload)));
+            svg.path(colour, path(run, 2, latency, run.values(Series.LATENCY_P50, workload)));
+            svg.path(colour + " tail", path(run, 2, latency, run.values(Series.LATENCY_P99, workload)));
+        }
+        double bottom = top(2) + HEIGHT;
+        svg.text("axis", "start", LEFT, bottom + 17, "0 s");
+        svg.text("axis", "middle", x(end / 2), bottom + 17, Figures.digits(end / 2) + " s");
+        svg.text("axis", "end", RIGHT, bottom + 17, Figures.digits(end) + " s");
+        return svg.picture("multiples", WIDTH, bottom + 22, result.run().architecture() + " over time");
+    }
+
+    private void frame(Svg svg, RunResult result, int row, String title, Scale scale, String unit) {
+        for (FaultResult fault : result.faults()) {
             svg.open("class=\"window\"").title(Story.what(fault));
             for (FaultWindow window : Windows.of(fault)) {
-                double from = at(design, window.at());
-                double to = at(design, window.healed() == null ? end : window.healed());
-                svg.rect("fault", from, TOP, Math.max(1.5, to - from), 3 * ROW - 24);
+                band(svg, "fault", row, window.at(), window.healed() == null ? end : window.healed());
             }
-            TimeAway.of(fault, end)
-                    .ifPresent(outage -> svg.rect(
-                            "outage",
-                            at(design, outage.from()),
-                            TOP,
-                            Math.max(1.5, at(design, outage.to()) - at(design, outage.from())),
-                            3 * ROW - 24));
+            TimeAway.of(fault, end).ifPresent(outage -> band(svg, "outage", row, outage.from(), outage.to()));
             svg.close();
         }
-    }
-
-    private void row(int row, String title, Scale scale, String unit, String series, boolean summed) {
-        svg.text("title", "start", LEFT, top(row) - 6, title);
-        for (double tick : scale.ticks()) {
-            double y = top(row) + HEIGHT * (1 - scale.place(tick));
-            svg.text("axis", "end", LEFT - 6, y + 4, Figures.value(tick, unit));
-            for (int i = 0; i < results.size(); i++) {
-                svg.line("grid", x(i), y, x(i) + panel, y);
-            }
-        }
-        for (int i = 0; i < results.size(); i++) {
-            if (summed) {
-                line(i, row, scale, runs.get(i).sum(series), "w0");
-            } else {
-                int colour = 0;
-                for (String workload : runs.get(i).workloads()) {
-                    line(i, row, scale, runs.get(i).values(series, workload), "w" + colour++ % 6);
-                }
-            }
+        svg.text("title", "start", LEFT, top(row) - 8, title);
+        List<Double> ticks = scale.ticks();
+        int step = (ticks.size() + 3) / 4;
+        for (int i = 0; i < ticks.size(); i += step) {
+            double y = top(row) + HEIGHT * (1 - scale.place(ticks.get(i)));
+            String label = unit.equals("s") && ticks.get(i) >= 1
+                    ? Figures.digits(ticks.get(i)) + " s"
+                    : Figures.value(ticks.get(i), unit);
+            svg.text("axis", "end", LEFT - 5, y + 4, label);
+            svg.line("grid", LEFT, y, RIGHT, y);
         }
     }
 
-    private void line(int design, int row, Scale scale, List<Double> values, String style) {
+    private void band(Svg svg, String style, int row, double from, double to) {
+        svg.rect(style, x(from), top(row), Math.max(1.5, x(to) - x(from)), HEIGHT);
+    }
+
+    private String path(CoarseTimeline run, int row, Scale scale, List<Double> values) {
         StringBuilder path = new StringBuilder();
         boolean drawing = false;
         for (int i = 0; i < values.size(); i++) {
             if (values.get(i) != null) {
-                path.append(String.format(
-                        Locale.ROOT,
-                        "%s%.1f %.1f",
-                        drawing ? "L" : "M",
-                        at(design, runs.get(design).start(i)),
-                        top(row) + HEIGHT * (1 - Math.min(1, scale.place(values.get(i))))));
+                double y = top(row) + HEIGHT * (1 - scale.place(values.get(i)));
+                path.append(String.format(Locale.ROOT, "%s%.1f %.1f", drawing ? "L" : "M", x(run.start(i)), y));
             }
             drawing = values.get(i) != null;
         }
-        svg.path(style, path.toString());
+        return path.toString();
     }
 
-    private double highest(String series, boolean summed) {
-        return runs.stream()
-                .flatMap(run -> summed
-                        ? run.sum(series).stream()
-                        : run.workloads().stream().flatMap(workload -> run.values(series, workload).stream()))
+    private static double peak(CoarseTimeline run) {
+        return run.sum(Series.COMMITTED).stream()
                 .filter(Objects::nonNull)
                 .mapToDouble(Double::doubleValue)
                 .max()
                 .orElse(1);
     }
 
-    /** Of all times at which anything was done. */
-    private double median(String series) {
-        double[] sorted = runs.stream()
-                .flatMap(run -> run.sum(series).stream())
-                .filter(value -> value != null && value > 0)
-                .mapToDouble(Double::doubleValue)
-                .sorted()
-                .toArray();
-        return sorted.length == 0 ? 1 : sorted[sorted.length / 2];
+    /** The positive values of a series, over all architectures and workloads. */
+    private DoubleStream samples(String series) {
+        List<Double> all = new ArrayList<>();
+        runs.forEach(run -> run.workloads().forEach(workload -> all.addAll(run.values(series, workload))));
+        return all.stream().filter(value -> value != null && value > 0).mapToDouble(Double::doubleValue);
     }
 
-    private double lowest() {
-        return runs.stream()
-                .flatMap(run ->
-                        run.workloads().stream().flatMap(workload -> run.values(Series.LATENCY_P50, workload).stream()))
-                .filter(value -> value != null && value > 0)
-                .mapToDouble(Double::doubleValue)
-                .min()
-                .orElse(0.001);
-    }
-
-    private double at(int design, double seconds) {
-        return x(design) + panel * Math.max(0, Math.min(1, seconds / end));
-    }
-
-    private double x(int design) {
-        return LEFT + design * (panel + GAP);
+    private double x(double seconds) {
+        return LEFT + (RIGHT - LEFT) * Math.max(0, Math.min(1, seconds / end));
     }
 
     private static double top(int row) {

@@ -55,7 +55,7 @@ final class SpaceTimePicture {
                 "spacetime",
                 width,
                 bottom + 6,
-                exemplar.title() + ": messages between " + exemplar.lanes().size() + " nodes, time running down");
+                exemplar.title() + ": messages between " + exemplar.lanes().size() + " nodes; time runs downwards");
     }
 
     private static SortedSet<Double> moments(Exemplar exemplar) {
@@ -126,7 +126,7 @@ final class SpaceTimePicture {
             double from = time.y(window.from());
             double to = time.y(window.to());
             svg.open("class=\"conflict\"")
-                    .title("Conflict window: no other transaction may commit the same rows in it");
+                    .title("Conflict window: another commit to the same rows in this interval aborts the transaction");
             svg.rect("window", LEFT - 10, from, exemplar.lanes().size() * lane + 4, Math.max(2, to - from));
             svg.text("label", "end", LEFT + exemplar.lanes().size() * lane - 10, from + 12, "conflict window");
             svg.close();

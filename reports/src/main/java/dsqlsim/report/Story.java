@@ -1,11 +1,11 @@
 package dsqlsim.report;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.FaultResult.Slower;
 import dsqlsim.report.RunResult.FailoverGap;
+import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import java.util.ArrayList;
@@ -15,59 +15,88 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A result told in sentences that anybody understands. */
+/** The sentences that describe the result of a run. */
 public final class Story {
     /** Users who are away so soon after an injection are away since then. */
     private static final double LATER_SECONDS = 1;
 
     private Story() {}
 
-    /** The verdict in one sentence, with the counts behind it. */
+    /** The counts behind the status: {@code Objectives 2/2, expectations 6/6, safety checks 12/12 passed.} */
     public static String verdict(RunResult result) {
-        return switch (result.verdict()) {
-            case MET -> kept(result);
-            case MISSED -> "Not everything that was asked for holds: " + broken(result) + ".";
-            case VIOLATED -> "A promise that the database makes was broken: " + broken(result) + ".";
-        };
-    }
-
-    private static String kept(RunResult result) {
         List<String> parts = new ArrayList<>();
-        add(parts, result.expectations().size(), "expectation met", "expectations met");
-        add(parts, objectives(result).size(), "objective met", "objectives met");
-        long promised = result.safety().stream()
+        List<PassStatus> objectives = new RunFigures(result)
+                .recovery().stream()
+                        .map(Headline::status)
+                        .filter(Objects::nonNull)
+                        .toList();
+        add(
+                parts,
+                "objectives",
+                objectives.stream().filter(each -> each == PassStatus.PASS).count(),
+                objectives.size());
+        add(
+                parts,
+                "expectations",
+                expectations(result, Verdict.MET),
+                result.expectations().size());
+        List<SafetyResult> checks = result.safety().stream()
                 .filter(check -> check.verdict() != SafetyVerdict.NOT_PROMISED && !check.idle())
-                .count();
+                .toList();
         add(
                 parts,
-                promised,
-                "safety check without an unexpected violation",
-                "safety checks without an unexpected violation");
-        return parts.isEmpty()
-                ? "Nothing was asked for: the scenario has no expectation and no objective."
-                : "Everything that was asked for holds: " + String.join(", ", parts) + ".";
+                "safety checks",
+                checks.stream()
+                        .filter(check -> check.verdict() == SafetyVerdict.OK)
+                        .count(),
+                checks.size());
+        long expected = checks.stream().filter(SafetyResult::expected).count();
+        String passed = parts.isEmpty()
+                ? ""
+                : "Passed: " + String.join(", ", parts)
+                        + (expected == 0 ? "" : " (" + Figures.counted(expected, "expected violation") + ")") + ".";
+        return PassStatus.of(result) == PassStatus.NO_OBJECTIVES
+                ? ("Nothing was expected: no objective or expectation applies to this run. " + passed).strip()
+                : passed;
     }
 
-    private static String broken(RunResult result) {
-        List<String> parts = new ArrayList<>();
-        violations(result).forEach(check -> parts.add(check.check() + " violated"));
-        add(parts, expectations(result, Verdict.MISSED), "expectation missed", "expectations missed");
-        add(
-                parts,
-                expectations(result, Verdict.UNKNOWN),
-                "expectation without a sample",
-                "expectations without a sample");
-        long breached = objectives(result).stream()
-                .filter(o -> o.verdict() != Verdict.MET)
-                .count();
-        add(parts, breached, "objective breached", "objectives breached");
-        return parts.isEmpty() ? "some replications missed something" : String.join(", ", parts);
-    }
-
-    private static void add(List<String> parts, long count, String one, String many) {
-        if (count > 0) {
-            parts.add(count + " " + (count == 1 ? one : many));
+    private static void add(List<String> parts, String what, long passed, long all) {
+        if (all > 0) {
+            parts.add(what + " " + passed + "/" + all);
         }
+    }
+
+    /** One line for each safety check, objective and expectation that failed or could not be judged; empty if the run passed. */
+    public static List<String> failures(RunResult result) {
+        List<String> failures = new ArrayList<>();
+        violations(result).forEach(check -> failures.add("Safety check violated: " + check.check() + "."));
+        for (Headline each : new RunFigures(result).recovery()) {
+            if (each.status() != null && each.status() != PassStatus.PASS) {
+                failures.add((each.status() == PassStatus.FAIL ? "Objective missed: " : "Objective not verified: ")
+                        + each.label() + " of at most " + each.objective() + ". Result: " + each.value() + " ("
+                        + each.note() + ").");
+            }
+        }
+        result.faults().stream()
+                .map(FaultResult::unjudged)
+                .filter(Objects::nonNull)
+                .forEach(failures::add);
+        for (ExpectationResult each : result.expectations()) {
+            if (each.verdict() != Verdict.MET) {
+                failures.add((each.verdict() == Verdict.MISSED ? "Expectation missed: " : "Expectation not verified: ")
+                        + each.text() + ". Result: " + found(result, each) + ".");
+            }
+        }
+        if (failures.isEmpty() && result.verdict() != RunVerdict.MET) {
+            failures.addAll(result.warnings().stream()
+                    .map(each -> capitalized(each) + ".")
+                    .toList());
+        }
+        return failures;
+    }
+
+    static String capitalized(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     /** How many expectations have a verdict. */
@@ -87,35 +116,61 @@ public final class Story {
         return check.verdict() == SafetyVerdict.VIOLATED && !check.expected();
     }
 
-    private static List<ObjectiveResult> objectives(RunResult result) {
-        return result.faults().stream()
-                .map(FaultResult::objective)
-                .filter(Objects::nonNull)
-                .toList();
+    /** Objectives as a sentence: {@code Objectives: RTO 60 s, RPO 0 s.} */
+    static String objectives(List<StatedObjective> stated) {
+        return stated.stream()
+                .map(each -> limits(each.rto(), each.rpo())
+                        + (stated.size() > 1 ? " for " + each.disruption() + " faults" : ""))
+                .collect(Collectors.joining("; ", "Objectives: ", "."));
     }
 
-    /** A fault with its times: {@code partition, us-east-2 isolated, from 60 s to 180 s}. */
+    /** Names as a list in a sentence: {@code a, b and c}. */
+    static String listed(List<String> names) {
+        int last = names.size() - 1;
+        return last < 1
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
+    /** The program that produced a result: {@code dsqlsim 0.1.0, model 3fa9c1}. Older files have no model. */
+    static String program(String version, String model) {
+        return "dsqlsim " + version + (model == null ? "" : ", model " + model);
+    }
+
+    /** The limits of an objective: {@code RTO 45 s, RPO 0 s}. Either may be null. */
+    static String limits(Double rto, Double rpo) {
+        return (rto == null ? "" : "RTO " + Figures.duration(rto))
+                + (rto == null || rpo == null ? "" : ", ")
+                + (rpo == null ? "" : "RPO " + Figures.duration(rpo));
+    }
+
+    /** A fault with its times: {@code partition (us-east-2 isolated) from 60 s to 180 s}. */
     public static String what(FaultResult fault) {
-        String described = fault.description() == null ? "" : ", " + fault.description();
-        return fault.kind() + described + ", " + when(fault);
+        String described = fault.description() == null ? "" : " (" + fault.description() + ")";
+        return fault.kind().replace('-', ' ') + described + " " + when(fault);
     }
 
     private static String when(FaultResult fault) {
         String first = Figures.moment(fault.at());
-        String times = fault.windows().size() > 1 ? fault.windows().size() + " times, " : "";
+        String times = fault.windows().size() > 1 ? fault.windows().size() + " times " : "";
         return times
                 + (fault.healed() == null
-                        ? "from " + first + " on, never healed"
+                        ? "at " + first + ", permanent"
                         : "from " + first + " to " + Figures.moment(fault.healed()));
     }
 
     /** How long users of each region were without service, in one sentence per region. */
     public static List<String> recovery(RunResult result, FaultResult fault) {
-        return fault.rto().stream()
-                .map(RecoveryTime::region)
-                .distinct()
-                .map(region -> recovery(result, fault, region))
-                .toList();
+        List<String> sentences = new ArrayList<>();
+        if (WorstOutage.isUnknown(fault)) {
+            sentences.add("The RTO is unknown: " + WorstOutage.reason(fault) + ".");
+        } else {
+            fault.rto().stream()
+                    .map(RecoveryTime::region)
+                    .distinct()
+                    .forEach(region -> sentences.add(recovery(result, fault, region)));
+        }
+        return sentences;
     }
 
     private static String recovery(RunResult result, FaultResult fault, String region) {
@@ -123,7 +178,7 @@ public final class Story {
                 .filter(time -> time.region().equals(region))
                 .map(time -> plural(time.operation()) + recovered(result, fault, time))
                 .collect(Collectors.joining(", "));
-        return "For users in " + region + ": " + each + ".";
+        return "Clients in " + region + ": " + each + ".";
     }
 
     static String plural(String operation) {
@@ -132,14 +187,17 @@ public final class Story {
 
     private static String recovered(RunResult result, FaultResult fault, RecoveryTime time) {
         if (!result.replications().scalars().isEmpty()) {
-            return ": " + FigureOverRuns.of(result, fault, time);
+            return " " + FigureOverRuns.of(result, fault, time) + " (" + FigureOverRuns.statistic(result) + ")";
         }
         if (time.seconds() == null) {
             return " did not recover" + later(result, fault, time);
         }
+        boolean partial = time.downtime() != null && time.downtime().partial();
         return time.seconds() == 0
                 ? " were not interrupted"
-                : " were away for " + Figures.duration(time.seconds()) + later(result, fault, time);
+                : (partial ? " were partly unavailable for " : " were unavailable for ")
+                        + Figures.duration(time.seconds())
+                        + later(result, fault, time);
     }
 
     /** When users began to be away, to a tenth of a second; older files count from the injection. */
@@ -147,55 +205,47 @@ public final class Story {
         return time.from() == null ? fault.at() : Math.round(time.from() * 10) / 10.0;
     }
 
-    /** {@code , from 95 s on} where service went on for a while after the injection; of several runs each has its own time. */
+    /** {@code , starting at 95 s} where service went on for a while after the injection; of several runs each has its own time. */
     static String later(RunResult result, FaultResult fault, RecoveryTime time) {
         double begun = begun(fault, time);
         boolean one = result.replications().scalars().isEmpty();
-        return one && begun - fault.at() > LATER_SECONDS ? ", from " + Figures.moment(begun) + " on" : "";
+        return one && begun - fault.at() > LATER_SECONDS ? ", starting at " + Figures.moment(begun) : "";
     }
 
     /** The losses, or that there were none, in one sentence. */
     public static String loss(FaultResult fault) {
-        RecoveryPoint rpo = fault.rpo();
-        String lost = rpo.lost() == 0
-                ? "No acknowledged commit was lost"
-                : commits(rpo.lost()) + (rpo.lost() == 1 ? " was" : " were") + " lost, reaching back "
-                        + Figures.duration(rpo.seconds());
-        String away = rpo.unavailable() == 0
-                ? ""
-                : "; " + commits(rpo.unavailable()) + " come back only with the failed part";
-        return lost + away + ".";
+        return loss(fault.rpo()).sentences();
     }
 
-    private static String commits(long count) {
-        return Figures.count(count) + " acknowledged " + (count == 1 ? "commit" : "commits");
+    private static DataLoss loss(RecoveryPoint rpo) {
+        return new DataLoss(
+                rpo.lost(),
+                rpo.stillUnavailable(),
+                rpo.overwritten(),
+                rpo.allUnavailable(),
+                rpo.seconds() == null ? 0 : rpo.seconds());
     }
 
     /** Advice that would shorten the longest outage that ended; empty when that is not known. */
     public static Optional<String> why(RunResult result, FaultResult fault) {
-        boolean one = result.replications().scalars().isEmpty();
-        return worst(fault.rto(), "write")
-                .or(() -> worst(fault.rto(), null))
-                .flatMap(time -> why(time, result.run().selfOperated()))
-                .map(why -> one ? why : "In the first run, " + Character.toLowerCase(why.charAt(0)) + why.substring(1));
+        return longest(fault).flatMap(time -> Advice.on(result, time, outage(time) + FigureOverRuns.firstRun(result)));
     }
 
-    private static Optional<String> why(RecoveryTime time, boolean own) {
-        String outage = Figures.duration(time.seconds()) + " for " + plural(time.operation()) + " in " + time.region();
-        return Advice.on(time, outage, own);
+    private static String outage(RecoveryTime time) {
+        return Figures.duration(time.seconds()) + " "
+                + (time.operation().equals("connect") ? "connection" : time.operation()) + " outage in "
+                + time.region();
     }
 
-    /** How sure the longest outage is: its range if that was asked for, else what of it rests on unpublished constants. */
+    /** The main unpublished assumption behind the longest outage, with the range of the RTO if {@code --ranges} computed it. */
     public static Optional<String> certainty(RunResult result) {
-        return result.faults().stream()
-                .filter(fault -> longest(fault).isPresent())
-                .max(Comparator.comparing(fault -> longest(fault).get().seconds()))
-                .flatMap(fault -> range(fault)
-                        .or(() -> Advice.unpublished(result, longest(fault).get())));
+        return WorstOutage.of(result, result.faults())
+                .filter(WorstOutage::hasPhases)
+                .flatMap(worst -> range(result, worst.fault()).or(() -> Advice.unpublished(result, worst.time())));
     }
 
-    /** How far the longest outage of a fault may be off, and whose may become longer yet; empty when that was not asked for, or nothing moved it. */
-    static Optional<String> range(FaultResult fault) {
+    /** The range of a fault's longest outage; empty if no range was computed or no parameter affects it. */
+    static Optional<String> range(RunResult result, FaultResult fault) {
         List<RecoveryTime> ranging = fault.rto().stream()
                 .filter(time -> time.seconds() != null
                         && time.range() != null
@@ -203,18 +253,29 @@ public final class Story {
                 .toList();
         return ranging.stream()
                 .max(Comparator.comparingDouble(RecoveryTime::seconds))
-                .map(time -> "The " + Figures.duration(time.seconds()) + " for " + plural(time.operation()) + " in "
-                        + time.region() + " may be " + time.range().text() + further(time, ranging) + ": it rests on "
-                        + String.join(" and ", time.range().restsOn()) + ", which nobody has published.");
+                .map(time -> assumed(result, time.range().restsOn()) + " With other plausible values, the "
+                        + outage(time) + " ranges from " + time.range().text() + further(time, ranging) + ".");
+    }
+
+    /** A sentence that names unpublished parameters and their values in a run. */
+    static String assumed(RunResult result, List<String> ids) {
+        return ids.stream()
+                .map(id -> id
+                        + result.assumptions().stream()
+                                .filter(each -> each.id().equals(id))
+                                .map(each -> " = " + each.value())
+                                .findFirst()
+                                .orElse(""))
+                .collect(Collectors.joining(", ", "Assumed, not published: ", "."));
     }
 
     private static String further(RecoveryTime longest, List<RecoveryTime> others) {
         return others.stream()
                 .max(Comparator.comparingDouble(Story::most))
                 .filter(time -> !time.region().equals(longest.region()) && most(time) > most(longest))
-                .map(time -> " (in " + time.region() + " "
+                .map(time -> " (" + time.region() + ": "
                         + (time.range().high() == null
-                                ? "not back in this run"
+                                ? "may not recover"
                                 : "up to " + Figures.duration(time.range().high()))
                         + ")")
                 .orElse("");
@@ -226,40 +287,39 @@ public final class Story {
                 : time.range().high();
     }
 
-    /** The longest recovery of an operation (null: of any) that has known parts. */
-    private static Optional<RecoveryTime> worst(List<RecoveryTime> times, String operation) {
-        return times.stream()
-                .filter(time -> operation == null || time.operation().equals(operation))
-                .filter(time -> time.seconds() != null && !time.parts().isEmpty())
-                .max(Comparator.comparingDouble(RecoveryTime::seconds));
-    }
-
-    /** {@code 0 s: no acknowledged commit lost}, for a table. */
+    /** The RPO with its counts: {@code 0 s (0 commits lost)}. */
     public static String rpo(RecoveryPoint rpo) {
-        String lost = rpo.lost() == 0 ? "no acknowledged commit lost" : commits(rpo.lost()) + " lost";
-        String away = rpo.unavailable() == 0 ? "" : ", " + Figures.count(rpo.unavailable()) + " unavailable";
-        return Figures.duration(rpo.seconds()) + ": " + lost + away;
+        return loss(rpo).rpo() + " (" + loss(rpo).counts() + ")";
     }
 
-    /** How often leadership changed, and the longest stall it caused; empty when it never did. */
+    /** The number of leader changes and the longest commit stall that one caused; empty if there was none. */
     public static Optional<String> leaders(RunResult result) {
         List<FailoverGap> gaps = result.failoverGaps();
         if (gaps.isEmpty()) {
             return Optional.empty();
         }
-        String changes = gaps.size() == 1 ? "Leadership changed once" : "Leadership changed " + gaps.size() + " times";
         long open = gaps.stream().filter(gap -> gap.gap() == null).count();
-        String unserved = open == 0 ? "" : "; " + open + " had no successor that acknowledged a commit";
-        return Optional.of(changes + longest(gaps) + unserved + ".");
+        String unserved = open == 0 ? "" : " In " + open + " of them, no new leader acknowledged a commit.";
+        return Optional.of("Leader changes: " + gaps.size() + "." + unserved + longest(gaps));
     }
 
     private static String longest(List<FailoverGap> gaps) {
         return gaps.stream()
                 .filter(gap -> gap.gap() != null)
                 .max(Comparator.comparingDouble(FailoverGap::gap))
-                .map(gap -> "; the longest stall of commits was " + Figures.duration(gap.gap()) + " (shard "
-                        + gap.shard() + " at " + Figures.moment(gap.at()) + ", " + gap.cause() + ")")
+                .map(gap -> " Longest commit stall: " + Figures.duration(gap.gap()) + " (shard " + gap.shard() + " at "
+                        + Figures.moment(gap.at()) + ", cause: " + cause(gap) + ").")
                 .orElse("");
+    }
+
+    /** The cause of a leader change in standard terms. */
+    static String cause(FailoverGap gap) {
+        return switch (gap.cause()) {
+            case "cut" -> "network partition";
+            case "hand-over" -> "leadership transfer";
+            case "lost" -> "leader lost";
+            default -> gap.cause();
+        };
     }
 
     /** The figure of a recovery time, for a table: {@code 4.01 s} or {@code not recovered}. */
@@ -267,28 +327,27 @@ public final class Story {
         return time.seconds() == null ? "not recovered" : Figures.duration(time.seconds());
     }
 
-    /** How much slower operations were that succeeded, for a table: {@code 2.8 ms, then 39 ms}. */
+    /** How much slower operations were that succeeded, for a table: {@code 2.8 ms / 39 ms}. */
     public static String slower(RecoveryTime time) {
         Slower slower = time.slower();
         return slower.since() == null
                 ? Figures.duration(slower.before())
-                : Figures.duration(slower.before()) + ", then " + Figures.duration(slower.since());
+                : Figures.duration(slower.before()) + " / " + Figures.duration(slower.since());
     }
 
-    /** The finding for an expectation, for a table; with replications their median and the worst of them. */
+    /** The measured value of an expectation; with replications, that of the worst run. */
     public static String found(RunResult result, ExpectationResult expectation) {
-        String value = Figures.value(expectation.value(), expectation.unit());
-        if (expectation.found() != null) {
-            return expectation.value() == null ? expectation.found() : value + ", " + expectation.found();
-        }
         Double worst = expectation.worst();
-        if (worst == null) {
-            return value;
+        if (expectation.found() != null) {
+            return expectation.found();
         }
-        String runs = result.replications().count() + " runs";
-        return worst.equals(expectation.value())
-                ? value + " in all " + runs
-                : value + ", worst " + Figures.value(worst, expectation.unit()) + " in " + runs;
+        if (expectation.value() == null) {
+            return "no samples";
+        }
+        return worst == null
+                ? Figures.value(expectation.value(), expectation.unit())
+                : Figures.value(worst, expectation.unit()) + " (worst of "
+                        + result.replications().count() + " runs)";
     }
 
     /** The longest recovery whose parts are known. */
@@ -333,11 +392,12 @@ public final class Story {
         return details.isEmpty() ? type : type + ": " + String.join(", ", details);
     }
 
-    /** The incidents that nobody was told of, such as {@code 12 lost-updates, 15 conflicts}; empty when nothing did. */
+    /** The anomalies that clients saw no error for, such as {@code 12 lost updates, 15 conflicts}; empty if there were none. */
     static String incidents(RunResult result) {
         return result.incidents().entrySet().stream()
                 .filter(each -> each.getValue() > 0)
-                .map(each -> Figures.count(each.getValue()) + " " + each.getKey())
+                .map(each ->
+                        Figures.count(each.getValue()) + " " + each.getKey().replace('-', ' '))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -87,6 +87,11 @@ final class Svg {
                 + out + "</svg>";
     }
 
+    /** Two drawings of one chart; the style sheet shows the narrow one on phones. */
+    static String responsive(String wide, String narrow) {
+        return "<div class=\"wide\">" + wide + "</div><div class=\"narrow\">" + narrow + "</div>";
+    }
+
     private void number(String before, double value) {
         out.append(before).append(String.format(Locale.ROOT, "%.1f", value));
     }

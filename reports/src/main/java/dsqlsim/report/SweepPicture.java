@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 
 /** The pictures of a parameter study: a metric over the first path that is varied, a line for each combination of the others. */
 final class SweepPicture {
-    private static final double WIDTH = 720;
+    private static final double WIDE = 720;
+    private static final double NARROW = 350;
     private static final double HEIGHT = 260;
     private static final double LEFT = 80;
-    private static final double RIGHT = 700;
     private static final double TOP = 16;
     private static final double BOTTOM = 206;
     private static final int COLOURS = 6;
@@ -67,6 +67,11 @@ final class SweepPicture {
 
     /** An SVG element with the means of a metric that has some, and their intervals. */
     String draw(String metric, String unit) {
+        return Svg.responsive(draw(metric, unit, WIDE), draw(metric, unit, NARROW));
+    }
+
+    private String draw(String metric, String unit, double width) {
+        double right = width - 20;
         List<Double> all = sweep.points().stream()
                 .map(each -> each.scalar(metric))
                 .filter(each -> each != null && each.mean() != null)
@@ -79,28 +84,34 @@ final class SweepPicture {
         double span = Math.max(ticks.get(2) - least, Double.MIN_NORMAL);
         Svg svg = new Svg();
         for (double value : ticks) {
-            svg.line("grid", LEFT, y(value, least, span), RIGHT, y(value, least, span));
+            svg.line("grid", LEFT, y(value, least, span), right, y(value, least, span));
             svg.text("axis", "end", LEFT - 8, y(value, least, span) + 4, Figures.value(value, unit));
         }
+        double labelled = 0;
         for (int i = 0; i < values.size(); i++) {
-            svg.text("name", "middle", x(i), BOTTOM + 20, values.get(i));
+            double half = 4.0 * values.get(i).length();
+            if (i == 0 || Math.abs(x(i, right) - labelled) >= 2 * half) { // Labels that would overlap are skipped.
+                svg.text("name", "middle", x(i, right), BOTTOM + 20, values.get(i));
+                labelled = x(i, right);
+            }
         }
-        svg.text("axis", "middle", (LEFT + RIGHT) / 2, BOTTOM + 42, path);
+        svg.text("axis", "middle", (LEFT + right) / 2, BOTTOM + 42, path);
         int line = 0;
         for (List<Point> points : lines().values()) {
-            draw(svg, metric, points, colour(line++), least, span);
+            draw(svg, metric, points, colour(line++), least, span, right);
         }
-        return svg.picture("plot", WIDTH, HEIGHT, metric);
+        return svg.picture("plot", width, HEIGHT, metric);
     }
 
-    private void draw(Svg svg, String metric, List<Point> points, String colour, double least, double span) {
+    private void draw(
+            Svg svg, String metric, List<Point> points, String colour, double least, double span, double right) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < points.size(); i++) {
             Scalar scalar = points.get(i).scalar(metric);
             if (scalar == null || scalar.mean() == null) {
                 continue;
             }
-            double x = x(i);
+            double x = x(i, right);
             double y = y(scalar.mean(), least, span);
             line.append(line.isEmpty() ? "M" : " L")
                     .append(Math.round(x))
@@ -123,10 +134,10 @@ final class SweepPicture {
     }
 
     /** Values stand at their true distances, unless they are no numbers of one unit or two would run into each other. */
-    private double x(int index) {
+    private double x(int index, double right) {
         List<Double> numbers = values.stream().map(SweepPicture::number).toList();
         int count = numbers.size();
-        double even = LEFT + (RIGHT - LEFT) * (index + 0.5) / count;
+        double even = LEFT + (right - LEFT) * (index + 0.5) / count;
         if (count < 3 || numbers.contains(null)) {
             return even;
         }
@@ -138,7 +149,7 @@ final class SweepPicture {
                 return even;
             }
         }
-        return LEFT + MARGIN + (RIGHT - LEFT - 2 * MARGIN) * (numbers.get(index) - least) / span;
+        return LEFT + MARGIN + (right - LEFT - 2 * MARGIN) * (numbers.get(index) - least) / span;
     }
 
     /** A plain number, or a duration in seconds; null for anything else. */

@@ -67,7 +67,7 @@ public final class SweepReport {
             IntSummaryStatistics each =
                     sweep.points().stream().mapToInt(Point::runs).summaryStatistics();
             runs = each.getMin() + (each.getMin() == each.getMax() ? "" : " to " + each.getMax())
-                    + " replications each, as their precision takes";
+                    + " replications each, until the requested precision";
         }
         return new ComposedReport(
                 new ReportHead(
@@ -99,15 +99,15 @@ public final class SweepReport {
     /** The change of the first metric that moves from the first value to the last, the rest at its first value. */
     private String answer() {
         if (sweep.points().isEmpty()) {
-            return "There are too many points to tell of each.";
+            return "The study has too many points to list. See the files in the study folder.";
         }
         if (sweep.design() != null) {
             return sweep.effects().stream()
                     .findFirst()
-                    .map(each -> each.metric() + " hinges most on " + each.path() + ": " + Figures.share(each.total())
-                            + " of its variance.")
-                    .orElse(sweep.points().size() + " points between the ends of "
-                            + sweep.vary().size() + " paths.");
+                    .map(each -> each.metric() + " is most sensitive to " + each.path() + ", which explains "
+                            + Figures.share(each.total()) + " of its variance.")
+                    .orElse(sweep.points().size() + " points were sampled from the ranges of "
+                            + sweep.vary().size() + " parameters.");
         }
         String path = sweep.vary().keySet().iterator().next();
         List<String> values = sweep.vary().get(path);
@@ -118,7 +118,7 @@ public final class SweepReport {
                 .findFirst()
                 .map(each -> "As " + ends + ", " + each + " goes from " + mean(line.get(0), each) + " to "
                         + mean(line.get(line.size() - 1), each) + ".")
-                .orElse("Nothing moves as " + ends + ".");
+                .orElse("No metric changes as " + ends + ".");
     }
 
     private String mean(Point point, String metric) {
@@ -147,13 +147,14 @@ public final class SweepReport {
     private Section effects() {
         ReportTable table = new TableOf<>(sweep.effects())
                 .name("metric", PathEffect::metric)
-                .name("path", PathEffect::path)
-                .figure("alone", each -> share(each.alone(), each.aloneInterval()))
-                .figure("with others", each -> share(each.total(), each.totalInterval()))
-                .table("Which path moves which metric");
-        String hint = "Shares of the variance over all points. What is near zero with others can be left alone.";
+                .name("parameter", PathEffect::path)
+                .figure("first-order effect", each -> share(each.alone(), each.aloneInterval()))
+                .figure("total effect", each -> share(each.total(), each.totalInterval()))
+                .table("Sobol indices");
+        String hint =
+                "Effects are shares of the variance over all points. A parameter with a total effect near zero does not affect the metric.";
         return new Section(
-                "effects", "What moves it", table.isEmpty() ? List.of() : List.of(table, new ReportText(hint)));
+                "effects", "Sensitivity", table.isEmpty() ? List.of() : List.of(table, new ReportText(hint)));
     }
 
     private static String share(double share, Interval interval) {
@@ -179,10 +180,10 @@ public final class SweepReport {
         }
         List<String> flat = metrics.stream().filter(this::isFlat).toList();
         if (!flat.isEmpty()) {
-            blocks.add(new ReportText("Does not move: " + String.join(", ", flat) + ".").only(Importance.FULL));
+            blocks.add(new ReportText("Unchanged: " + String.join(", ", flat) + ".").only(Importance.FULL));
         }
-        String bars = sweep.repeat() == 1 ? "" : "; bars are 95 % intervals of the mean";
-        return new Section("metrics", "Metric by metric" + bars, blocks);
+        String bars = sweep.repeat() == 1 ? "" : " (mean with 95 % confidence interval)";
+        return new Section("metrics", "Metrics" + bars, blocks);
     }
 
     private Section table() {
@@ -191,14 +192,14 @@ public final class SweepReport {
                 .keySet()
                 .forEach(path -> table.name(path, point -> point.values().get(path)));
         metrics.forEach(metric -> table.figure(metric, point -> cell(point, metric)));
-        table.name("verdict", SweepReport::verdict);
-        ReportTable all = table.table("All figures");
+        table.name("result", SweepReport::verdict);
+        ReportTable all = table.table("Results");
         List<ReportBlock> blocks = new ArrayList<>(List.of(sweep.design() == null ? all : all.atMost(DRAWN_SHOWN)));
         int left = sweep.points().size() - POINTS_SHOWN;
         if (left > 0) {
-            blocks.add(new ReportText(Figures.count(left) + " more points are in the files of the study."));
+            blocks.add(new ReportText(Figures.count(left) + " more points are in the study folder."));
         }
-        return new Section("figures", "All figures", blocks);
+        return new Section("figures", "Results", blocks);
     }
 
     private static List<Point> first(List<Point> points) {
@@ -220,7 +221,7 @@ public final class SweepReport {
         String base = sweep.points().get(0).values().entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue())
                 .collect(Collectors.joining(", "));
-        String title = "Compared with " + base + ", pair by pair";
+        String title = "Paired differences from " + base;
         return new Section("differences", title, List.of(new ReportText(title + ":"), table.table(title)));
     }
 
@@ -235,7 +236,7 @@ public final class SweepReport {
     private static String text(PairedDifference each) {
         Interval interval = each.interval();
         if (each.mean() == 0 && (interval.low() == null || interval.low().equals(interval.high()))) {
-            return "the same";
+            return "no change";
         }
         String mean = (each.mean() > 0 ? "+" : "") + Figures.value(each.mean(), each.unit());
         return interval.low() == null
@@ -259,18 +260,18 @@ public final class SweepReport {
 
     private static String verdict(Point point) {
         if (point.failed() > 0) {
-            return point.failed() + " failed";
+            return "ERROR (" + point.failed() + " of " + point.runs() + ")";
         }
         if (point.violated() > 0) {
-            return point.violated() + " violated";
+            return "FAIL (safety violated in " + point.violated() + " of " + point.runs() + ")";
         }
-        return point.missed() > 0 ? point.missed() + " missed" : "met";
+        return point.missed() > 0 ? "FAIL (" + point.missed() + " of " + point.runs() + ")" : "ok";
     }
 
     private Section warnings() {
         return new Section(
                 "warnings",
-                "What to know",
+                "Warnings",
                 sweep.warnings().stream()
                         .map(each -> new ReportText("Warning: " + each + "."))
                         .toList());
@@ -279,9 +280,9 @@ public final class SweepReport {
     private Section again() {
         return new Section(
                 "again",
-                "Run it again",
+                "Reproduce",
                 List.of(
-                        new ReportText("seed " + sweep.seed() + ", dsqlsim " + sweep.version()),
+                        new ReportText("seed " + sweep.seed() + ", " + Story.program(sweep.version(), sweep.model())),
                         new CommandToRepeat(sweep.reproduce())));
     }
 
@@ -325,7 +326,12 @@ public final class SweepReport {
                 .append('\n');
     }
 
-    private static String quoted(String cell) {
+    /** Spreadsheets run text that starts like a formula, so such text gets an apostrophe. Signed quantities stay as they are. */
+    private static String quoted(String text) {
+        boolean formula = !text.isEmpty()
+                && "=+-@\t\r".indexOf(text.charAt(0)) >= 0
+                && !text.matches("[+-][0-9.]+([eE][+-]?[0-9]+)?[a-zA-Z%/]*");
+        String cell = (formula ? "'" : "") + Ink.safe(text);
         return cell.matches("[^\",\r\n]*") ? cell : "\"" + cell.replace("\"", "\"\"") + "\"";
     }
 }

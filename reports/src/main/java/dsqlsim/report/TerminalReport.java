@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.CommandToRepeat;
 import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.KeyFigures;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
@@ -46,16 +47,18 @@ public final class TerminalReport {
     }
 
     private void head(ReportHead head) {
+        String verdict = head.verdict().isEmpty() ? "" : ink.badge(head.tone(), head.verdict()) + "  ";
+        screen.wrap(verdict + ink.bold(Ink.safe(head.subject())), "");
+        if (!head.question().isEmpty()) {
+            screen.wrap(ink.dim(Ink.safe(head.question())), "");
+        }
         if (!head.answer().isEmpty()) {
+            screen.blank();
             screen.wrap(ink.bold(Ink.safe(head.answer())), "");
         }
-        String verdict = head.verdict().isEmpty() ? "" : ink.badge(head.tone(), head.verdict()) + "  ";
-        screen.line(verdict + ink.bold(Ink.safe(head.subject())));
-        if (!head.question().isEmpty()) {
-            screen.wrap(Ink.safe(head.question()), "  ");
-        }
+        head.firstFailures().forEach(each -> screen.wrap(ink.tone(head.tone(), Ink.safe(each)), ""));
         if (!head.summary().isEmpty()) {
-            screen.wrap(Ink.safe(head.summary()), "  ");
+            screen.wrap(Ink.safe(head.summary()), "");
         }
     }
 
@@ -80,10 +83,14 @@ public final class TerminalReport {
             screen.wrap(text(sentence), indent);
         } else if (block instanceof Points points) {
             points.sentences().stream().limit(points.most()).forEach(each -> screen.wrap(text(each), indent + "  "));
+        } else if (block instanceof KeyFigures key) {
+            screen.blank();
+            screen.fitted(lines(key.table()));
+            screen.blank();
         } else if (block instanceof ReportTable table && table.alike()) {
             sideBySide(table);
         } else if (block instanceof ReportTable table) {
-            table(table);
+            table(table, indent);
         } else if (block instanceof SharesOverTime curves) {
             curves(curves);
         } else if (block instanceof CommandToRepeat command) {
@@ -106,8 +113,20 @@ public final class TerminalReport {
         return length <= room ? text : text.substring(0, text.offsetByCodePoints(0, room - 3)) + "...";
     }
 
-    /** Words speak for themselves; figures need the heads of their columns. */
-    private void table(ReportTable table) {
+    private void table(ReportTable table, String indent) {
+        if (table.records()) {
+            if (indent.isEmpty()) {
+                screen.blank();
+            }
+            screen.fitted(lines(table));
+        } else {
+            screen.table(lines(table));
+        }
+        screen.more(table.rows().size() - table.most(), MORE);
+    }
+
+    /** Only a table with figures needs column heads. */
+    private TextTable lines(ReportTable table) {
         List<TableColumn> columns = table.columns();
         String alignment = columns.stream()
                 .map(each -> each.kind() == CellKind.FIGURE ? "r" : "l")
@@ -119,8 +138,7 @@ public final class TerminalReport {
                     .toArray(String[]::new));
         }
         table.rows().stream().limit(table.most()).forEach(row -> lines.row(cells(row)));
-        screen.table(lines);
-        screen.more(table.rows().size() - table.most(), MORE);
+        return lines;
     }
 
     private String[] cells(List<ReportText> row) {

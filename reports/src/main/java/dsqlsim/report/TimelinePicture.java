@@ -11,18 +11,17 @@ final class TimelinePicture {
     private static final int WIDTH = 960;
     private static final int LEFT = 64;
     private static final int RIGHT = 24;
-    private static final int TOP = 34;
+    private static final int TOP = 48;
     private static final int PANEL = 104;
-    private static final int GAP = 44;
-    private static final int LEGEND_ROW = 18;
+    private static final int GAP = 52;
+    private static final int SAMPLE = 22;
     private static final int COLUMNS = 300;
 
     private final RunResult result;
     private final CoarseTimeline coarse;
     private final StringBuilder svg = new StringBuilder();
     private int panels;
-    private double legendX = LEFT;
-    private int legendY = TOP + 12 + 4 * (PANEL + GAP);
+    private double legendX;
 
     private TimelinePicture(RunResult result) {
         this.result = result;
@@ -37,11 +36,11 @@ final class TimelinePicture {
     private String draw() {
         windows(TOP + 12 + 4 * PANEL + 3 * GAP);
         throughput();
+        availability();
         latency();
         abortRate();
-        availability();
-        legend();
-        return "<svg viewBox=\"0 0 " + WIDTH + " " + (legendY + LEGEND_ROW) + "\" role=\"img\""
+        timeAxis();
+        return "<svg viewBox=\"0 0 " + WIDTH + " " + (top() - GAP + 26) + "\" role=\"img\""
                 + " aria-label=\"Throughput, latency,"
                 + " abort rate and availability over time,"
                 + " with the faults shaded\">\n"
@@ -76,8 +75,11 @@ final class TimelinePicture {
     }
 
     private void throughput() {
-        Scale scale = Scale.linear(highest(List.of(coarse.sum(Series.OFFERED), coarse.sum(Series.COMMITTED))));
-        frame("Transactions per second, all workloads", scale, "1/s");
+        double peak = highest(List.of(coarse.sum(Series.OFFERED), coarse.sum(Series.COMMITTED)));
+        Scale scale = Scale.linear(Math.min(peak, coarse.throughputLimit()));
+        String clipped = peak > scale.ticks().get(2) ? " (peaks up to " + Figures.rate(peak) + " are clipped)" : "";
+        frame("Throughput of all workloads" + clipped, scale, "1/s");
+        List.of("offered", "committed", "aborted", "failed").forEach(each -> name(each, each));
         line(coarse.sum(Series.OFFERED), scale, "offered");
         line(coarse.sum(Series.FAILED), scale, "failed");
         line(coarse.sum(Series.ABORTED), scale, "aborted");
@@ -93,11 +95,12 @@ final class TimelinePicture {
                 .map(workload -> coarse.values(Series.LATENCY_P50, workload))
                 .toList();
         Scale scale = Scale.logarithmic(lowest(medians), highest(all));
-        frame("Transaction latency, median and 99th percentile, logarithmic", scale, "s");
+        frame("Transaction latency: p50 solid, p99 dashed (log scale)", scale, "s");
+        workloadNames();
         int colour = 0;
         for (String workload : coarse.workloads()) {
-            line(coarse.values(Series.LATENCY_P50, workload), scale, "w" + colour % 6 + " thin");
-            line(coarse.values(Series.LATENCY_P99, workload), scale, "w" + colour++ % 6);
+            line(coarse.values(Series.LATENCY_P50, workload), scale, "w" + colour % 6);
+            line(coarse.values(Series.LATENCY_P99, workload), scale, "w" + colour++ % 6 + " tail");
         }
         panels++;
     }
@@ -107,6 +110,7 @@ final class TimelinePicture {
                 coarse.workloads().stream().map(coarse::abortRate).toList();
         Scale scale = Scale.linear(Math.max(0.01, highest(all)));
         frame("Abort rate", scale, "share");
+        workloadNames();
         int colour = 0;
         for (List<Double> rate : all) {
             line(rate, scale, "w" + colour++ % 6);
@@ -116,45 +120,37 @@ final class TimelinePicture {
 
     private void availability() {
         Scale scale = Scale.linear(1);
-        frame("Availability, share of the transactions begun that succeeded", scale, "share");
+        frame(Availability.title(result.timeline()), scale, "share");
+        workloadNames();
         int colour = 0;
         for (String workload : coarse.workloads()) {
-            line(coarse.values(Series.AVAILABILITY, workload), scale, "w" + colour++ % 6);
-        }
-        for (int tick = 0; tick <= 6; tick++) {
-            double seconds =
-                    result.timeline().from() + (coarse.end() - result.timeline().from()) * tick / 6;
-            text(x(seconds), bottom() + 16, "middle", "axis", Figures.moment(seconds));
+            line(coarse.values(Availability.series(result.timeline()), workload), scale, "w" + colour++ % 6);
         }
         panels++;
     }
 
-    /** The names of the lines in their colours, below the picture; as many rows as they need. */
-    private void legend() {
-        for (String line : List.of("offered", "committed", "aborted", "failed")) {
-            name(line, line);
+    private void timeAxis() {
+        for (int tick = 0; tick <= 6; tick++) {
+            double seconds =
+                    result.timeline().from() + (coarse.end() - result.timeline().from()) * tick / 6;
+            text(x(seconds), top() - GAP + 16, "middle", "axis", Figures.digits(seconds) + " s");
         }
+    }
+
+    private void workloadNames() {
         int colour = 0;
         for (String workload : coarse.workloads()) {
             name(workload, "w" + colour++ % 6);
         }
     }
 
-    private void name(String name, String colour) {
-        if (legendX > LEFT && legendX + length(name) > WIDTH - RIGHT) {
-            legendX = LEFT;
-            legendY += LEGEND_ROW;
+    /** Adds a line sample and its name to the legend of the current panel, if there is room. */
+    private void name(String name, String style) {
+        if (legendX + SAMPLE + length(name) <= WIDTH) {
+            svg.append("<path class=\"" + style + "\" d=\"M" + number(legendX) + " " + (top() - 11) + "h18\"/>");
+            text(legendX + SAMPLE, top() - 7, "start", "legend", clipped(name));
+            legendX += SAMPLE + length(name);
         }
-        svg.append("<text class=\"name\" style=\"fill:var(--")
-                .append(colour)
-                .append(")\" x=\"")
-                .append(number(legendX));
-        svg.append("\" y=\"")
-                .append(legendY)
-                .append("\">")
-                .append(escaped(clipped(name)))
-                .append("</text>\n");
-        legendX += length(name);
     }
 
     /** About how long a name is in the picture, with a gap behind it. */
@@ -170,7 +166,8 @@ final class TimelinePicture {
     }
 
     private void frame(String title, Scale scale, String unit) {
-        text(LEFT, top() - 7, "start", "title", title);
+        text(LEFT, top() - 23, "start", "title", title);
+        legendX = LEFT;
         for (double value : scale.ticks()) {
             double y = y(value, scale);
             svg.append("<line class=\"grid\" x1=\"")

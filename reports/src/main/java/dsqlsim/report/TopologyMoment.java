@@ -105,16 +105,16 @@ record TopologyMoment(
     private static String text(
             SystemMap.State state, Map<Integer, String> leaders, Set<String> evicted, List<String> happened) {
         List<String> parts = new ArrayList<>();
-        parts.add(happened.isEmpty() ? "the run begins" : String.join("; ", happened));
+        parts.add(happened.isEmpty() ? "start of the run" : String.join("; ", happened));
         Map<String, Set<String>> cut = new LinkedHashMap<>();
         state.cuts()
                 .forEach(pair -> cut.computeIfAbsent(pair.get(0), any -> new LinkedHashSet<>())
                         .add(pair.get(1)));
-        cut.forEach((from, to) -> parts.add(from + " does not reach " + String.join(", ", to)));
+        cut.forEach((from, to) -> parts.add(from + " cannot reach " + String.join(", ", to)));
         add(parts, state.down().size(), "down");
-        add(parts, state.still().size(), "standing still");
+        add(parts, state.still().size(), "paused");
         evicted.forEach(each -> parts.add(each + " is evicted"));
-        parts.add(leaders.size() == 1 ? "1 shard is led" : leaders.size() + " shards are led");
+        parts.add(leaders.size() == 1 ? "1 shard has a leader" : leaders.size() + " shards have a leader");
         return String.join(". ", parts) + ".";
     }
 

@@ -70,8 +70,7 @@ final class TopologyPicture {
             svg.text("role", "end", LEFT - 10, rows[i] + GLYPH - 2, roles.get(i));
         }
         arcs();
-        return svg.picture(
-                "places", x(topology.regions().size()), bottom + 8, "The places of the run: " + moment.text());
+        return svg.picture("places", x(topology.regions().size()), bottom + 8, "Topology: " + moment.text());
     }
 
     /** How many lines of glyphs the fullest cell of a row has. */

@@ -59,7 +59,7 @@ public record ValidationReport(
 
     /** The verdict in words. */
     public String verdict() {
-        return missed() == 0 ? "all within tolerance" : missed() + " out of tolerance";
+        return missed() == 0 ? "PASS: all within tolerance" : "FAIL: " + missed() + " out of tolerance";
     }
 
     /** The rows of each case, in order. */

@@ -12,17 +12,18 @@ public final class VerdictWords {
     /** The definitions on a run's page by the heads of columns that they define. */
     private static final Map<String, String> DEFINITIONS = Map.ofEntries(
             Map.entry("RTO", "rto"),
-            Map.entry("slower", "slower"),
+            Map.entry("p95 before / during", "slower"),
             Map.entry("offered", "transaction"),
-            Map.entry("succeeded", "availability"),
+            Map.entry("success after retries", "success"),
             Map.entry("availability", "availability"),
-            Map.entry("aborted", "abort-rate"),
+            Map.entry("RPO", "rpo"),
+            Map.entry("attempts", "attempt"),
             Map.entry("abort rate", "abort-rate"),
-            Map.entry("latency of", "latency"),
+            Map.entry("latency", "latency"),
             Map.entry("commit p50", "latency"),
             Map.entry("phase", "phase"),
-            Map.entry("to the election", "gap"),
-            Map.entry("to the first commit", "gap"),
+            Map.entry("time to election", "gap"),
+            Map.entry("time to first commit", "gap"),
             Map.entry("check", "safety"));
 
     private VerdictWords() {}
@@ -32,21 +33,11 @@ public final class VerdictWords {
         return DEFINITIONS.get(head);
     }
 
-    /** The verdict on the run, for people. */
-    static String of(RunVerdict verdict) {
-        return verdict.name().toLowerCase(Locale.ROOT);
-    }
-
-    /** The verdict on a run by its scenario's expectations: {@code as expected (6 of 6)}. */
+    /** The status of a run with the count of its expectations: {@code PASS (6 of 6 expectations met)}. */
     public static String expected(RunResult result) {
-        long met = Story.expectations(result, Verdict.MET);
         int all = result.expectations().size();
-        String counts = all == 0 ? "" : " (" + met + " of " + all + ")";
-        return switch (result.verdict()) {
-            case MET -> all == 0 ? "nothing was expected" : "as expected" + counts;
-            case MISSED -> met < all ? "not as expected" + counts : "an objective is missed";
-            case VIOLATED -> "a promise was broken";
-        };
+        String counts = " (" + Story.expectations(result, Verdict.MET) + " of " + all + " expectations met)";
+        return PassStatus.of(result).label() + (all == 0 ? "" : counts);
     }
 
     /** The verdict on an expectation, for people. */
@@ -54,12 +45,12 @@ public final class VerdictWords {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The verdict on an objective, and on which half of it if the other holds. */
+    /** The status of an objective; if only its RTO or only its RPO failed, with that name. */
     static String of(ObjectiveResult objective) {
         boolean rto = objective.rtoVerdict() == Verdict.MET;
         boolean rpo = objective.rpoVerdict() == Verdict.MET;
-        String half = objective.verdict() == Verdict.MET || rto == rpo ? "" : rto ? "RPO " : "RTO ";
-        return half + of(objective.verdict());
+        String half = objective.verdict() == Verdict.MET || rto == rpo ? "" : rto ? " (RPO)" : " (RTO)";
+        return PassStatus.of(objective.verdict()).label() + half;
     }
 
     /** When a phase was: {@code before any fault}, {@code during ohio-dark}. */
@@ -72,9 +63,11 @@ public final class VerdictWords {
     /** The verdict of a safety check, for people; one that had nothing to look at says nothing. */
     public static String of(SafetyResult check) {
         if (check.idle()) {
-            return "not asked";
+            return "not exercised";
         }
-        String word = check.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String word = check.verdict() == SafetyVerdict.NOT_PROMISED
+                ? "not guaranteed"
+                : check.verdict().name().toLowerCase(Locale.ROOT);
         return check.expected() ? word + ", as expected" : word;
     }
 
@@ -82,8 +75,7 @@ public final class VerdictWords {
     public static Tone tone(RunVerdict verdict) {
         return switch (verdict) {
             case MET -> Tone.GOOD;
-            case MISSED -> Tone.UNSURE;
-            case VIOLATED -> Tone.BAD;
+            case MISSED, VIOLATED -> Tone.BAD;
         };
     }
 

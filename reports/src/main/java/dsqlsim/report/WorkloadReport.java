@@ -34,14 +34,15 @@ final class WorkloadReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(transactions());
         blocks.add(attempts());
-        result.workloads().forEach(each -> blocks.add(latencies("Latency at the client, " + each.name(), of(each))));
-        blocks.add(latencies("Waits inside the database", all(result.waits())));
+        result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name(), of(each))));
+        blocks.add(latencies("Wait times inside the database", all(result.waits())));
         blocks.add(new TableOf<>(result.regions())
-                .name("users in", RegionResult::name)
-                .share("availability", RegionResult::availability)
+                .name("clients in", RegionResult::name)
+                .share("availability", RegionResult::availabilityTime)
+                .share("success after retries", RegionResult::availability)
                 .share("abort rate", RegionResult::abortRate)
                 .rate("throughput", RegionResult::throughput)
-                .table("Users of each region, over all workloads")
+                .table("Results by client region")
                 .only(FULL));
         blocks.add(new TableOf<>(phases)
                 .name("phase", each -> each.phase.name())
@@ -49,34 +50,35 @@ final class WorkloadReport {
                 .moment("to", each -> each.phase.to())
                 .name("workload", each -> each.workload.name())
                 .rate("throughput", each -> each.workload.throughput())
-                .share("availability", each -> each.workload.availability())
+                .share("availability", each -> each.workload.availabilityTime())
+                .share("success after retries", each -> each.workload.availability())
                 .share("abort rate", each -> each.workload.abortRate())
-                .table("Phases of the run")
+                .table("Results by phase")
                 .only(FULL));
         blocks.add(new TableOf<>(result.hotKeys())
                 .name("key", HotKey::key)
                 .count("commits", HotKey::commits)
                 .count("aborts", HotKey::aborts)
-                .table("Keys with most aborts")
+                .table("Keys with the most aborts")
                 .only(FULL));
-        return new Section("workloads", "Workloads", blocks);
+        return new Section("workloads", "Workloads" + FigureOverRuns.firstRun(result), blocks);
     }
 
     /** The fate of transactions, and how long commits took on calm days and in faults. */
     private ReportTable transactions() {
         TableOf<WorkloadResult> table = new TableOf<>(result.workloads())
-                .name("workload", WorkloadResult::name)
+                .name("workload" + FigureOverRuns.firstRun(result), WorkloadResult::name)
                 .name("region", WorkloadResult::region)
                 .count("offered", each -> each.transactions().offered())
-                .share("succeeded", WorkloadResult::availability)
+                .share("success after retries", WorkloadResult::availability)
                 .only(DETAIL)
-                .count("gave up", each -> each.transactions().gaveUp())
-                .share("aborted", WorkloadResult::abortRate)
+                .count("failed", each -> each.transactions().gaveUp())
+                .share("abort rate", WorkloadResult::abortRate)
                 .duration("commit p50", each -> CommitTimes.calm(result, each).p50())
                 .duration("p99", each -> CommitTimes.calm(result, each).p99());
         if (CommitTimes.apart(result)) {
             table.duration(
-                            "in faults p50",
+                            "fault p50",
                             each -> CommitTimes.disturbed(result, each).p50())
                     .duration("p99", each -> CommitTimes.disturbed(result, each).p99());
         } else {
@@ -91,32 +93,36 @@ final class WorkloadReport {
 
     private ReportTable attempts() {
         return new TableOf<>(result.workloads())
-                .name("figure", WorkloadResult::name)
+                .name("metric", WorkloadResult::name)
                 .rate("throughput", WorkloadResult::throughput)
                 .share("availability by time", WorkloadResult::availabilityTime)
                 .count(
-                        "transactions open at the end",
+                        "transactions unfinished at the end",
                         each -> each.transactions().open())
                 .figure("attempts per transaction", each -> Figures.ratio(each.retryAmplification()))
                 .count("attempts", each -> each.attempts().total())
                 .count("committed", each -> each.attempts().committed())
                 .count(
-                        "aborted: conflict on data (OC000)",
+                        "aborted: write conflict",
                         each -> each.attempts().aborted().occData())
                 .count(
-                        "aborted: change of the schema (OC001)",
+                        "aborted: schema change conflict",
                         each -> each.attempts().aborted().occCatalog())
                 .count("aborted: deadlock", each -> each.attempts().aborted().deadlock())
-                .count("aborted: limit", each -> each.attempts().aborted().limit())
+                .count(
+                        "aborted: transaction limit exceeded",
+                        each -> each.attempts().aborted().limit())
                 .count(
                         "aborted: snapshot too old",
                         each -> each.attempts().aborted().snapshotTooOld())
                 .count("failed: unavailable", each -> each.attempts().failed().unavailable())
                 .count("failed: connection", each -> each.attempts().failed().connection())
                 .count("failed: timeout", each -> each.attempts().failed().timeout())
-                .count("unknown", each -> each.attempts().unknown())
-                .count("abandoned", each -> each.attempts().abandoned())
-                .table("Attempts, by how they ended")
+                .count("commit outcome unknown", each -> each.attempts().unknown())
+                .count(
+                        "abandoned and retried internally",
+                        each -> each.attempts().abandoned())
+                .table("Attempts by outcome")
                 .turned()
                 .only(FULL);
     }
@@ -144,7 +150,7 @@ final class WorkloadReport {
 
     private static ReportTable latencies(String title, List<OperationLatency> latencies) {
         return new TableOf<>(latencies)
-                .name("latency of", OperationLatency::operation)
+                .name("latency", OperationLatency::operation)
                 .count("count", each -> each.stats.count())
                 .duration("min", each -> each.stats.min())
                 .duration("p50", each -> each.stats.p50())

@@ -83,6 +83,17 @@
     return joined(chosen.workload === null ? summed(name, chosen.region) : values(name, chosen.workload), mean);
   }
 
+  /** The top of the throughput axis. A recovery spike far above the offered load is clipped, so that it cannot flatten the outage. */
+  function ceiling(range) {
+    var offered = throughput('offered').map(function (p) { return p[1]; }).filter(Boolean).sort(function (a, b) { return a - b; });
+    var limit = offered.length ? 2 * offered[Math.floor(0.98 * (offered.length - 1))] : Infinity;
+    var decade = Math.pow(10, Math.floor(Math.log10(limit)));
+    var top = Math.ceil(limit / decade) * decade;
+    var clips = range.max > top;
+    document.getElementById('clipped').textContent = clips ? '(peaks up to ' + rate(range.max) + ' are clipped)' : '';
+    return clips ? top : null;
+  }
+
   function abortRate(workload) {
     var aborted = joined(values('aborted', workload), mean);
     return joined(values('committed', workload), mean).map(function (point, i) {
@@ -95,6 +106,7 @@
   // ---- what all charts share
 
   function ink(name) { return getComputedStyle(root).getPropertyValue(name).trim(); }
+  function narrow() { return root.clientWidth < 640; }
   function colour(index) { return ink('--w' + index % 6); }
 
   function windows() {
@@ -135,9 +147,9 @@
     data.faults.forEach(function (fault) {
       if (!fault.outage) return;
       var style = {color: ink('--bad'), type: 'solid', width: 1.2, opacity: 0.9};
-      lines.push({xAxis: fault.outage[0], name: 'RTO of ' + fault.id + ' begins: users are away', lineStyle: style});
+      lines.push({xAxis: fault.outage[0], name: 'RTO of ' + fault.id + ': outage starts', lineStyle: style});
       lines.push({xAxis: fault.outage[1], lineStyle: style,
-        name: fault.label === 'not recovered' ? fault.id + ': never recovered' : fault.label + ' of ' + fault.id + ' ends: they are served again'});
+        name: fault.label === 'not recovered' ? fault.id + ': not recovered' : fault.label + ' of ' + fault.id + ': service restored'});
     });
     return lines;
   }
@@ -245,8 +257,9 @@
       animation: false,
       aria: {enabled: true},
       textStyle: {fontFamily: getComputedStyle(document.body).fontFamily},
-      grid: {left: 62, right: 16, top: 42, bottom: last ? 72 : 26},
-      legend: {top: 2, left: 56, type: 'scroll', itemWidth: 18, itemHeight: 8, textStyle: {color: ink('--ink'), fontSize: 12},
+      grid: {left: narrow() ? 52 : 62, right: 16, top: 42, bottom: last ? 72 : 26},
+      legend: {top: 2, left: narrow() ? 0 : 56, type: 'scroll', itemWidth: narrow() ? 16 : 26, itemGap: narrow() ? 6 : 12, itemHeight: 8,
+               itemStyle: {opacity: 0}, textStyle: {color: ink('--ink'), fontSize: 12},
                pageTextStyle: {color: ink('--soft')}, pageIconColor: ink('--ink')},
       tooltip: tip(format),
       axisPointer: {lineStyle: {color: ink('--soft')}},
@@ -267,22 +280,22 @@
 
   var plans = {
     'throughput': function () {
-      return options(rate, {type: 'value', min: 0}, [
+      return options(rate, {type: 'value', min: 0, max: ceiling}, [
         line('offered', throughput('offered'), {color: ink('--offered'), lineStyle: {width: 1.2, type: 'dashed'}}),
-        line('committed', throughput('committed'), {color: ink('--committed')}),
-        line('aborted', throughput('aborted'), {color: ink('--aborted')}),
+        line('committed', throughput('committed'), {color: ink('--committed'), lineStyle: {width: 2}}),
+        line('aborted', throughput('aborted'), {color: ink('--aborted'), lineStyle: {width: 2, type: 'dotted'}}),
         line('failed', throughput('failed'), {color: ink('--failed')})], false);
     },
     'latency': function () {
       var series = [];
       workloads.forEach(function (name, i) {
-        series.push(line(name + ' p50', joined(values('latency-p50', name), mean), {color: colour(i), lineStyle: {width: 1, opacity: 0.65}}));
-        series.push(line(name + ' p99', joined(values('latency-p99', name), highest), {color: colour(i)}));
+        series.push(line(name + ' p50', joined(values('latency-p50', name), mean), {color: colour(i), lineStyle: {width: 2}}));
+        series.push(line(name + ' p99', joined(values('latency-p99', name), highest), {color: colour(i), lineStyle: {width: 1.2, type: [4, 3]}}));
       });
       var bands = [];
       workloads.forEach(function (name, i) {
-        bands.push(band(name + ' p50', values('latency-p50', name), values('latency-p90', name), colour(i), 0.28));
-        bands.push(band(name + ' p99', values('latency-p90', name), values('latency-p99', name), colour(i), 0.13));
+        bands.push(band(name + ' p50', values('latency-p50', name), values('latency-p90', name), colour(i), 0.14));
+        bands.push(band(name + ' p99', values('latency-p90', name), values('latency-p99', name), colour(i), 0.07));
       });
       return options(duration, {type: 'log', logBase: 10}, series.concat(bands), false);
     },
@@ -329,7 +342,7 @@
     },
     'availability': function () {
       return options(share, {type: 'value', min: 0, max: 1, interval: 0.25}, workloads.map(function (name, i) {
-        return line(name, joined(values('availability', name), mean), {color: colour(i), step: false});
+        return line(name, joined(values(data.availability, name), mean), {color: colour(i), step: false});
       }), true);
     }
   };
@@ -383,11 +396,11 @@
     data.faults.slice(0, 8).forEach(function (fault) {
       var w = fault.windows[0];
       var rto = fault.outage ? Math.min(Math.max(0, fault.outage[1] - w[0]), 60) : 0;
-      button(parent, 'Around ' + fault.id, null, function () {
+      button(parent, 'Start of ' + fault.id, null, function () {
         show(w[0] - Math.max(1, rto), w[0] + Math.max(4, 3 * rto));
       });
       if (w[1] < end) {
-        button(parent, 'When ' + fault.id + ' heals', null, function () { show(w[1] - 10, w[1] + 50); });
+        button(parent, 'End of ' + fault.id, null, function () { show(w[1] - 10, w[1] + 50); });
       }
     });
   }
@@ -428,7 +441,7 @@
   // ---- begin
 
   document.getElementById('charts').hidden = false;
-  document.querySelector('.live').hidden = false;
+  document.querySelectorAll('#time .live').forEach(function (each) { each.hidden = false; });
   root.classList.add('charts');
   // One chart after the other, so that the page can be read while they are drawn.
   var waiting = Object.keys(plans);

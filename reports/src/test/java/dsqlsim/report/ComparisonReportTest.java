@@ -75,13 +75,13 @@ class ComparisonReportTest {
     void theSummaryHasAColumnForEachDesignAlsoForOneThatFailed() {
         ComparisonSummary summary = new ComparisonSummary(comparison(), false);
         assertThat(summary.rows())
-                .extracting(each -> String.join(" | ", each.cells()))
-                .containsExactly(
-                        "none | 3 (last 600 ms) | failed",
-                        "11.2 s, at worst 4.1 s | not back in this run | failed",
-                        "28 ms | 28 ms | failed",
-                        "$277 | $277 | failed");
-        assertThat(summary.sentence()).startsWith("Only ").endsWith(" loses nothing and comes back.");
+                .extracting(each -> each.title() + ": " + String.join(" | ", each.cells()))
+                .contains(
+                        "Data loss: none | 3 commits (600 ms) | error",
+                        "RTO: 4.1 s | not recovered | error",
+                        "Commit p50: 28 ms | 28 ms | error",
+                        "Monthly cost: $277 | $277 | error");
+        assertThat(summary.sentence()).startsWith("Only ").endsWith(" recovers without data loss.");
     }
 
     @Test
@@ -90,7 +90,7 @@ class ComparisonReportTest {
         RunResult result = known.results().get(0);
         WorstCase unknown = worst(result, null, true, 0);
         ComparisonSummary summary = new ComparisonSummary(known.with(List.of(unknown, unknown)), false);
-        assertThat(summary.rows().get(1).cells()).containsOnly("not known");
+        assertThat(summary.rows().get(0).cells()).containsOnly("unknown");
         assertThat(known.with(List.of(unknown)).notes()).anyMatch(note -> note.startsWith("An RTO is unknown"));
         assertThat(summary.guesses()).isEmpty();
         assertThat(summary.sentence()).isEmpty();
@@ -101,13 +101,11 @@ class ComparisonReportTest {
                 .isFalse();
     }
 
-    /** The first table is of one draw; what others lose must not contradict it without a word. */
     @Test
-    void whatAnyDrawLosesIsSaidBesideTheLastWord() {
-        String text = TerminalReport.render(ComparisonReport.certainty(comparison()), false, 200);
-        assertThat(text)
-                .contains("commits lost in the worst draw: 3 (last 600 ms).", "By the worst of all draws: Only ")
-                .doesNotContain("worst draw: none");
+    void theFirstScreenNamesItsStatistic() {
+        String text = TerminalReport.render(ComparisonReport.headline(comparison()), false, 200);
+
+        assertThat(text).contains("(worst of 3 runs)", "3 commits (600 ms)");
     }
 
     @Test
@@ -125,10 +123,10 @@ class ComparisonReportTest {
                         "<span class=\"strong\">0 s</span>",
                         "400 ms",
                         "two ships its log later",
-                        "not promised",
+                        "not guaranteed",
                         "3 lost",
                         "its guide")
-                .contains("All of &lt;b>two&lt;/b>", "300 ms .. 500 ms", "&lt;b>two&lt;/b>")
+                .contains("All differences of &lt;b>two&lt;/b>", "300 ms .. 500 ms", "&lt;b>two&lt;/b>")
                 .contains("Not compared: three, because it needs 3 regions.", "class=\"multiples\"")
                 .doesNotContain("<b>two</b>", "<script", "-1 .. 7");
     }
@@ -136,11 +134,11 @@ class ComparisonReportTest {
     @Test
     void markdownSaysTheSame() {
         assertThat(MarkdownReport.render(ComparisonReport.of(comparison())))
-                .startsWith("## region-isolation on 2 designs\n")
+                .startsWith("## FAIL: region-isolation on 3 architectures (simulated)\n")
                 .contains(
                         "| RPO | **0 s** | 400 ms |",
                         "two ships its log later",
-                        "- **not promised** durability: 3 lost")
+                        "- **not guaranteed** durability: 3 lost")
                 .doesNotContain("<b>", "its guide");
     }
 
@@ -159,7 +157,7 @@ class ComparisonReportTest {
         String note = new String(ReportFormat.NOTE.bytes(comparison()), StandardCharsets.UTF_8);
         assertThat(note.lines()).hasSize(5);
         assertThat(note)
-                .contains("answer.png", "commits lost: 3", "four** commits lost: failed")
+                .contains("answer.png", "Data loss: 3 commits", "four** RTO: error")
                 .doesNotContain("<b>");
     }
 }

@@ -38,9 +38,9 @@ class FileOutputTest {
         Path orphan = folder.resolve("missing").resolve("x.json");
         assertThatThrownBy(() -> FileOutput.write(orphan, new byte[0]))
                 .isInstanceOf(UnwritableOutputException.class)
-                .hasMessage("cannot write " + orphan + ": the folder " + orphan.getParent() + " does not exist");
+                .hasMessage("cannot write " + orphan + ": the directory " + orphan.getParent() + " does not exist");
         assertThatThrownBy(() -> FileOutput.requireWritable(folder))
-                .hasMessage("cannot write " + folder + ": it is a folder");
+                .hasMessage("cannot write " + folder + ": the path is a directory");
     }
 
     @Test

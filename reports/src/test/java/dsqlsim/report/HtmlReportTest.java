@@ -46,8 +46,8 @@ class HtmlReportTest {
                 SCRIPT.matcher(HtmlReport.render(Sample.regionIsolation())).replaceAll("");
         assertThat(still)
                 .contains(
-                        "no acknowledged commit lost",
-                        "detect 3.2 s",
+                        "0 commits lost",
+                        "detection 3.2 s",
                         "4.01 s",
                         "11.2 s",
                         "98.5 %",
@@ -90,19 +90,19 @@ class HtmlReportTest {
     @Test
     void aRunWithoutAnythingIsAPageToo() {
         assertThat(HtmlReport.render(Sample.empty()))
-                .contains("nothing was expected")
+                .contains("Nothing was expected")
                 .doesNotContain("Workloads", "Expectations");
     }
 
     @Test
-    void itsTitleAndColourAreWhatHappenedWhateverWasExpected() {
+    void thePageLeadsWithTheStatusAndTheAnswer() {
         RunResult result = Sample.regionIsolation();
         assertThat(result.verdict()).isEqualTo(RunVerdict.MET);
         assertThat(HtmlReport.render(result))
                 .contains(
-                        "<h1><span>Nothing was lost.</span> <span>Users of us-east-2 could not write for 11.2 s.</span>",
-                        "<header class=\"unsure\">",
-                        "as expected (");
+                        "<h1>Writes in us-east-2 were unavailable for 11.2 s. No data was lost.</h1>",
+                        "<header class=\"good\">",
+                        "<span class=\"badge\">PASS</span>");
     }
 
     @Test

@@ -44,7 +44,7 @@ class OverRunsTest {
                 found("rto < 5s", null, Verdict.UNKNOWN, null)));
         assertThat(all.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(all.found()).isEqualTo("not recovered in 1 of 3 runs");
-        assertThat(Story.found(Sample.regionIsolation(), all)).isEqualTo("4 s, not recovered in 1 of 3 runs");
+        assertThat(Story.found(Sample.regionIsolation(), all)).isEqualTo("not recovered in 1 of 3 runs");
     }
 
     /** With few connections, chance decides which runs can tell for how long users could not connect. */
@@ -57,10 +57,10 @@ class OverRunsTest {
                 .orElseThrow();
         String name = "rto(" + connect.region() + ", connect)";
         RunResult unknown = threeRuns(scalar("rto", 0, 4.0, 4.1, 4.2), scalar(name, 0, 2.0, null, null));
-        assertThat(FigureOverRuns.figure(unknown, fault, connect).value()).isEqualTo("2 s");
+        assertThat(FigureOverRuns.of(unknown, fault, connect)).isEqualTo("2 s");
         assertThat(ComparisonSummary.outages(unknown)).containsExactly(4.0, 4.1, 4.2);
         RunResult never = threeRuns(scalar("rto", 2, 4.0, null, null), scalar(name, 2, 2.0, null, null));
-        assertThat(FigureOverRuns.of(never, fault, connect)).isEqualTo("not recovered (in 2 of 3 runs)");
+        assertThat(FigureOverRuns.of(never, fault, connect)).isEqualTo("not recovered in 2 of 3 runs");
         assertThat(ComparisonSummary.outages(never))
                 .containsExactly(4.0, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY);
     }
@@ -107,7 +107,7 @@ class OverRunsTest {
     @Test
     void aCheckThatHadNothingToLookAtIsNotCounted() {
         SafetyResult idle = new SafetyResult("clock-bound", SafetyVerdict.OK, "", null, 0, false, Map.of(), List.of());
-        assertThat(VerdictWords.of(idle)).isEqualTo("not asked");
+        assertThat(VerdictWords.of(idle)).isEqualTo("not exercised");
         assertThat(idle.idle()).isTrue();
     }
 }

@@ -60,12 +60,12 @@ class ResultJsonTest {
     void refusesOtherFilesWithAReason() {
         assertThatThrownBy(() -> ResultJson.read("{}")).hasMessage("not a result file: it has no 'dsqlsim-result: 1'");
         assertThatThrownBy(() -> ResultJson.read("{\"dsqlsim-result\": 2}"))
-                .hasMessage("result format 2 is not known; this version reads format 1");
-        assertThatThrownBy(() -> ResultJson.read("nonsense")).hasMessage("not a result file: no JSON in line 1");
+                .hasMessage("result format 2 is not supported; this version reads format 1");
+        assertThatThrownBy(() -> ResultJson.read("nonsense")).hasMessage("not a result file: invalid JSON in line 1");
         assertThatThrownBy(() -> ResultJson.read("{\"dsqlsim-result\": 1,\n\"run\": {"))
-                .hasMessage("not a result file: it ends in the middle, in line 2");
+                .hasMessage("not a result file: the file is truncated in line 2");
         assertThatThrownBy(() -> ResultJson.read("{\"dsqlsim-result\": 1, \"workloads\": [{\"name\": []}]}"))
-                .hasMessage("not a result file: 'workloads[0].name' is not what a result has there");
+                .hasMessage("not a result file: 'workloads[0].name' is missing or has an invalid value");
     }
 
     @Test

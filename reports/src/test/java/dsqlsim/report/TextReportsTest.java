@@ -29,7 +29,8 @@ class TextReportsTest {
     @Test
     void terminalIsOneScreenOfPlainAscii() {
         String screen = TerminalReport.render(report(Sample.regionIsolation()), false, 100);
-        assertThat(screen.lines()).hasSizeLessThanOrEqualTo(42).allMatch(line -> line.length() <= 110);
+        assertThat(screen.lines().limit(24)).anyMatch(line -> line.startsWith("RTO breakdown"));
+        assertThat(screen.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 110);
         assertThat(screen).matches("[\\x20-\\x7e\n]*");
     }
 
@@ -37,7 +38,7 @@ class TextReportsTest {
     void coloursAddNothingButColours() {
         String plain = TerminalReport.render(report(HostileSample.result()), false, 100);
         String coloured = TerminalReport.render(report(HostileSample.result()), true, 100);
-        assertThat(coloured).contains("\u001b[1;37;41m VIOLATED \u001b[0m", "\u2588");
+        assertThat(coloured).contains("\u001b[1;37;41m FAIL \u001b[0m", "\u2588");
         String bare = coloured.replaceAll("\u001b\\[[0-9;]*m", "");
         assertThat(bare.replaceAll("[\u2581-\u2588]", "#")
                         .lines()
@@ -95,8 +96,8 @@ class TextReportsTest {
         assertThat(((Element) suite.getElementsByTagName("failure").item(0)).getAttribute("message"))
                 .isEqualTo("rpo: 0 s before, 2 s now, and 1 more");
         assertThat(MarkdownReport.render(RunReport.of(Sample.regionIsolation(), both)))
-                .startsWith("## region-isolation on dsql-multi-region: met, but not all that was required\n")
-                .contains("no worse than a.json: met\n", "no worse than b.json: **missed**\n\n- rpo: 0 s before");
+                .startsWith("## FAIL: region-isolation on dsql-multi-region (simulated)\n")
+                .contains("no worse than a.json PASS\n", "no worse than b.json **FAIL**\n\n- rpo: 0 s before");
         assertThat(HtmlReport.render(Sample.regionIsolation(), List.of(), both))
                 .contains("no worse than b.json", "rpo: 0 s before, 2 s now");
     }

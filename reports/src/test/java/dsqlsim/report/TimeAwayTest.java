@@ -35,10 +35,8 @@ class TimeAwayTest {
     }
 
     @Test
-    void whereNothingIsKnownOfBeforeTheAnswerIsHowManySucceeded() {
-        assertThat(Gist.of(with()))
-                .endsWith("Too little was asked before the fault to tell for how long users were away;"
-                        + " 162,467 of 168,000 transactions succeeded.");
+    void anRtoWithoutEvidenceIsUnknown() {
+        assertThat(Gist.of(with())).startsWith("The RTO is unknown: too few requests were sent before the fault.");
     }
 
     @Test
@@ -67,12 +65,12 @@ class TimeAwayTest {
     void pageAndSentencesSayWhen() {
         RunResult late = with(time(95.0, 12.0));
         assertThat(ChartData.json(late)).contains("\"outage\":[95.0,107.0]");
-        assertThat(Gist.of(late)).endsWith("Users of us-east-1 could not write for 12 s, from 95 s on.");
+        assertThat(Gist.of(late)).startsWith("Writes in us-east-1 were unavailable for 12 s, starting at 95 s.");
         assertThat(Story.recovery(late, late.faults().get(0)))
-                .containsExactly("For users in us-east-1: writes were away for 12 s, from 95 s on.");
-        assertThat(Gist.of(with(time(95.0, null)))).endsWith("could not write any more after 95 s.");
-        assertThat(Gist.of(with(time(95.127, 12.0)))).endsWith(", from 95.1 s on.");
-        assertThat(Gist.of(with(time(60.2, 12.0)))).endsWith("could not write for 12 s.");
+                .containsExactly("Clients in us-east-1: writes were unavailable for 12 s, starting at 95 s.");
+        assertThat(Gist.of(with(time(95.0, null)))).contains("were unavailable from 95 s and did not recover.");
+        assertThat(Gist.of(with(time(95.127, 12.0)))).contains(", starting at 95.1 s.");
+        assertThat(Gist.of(with(time(60.2, 12.0)))).contains("were unavailable for 12 s.");
     }
 
     @Test
@@ -80,15 +78,15 @@ class TimeAwayTest {
         RecoveryTime here = time(60.0, 4.0).ranging(new RecoveryRange(1.0, 5.0, List.of("membership.detect")));
         RecoveryTime there = new RecoveryTime("us-east-2", "write", 60.0, 3.0, true, Map.of(), SLOWER);
         assertThat(range(here, there.ranging(new RecoveryRange(1.0, 4.5, List.of("membership.detect")))))
-                .isEqualTo("The 4 s for writes in us-east-1 may be 1 s to 5 s: it rests on membership.detect,"
-                        + " which nobody has published.");
+                .startsWith("Assumed, not published: membership.detect")
+                .endsWith("With other plausible values, the 4 s write outage in us-east-1 ranges from 1 s to 5 s.");
         assertThat(range(here, there.ranging(new RecoveryRange(1.0, 6.0, List.of("membership.detect")))))
-                .contains("1 s to 5 s (in us-east-2 up to 6 s): it rests on");
+                .contains("1 s to 5 s (us-east-2: up to 6 s).");
         assertThat(range(here, there.ranging(new RecoveryRange(1.0, null, List.of("membership.detect")))))
-                .contains("1 s to 5 s (in us-east-2 not back in this run): it rests on");
+                .contains("1 s to 5 s (us-east-2: may not recover).");
     }
 
     private static String range(RecoveryTime... times) {
-        return Story.range(with(times).faults().get(0)).orElseThrow();
+        return Story.range(with(times), with(times).faults().get(0)).orElseThrow();
     }
 }

@@ -1,0 +1,235 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.RunResult.RegionResult;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** The columns of a comparison's summary tables. Every cell is the worst over all runs and failed regions. */
+final class ComparisonColumns {
+    private static final String UNKNOWN = "unknown";
+
+    private final Comparison comparison;
+    private final List<WorstCase> ran;
+    /** The regions of the clients; the main table shows the latency of the first. */
+    private final List<String> clients;
+
+    /** A figure of each architecture. */
+    record Column(String title, Function<WorstCase, String> cell, Function<WorstCase, Tone> colour) {
+        Column(String title, Function<WorstCase, String> cell) {
+            this(title, cell, each -> Tone.PLAIN);
+        }
+
+        String text(WorstCase design) {
+            return design.ran() ? cell.apply(design) : "error";
+        }
+
+        Tone tone(WorstCase design) {
+            return design.ran() ? colour.apply(design) : Tone.BAD;
+        }
+    }
+
+    ComparisonColumns(Comparison comparison) {
+        this.comparison = comparison;
+        this.ran = comparison.worst().stream().filter(WorstCase::ran).toList();
+        this.clients = comparison.results().get(0).regions().stream()
+                .map(RegionResult::name)
+                .toList();
+    }
+
+    boolean hasFaults() {
+        return comparison.results().stream().anyMatch(each -> !each.faults().isEmpty());
+    }
+
+    /** The figures that decide between architectures. */
+    List<Column> main() {
+        List<Column> columns = new ArrayList<>();
+        if (ran.stream().anyMatch(each -> each.verdict() != null)) {
+            columns.add(new Column(
+                    "Result",
+                    ComparisonColumns::result,
+                    each -> PassStatus.of(each.verdict()).tone()));
+        }
+        if (hasFaults()) {
+            columns.add(new Column("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
+            columns.add(new Column(
+                    "Data loss",
+                    this::loss,
+                    each -> missed(each, "RPO", !DataLoss.of(each).isNone())));
+        }
+        columns.add(new Column("Availability by time", each -> Figures.share(availability(each))));
+        if (!hasFaults()) {
+            columns.addAll(errors());
+        }
+        columns.add(new Column("Commit p50", this::latency));
+        if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
+            columns.add(new Column("Monthly cost", each -> Figures.value(each.costMonth(), "USD")));
+        }
+        return columns;
+    }
+
+    /** The figures that explain them. */
+    List<Column> secondary() {
+        List<Column> columns = new ArrayList<>();
+        List<String> regions = comparison.failedRegions();
+        if (regions.size() > 1) {
+            regions.forEach(region -> columns.add(new Column("RTO, fault in " + region, each -> outage(each, region))));
+        }
+        if (ran.stream().anyMatch(each -> each.minutesAway() != null)) {
+            columns.add(new Column(
+                    "Expected annual downtime",
+                    each -> each.minutesAway() == null ? UNKNOWN : RiskReport.time(each.minutesAway())));
+        }
+        if (hasFaults() && haveEqualLengths()) {
+            columns.addAll(errors());
+        }
+        clients.stream()
+                .skip(1)
+                .forEach(region -> columns.add(
+                        new Column("Commit p50, " + region + " clients", each -> milliseconds(commit(each, region)))));
+        if (ran.stream().anyMatch(each -> !each.commitP50Struck().isEmpty())) {
+            columns.add(new Column(
+                    "Commit p50 during fault",
+                    each -> milliseconds(each.commitP50Struck().values().stream()
+                            .max(Comparator.naturalOrder())
+                            .orElse(null))));
+        }
+        return columns;
+    }
+
+    /** Counts of runs that ended at different times cannot be compared. */
+    boolean haveEqualLengths() {
+        double first = comparison.results().get(0).run().simulated();
+        return comparison.results().stream().allMatch(each -> each.run().simulated() == first);
+    }
+
+    private List<Column> errors() {
+        return List.of(
+                new Column("Abort rate", each -> Figures.share(highest(each, "abort-rate"))),
+                new Column("Failed transactions", each -> Figures.value(highest(each, "gave-up"), "count")));
+    }
+
+    /** The explanations of marks and labels in the main table. */
+    List<String> footnotes() {
+        List<String> notes = new ArrayList<>();
+        if (ran.stream().anyMatch(WorstCase::allUnavailable)) {
+            notes.add("* No data can be read until the failed component recovers.");
+        }
+        for (WorstCase each : ran) {
+            if (each.detail() != null && each.detail().restoredFromBackup()) {
+                notes.add(each.architecture() + " recovers by restoring a backup.");
+            }
+        }
+        if (ran.stream().anyMatch(each -> each.overwritten() > 0)) {
+            notes.add("Overwritten: acknowledged writes that conflict resolution discarded.");
+        }
+        if (!clients.isEmpty()) {
+            notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : "."));
+        }
+        return notes;
+    }
+
+    // ---- cells
+
+    private static String result(WorstCase design) {
+        return design.verdict() == null
+                ? Figures.NONE
+                : (PassStatus.of(design.verdict()).label() + " " + String.join("+", design.failedObjectives())).strip();
+    }
+
+    /** Red marks a missed objective; without objectives, it marks harm. */
+    private static Tone missed(WorstCase design, String objective, boolean harm) {
+        boolean judged = design.verdict() != null && design.detail() != null;
+        return (judged ? design.failedObjectives().contains(objective) : harm) ? Tone.BAD : Tone.PLAIN;
+    }
+
+    String outage(WorstCase design) {
+        if (comparison.isSpared(design)) {
+            return "not affected";
+        }
+        if (!design.recovered()) {
+            return design.allUnavailable() ? "down*" : "not recovered";
+        }
+        return design.rto() == null ? UNKNOWN : Figures.duration(design.rto());
+    }
+
+    private String outage(WorstCase design, String region) {
+        if (design.detail() == null || !design.detail().rtoByRegion().containsKey(region)) {
+            return Figures.NONE;
+        }
+        Double seconds = design.detail().rtoByRegion().get(region);
+        return seconds == null ? "not recovered" : Figures.duration(seconds);
+    }
+
+    private String loss(WorstCase design) {
+        if (comparison.isSpared(design)) {
+            return "not affected";
+        }
+        List<String> parts = new ArrayList<>();
+        if (design.lost() > 0) {
+            parts.add(Figures.counted(design.lost(), "commit") + " (" + Figures.duration(design.rpo()) + ")");
+        }
+        if (design.overwritten() > 0) {
+            parts.add(Figures.count(design.overwritten()) + " overwritten");
+        }
+        if (design.allUnavailable()) {
+            parts.add(parts.isEmpty() ? "unknown*" : "rest unknown*");
+        } else if (design.unavailable() > 0) {
+            parts.add(Figures.count(design.unavailable()) + " unavailable");
+        }
+        return parts.isEmpty() ? "none" : String.join(", ", parts);
+    }
+
+    private Double availability(WorstCase design) {
+        if (design.detail() != null) {
+            return design.detail().availabilityTime();
+        }
+        RunResult result = comparison.hardest(design);
+        return FigureOverRuns.lowest(
+                result, "availability-time", result.metrics().get("availability-time"));
+    }
+
+    /** The highest value of a metric over all runs and failed regions; null without samples. */
+    private Double highest(WorstCase design, String metric) {
+        return comparison.results().stream()
+                .filter(each -> each.run().architecture().equals(design.architecture()))
+                .map(each -> FigureOverRuns.highest(each, metric, each.metrics().get(metric)))
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    /** The median commit latency of the first region's clients, in seconds; null without samples. */
+    Double commit(WorstCase design) {
+        return clients.isEmpty() ? null : commit(design, clients.get(0));
+    }
+
+    private Double commit(WorstCase design, String region) {
+        if (design.commitP50().containsKey(region) || hasFaults()) {
+            return design.commitP50().get(region);
+        }
+        return comparison.hardest(design).regions().stream()
+                .filter(each -> each.name().equals(region))
+                .findFirst()
+                .map(each ->
+                        each.latency().getOrDefault("commit", LatencyStats.NONE).p50())
+                .orElse(null);
+    }
+
+    String latency(WorstCase design) {
+        return milliseconds(commit(design));
+    }
+
+    /** The median of one scenario is accurate to about two digits. */
+    private static String milliseconds(Double seconds) {
+        return seconds == null
+                ? Figures.NONE
+                : Figures.digits(Figures.rounded(BigDecimal.valueOf(seconds * 1e3), 2)
+                                .doubleValue()) + " ms";
+    }
+}

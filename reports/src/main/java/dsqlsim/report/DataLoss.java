@@ -1,0 +1,94 @@
+package dsqlsim.report;
+
+import dsqlsim.report.FaultResult.RecoveryPoint;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The data that faults cost, with lost, unavailable and overwritten commits kept apart.
+ *
+ * @param lost acknowledged commits that no surviving component has
+ * @param unavailable acknowledged commits that only a component has that is still down
+ * @param overwritten acknowledged writes that conflict resolution discarded
+ * @param allUnavailable true if no data could be read at the end of the run
+ * @param seconds the RPO
+ */
+record DataLoss(long lost, long unavailable, long overwritten, boolean allUnavailable, double seconds) {
+    /** The loss that some faults of a run caused; with replications, the worst count of lost commits and the worst RPO. */
+    static DataLoss of(RunResult result, List<FaultResult> faults) {
+        boolean all = faults.size() == result.faults().size();
+        double lost = 0;
+        long unavailable = 0;
+        long overwritten = 0;
+        double seconds = 0;
+        for (FaultResult fault : faults) {
+            RecoveryPoint rpo = fault.rpo();
+            lost += FigureOverRuns.highest(result, FigureOverRuns.during(result, fault, "lost"), (double) rpo.lost());
+            Double own = rpo.seconds() == null ? (Double) 0.0 : rpo.seconds();
+            seconds =
+                    Math.max(seconds, FigureOverRuns.highest(result, FigureOverRuns.during(result, fault, "rpo"), own));
+            unavailable = Math.max(unavailable, rpo.stillUnavailable());
+            overwritten += rpo.overwritten();
+        }
+        return new DataLoss(
+                Math.round(all ? FigureOverRuns.highest(result, "lost", lost) : lost),
+                unavailable,
+                overwritten,
+                faults.stream().anyMatch(each -> each.rpo().allUnavailable()),
+                seconds);
+    }
+
+    /** The worst loss of an architecture in a comparison. */
+    static DataLoss of(WorstCase design) {
+        return new DataLoss(
+                design.lost(), design.unavailable(), design.overwritten(), design.allUnavailable(), design.rpo());
+    }
+
+    boolean isNone() {
+        return !allUnavailable && lost + unavailable + overwritten == 0;
+    }
+
+    /** The RPO as text. It is unbounded while no data can be read. */
+    String rpo() {
+        return allUnavailable ? "unbounded" : Figures.duration(seconds);
+    }
+
+    /** The counts: {@code 3 commits lost, 17 commits unavailable}. */
+    String counts() {
+        List<String> parts = new ArrayList<>();
+        if (lost > 0 || isNone()) {
+            parts.add(Figures.counted(lost, "commit") + " lost");
+        }
+        if (allUnavailable) {
+            parts.add("all data unavailable");
+        } else if (unavailable > 0) {
+            parts.add(Figures.counted(unavailable, "commit") + " unavailable");
+        }
+        if (overwritten > 0) {
+            parts.add(Figures.counted(overwritten, "write") + " overwritten");
+        }
+        return String.join(", ", parts);
+    }
+
+    /** The same in full sentences. */
+    String sentences() {
+        List<String> sentences = new ArrayList<>();
+        if (lost > 0) {
+            sentences.add(were(lost, "acknowledged commit") + " lost.");
+        }
+        if (allUnavailable) {
+            sentences.add("All data is unavailable until the failed component recovers.");
+        } else if (unavailable > 0) {
+            sentences.add(Figures.counted(unavailable, "acknowledged commit") + (unavailable == 1 ? " is" : " are")
+                    + " unavailable until the failed component recovers.");
+        }
+        if (overwritten > 0) {
+            sentences.add(were(overwritten, "acknowledged write") + " silently overwritten.");
+        }
+        return sentences.isEmpty() ? "No data was lost." : String.join(" ", sentences);
+    }
+
+    private static String were(long count, String noun) {
+        return Figures.counted(count, noun) + (count == 1 ? " was" : " were");
+    }
+}

@@ -1,0 +1,65 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.Tone;
+import java.util.List;
+
+/** The badge of a run, a comparison or a single objective: its text and colour. */
+public enum PassStatus {
+    PASS("PASS", Tone.GOOD),
+    FAIL("FAIL", Tone.BAD),
+    /** The run gave too little evidence to judge. The exit status is that of a failure. */
+    UNKNOWN("UNKNOWN", Tone.UNSURE),
+    /** There was no objective or expectation to judge. */
+    NO_OBJECTIVES("NOTHING EXPECTED", Tone.PLAIN);
+
+    private final String label;
+    private final Tone tone;
+
+    PassStatus(String label, Tone tone) {
+        this.label = label;
+        this.tone = tone;
+    }
+
+    /** The text of the badge. */
+    public String label() {
+        return label;
+    }
+
+    /** The colour of the badge. */
+    public Tone tone() {
+        return tone;
+    }
+
+    /** The status of one objective or expectation; {@code verdict} is null if there is none. */
+    public static PassStatus of(Verdict verdict) {
+        if (verdict == null) {
+            return NO_OBJECTIVES;
+        }
+        return verdict == Verdict.MET ? PASS : verdict == Verdict.MISSED ? FAIL : UNKNOWN;
+    }
+
+    /** The status of a run. It is UNKNOWN if every check that did not pass lacks evidence. */
+    public static PassStatus of(RunResult result) {
+        return switch (RunStatus.of(result)) {
+            case PASS -> PASS;
+            case FAIL -> FAIL;
+            case UNKNOWN -> UNKNOWN;
+            case NOTHING_EXPECTED -> NO_OBJECTIVES;
+        };
+    }
+
+    /** The status of a choice between architectures: PASS if any passes. Verdicts are null where there is no objective. */
+    static PassStatus best(List<Verdict> verdicts) {
+        for (Verdict each : List.of(Verdict.MET, Verdict.UNKNOWN, Verdict.MISSED)) {
+            if (verdicts.contains(each)) {
+                return of(each);
+            }
+        }
+        return NO_OBJECTIVES;
+    }
+
+    /** The status of a comparison. */
+    public static PassStatus of(Comparison comparison) {
+        return new ComparisonSummary(comparison, false).status();
+    }
+}

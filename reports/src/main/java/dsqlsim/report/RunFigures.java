@@ -1,0 +1,195 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.WorkloadResult.ErrorCount;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */
+final class RunFigures {
+    private final RunResult result;
+
+    RunFigures(RunResult result) {
+        this.result = result;
+    }
+
+    List<Headline> all() {
+        List<Headline> figures = recovery();
+        availability().ifPresent(figures::add);
+        failed().ifPresent(figures::add);
+        aborts().ifPresent(figures::add);
+        commit().ifPresent(figures::add);
+        if (result.cost() != null) {
+            Double total = FigureOverRuns.highest(result, "cost", result.cost().total());
+            String value = Figures.value(total, result.cost().currency());
+            figures.add(new Headline("Monthly cost", "cost", value, "at this load, list prices", Tone.PLAIN));
+        }
+        return figures;
+    }
+
+    /** RTO and RPO for each type of disruption that has an objective, and for the other faults if they did harm. */
+    List<Headline> recovery() {
+        Map<String, List<FaultResult>> groups = new LinkedHashMap<>();
+        for (FaultResult fault : result.faults()) {
+            String group = fault.objective() == null ? "other" : fault.disruption();
+            groups.computeIfAbsent(group, none -> new ArrayList<>()).add(fault);
+        }
+        if (groups.size() > 1 && groups.containsKey("other") && isHarmless(groups.get("other"))) {
+            groups.remove("other");
+        }
+        List<Headline> figures = new ArrayList<>();
+        groups.forEach((group, faults) -> {
+            boolean one = groups.size() == 1;
+            Headline rto = rto(one ? "RTO (downtime)" : "RTO (" + group + " faults)", faults);
+            Headline rpo = rpo(one ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
+            ObjectiveResult objective = faults.get(0).objective();
+            figures.add(
+                    objective == null ? rto : rto.against(objective.rto(), worst(faults, ObjectiveResult::rtoVerdict)));
+            figures.add(
+                    objective == null ? rpo : rpo.against(objective.rpo(), worst(faults, ObjectiveResult::rpoVerdict)));
+        });
+        return figures;
+    }
+
+    private boolean isHarmless(List<FaultResult> faults) {
+        return DataLoss.of(result, faults).isNone()
+                && WorstOutage.of(result, faults).map(WorstOutage::seconds).orElse(0.0) == 0;
+    }
+
+    /** Older result files have only the verdict on RTO and RPO together. */
+    private static Verdict worst(List<FaultResult> faults, Function<ObjectiveResult, Verdict> part) {
+        return Verdict.worst(faults.stream()
+                .map(FaultResult::objective)
+                .map(each -> part.apply(each) == null ? each.verdict() : part.apply(each)));
+    }
+
+    private Headline rto(String label, List<FaultResult> faults) {
+        Optional<WorstOutage> worst = WorstOutage.of(result, faults);
+        Optional<FaultResult> unknown =
+                faults.stream().filter(WorstOutage::isUnknown).findFirst();
+        boolean missed = faults.stream()
+                .anyMatch(each -> each.objective() != null && each.objective().rtoVerdict() == Verdict.MISSED);
+        if (worst.isEmpty() || (unknown.isPresent() && !missed)) {
+            return new Headline(
+                    label, "rto", "unknown", WorstOutage.reason(unknown.orElse(faults.get(0))), Tone.UNSURE);
+        }
+        return new Headline(
+                label,
+                "rto",
+                worst.get().value(),
+                worst.get().note(),
+                tone(worst.get().seconds()));
+    }
+
+    private static Tone tone(double outage) {
+        return Double.isInfinite(outage) ? Tone.BAD : outage > 0 ? Tone.UNSURE : Tone.PLAIN;
+    }
+
+    private Headline rpo(String label, List<FaultResult> faults) {
+        DataLoss loss = DataLoss.of(result, faults);
+        return new Headline(label, "rpo", loss.rpo(), loss.counts(), loss.isNone() ? Tone.PLAIN : Tone.BAD);
+    }
+
+    // ---- figures of workloads
+
+    private Optional<Headline> availability() {
+        return result.workloads().stream()
+                .filter(each -> availability(result, each) != null)
+                .min(Comparator.comparingDouble(each -> availability(result, each)))
+                .map(each -> new Headline(
+                        "Availability by time",
+                        "availability",
+                        Figures.share(availability(result, each)),
+                        "over "
+                                + Figures.duration(
+                                        result.run().simulated() - result.run().warmup()) + where(each),
+                        Tone.PLAIN));
+    }
+
+    /** The availability by time of a workload in its worst run; null without samples. */
+    private static Double availability(RunResult result, WorkloadResult workload) {
+        return FigureOverRuns.lowest(result, "availability-time(" + workload.name() + ")", workload.availabilityTime());
+    }
+
+    private Optional<Headline> failed() {
+        long offered = sum(result, each -> each.transactions().offered());
+        if (offered == 0) {
+            return Optional.empty();
+        }
+        long failed = Math.round(FigureOverRuns.highest(result, "gave-up", (double)
+                sum(result, each -> each.transactions().gaveUp())));
+        String note =
+                (FigureOverRuns.isRepeated(result) ? "of about " : "of ") + Figures.count(offered) + ", after retries";
+        return Optional.of(new Headline("Failed transactions", "transaction", Figures.count(failed), note, Tone.PLAIN));
+    }
+
+    private Optional<Headline> aborts() {
+        return result.workloads().stream()
+                .filter(each -> abortRate(result, each) != null)
+                .max(Comparator.comparingDouble(each -> abortRate(result, each)))
+                .map(each -> new Headline(
+                        "Abort rate",
+                        "abort-rate",
+                        Figures.share(abortRate(result, each)),
+                        "of attempts" + (abortRate(result, each) > 0 ? codes(each) + where(each) : ""),
+                        Tone.PLAIN));
+    }
+
+    /** The SQLSTATE of the workload's most frequent abort. */
+    private static String codes(WorkloadResult workload) {
+        return workload.errors().stream()
+                .filter(each -> each.sqlstate() != null && each.sqlstate().startsWith("40"))
+                .max(Comparator.comparingLong(ErrorCount::attempts))
+                .map(each -> ", " + ErrorTable.sqlState(each))
+                .orElse("");
+    }
+
+    /** The abort rate of a workload in its worst run; null without samples. */
+    private static Double abortRate(RunResult result, WorkloadResult workload) {
+        return FigureOverRuns.highest(result, "abort-rate(" + workload.name() + ")", workload.abortRate());
+    }
+
+    private Optional<Headline> commit() {
+        return result.workloads().stream()
+                .filter(each -> commit(each) != null)
+                .max(Comparator.comparingDouble(this::commit))
+                .map(each -> new Headline(
+                        "Commit latency p50",
+                        "latency",
+                        Figures.duration(commit(each)),
+                        period(each) + where(each),
+                        Tone.PLAIN));
+    }
+
+    /** Replications record the median of the whole run, not that before the first fault. */
+    private Double commit(WorkloadResult workload) {
+        return FigureOverRuns.highest(
+                result,
+                "latency.commit.p50(" + workload.name() + ")",
+                CommitTimes.calm(result, workload).p50());
+    }
+
+    private String period(WorkloadResult workload) {
+        if (FigureOverRuns.isRepeated(result) || !CommitTimes.apart(result)) {
+            return "whole run";
+        }
+        Double during = CommitTimes.disturbed(result, workload).p50();
+        return during == null ? "before the fault" : Figures.duration(during) + " during the fault";
+    }
+
+    private String where(WorkloadResult workload) {
+        return result.workloads().size() > 1 ? "; worst: " + workload.name() : "";
+    }
+
+    /** A count over all workloads. */
+    static long sum(RunResult result, ToLongFunction<WorkloadResult> count) {
+        return result.workloads().stream().mapToLong(count).sum();
+    }
+}

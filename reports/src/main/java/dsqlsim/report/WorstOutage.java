@@ -1,0 +1,141 @@
+package dsqlsim.report;
+
+import dsqlsim.report.FaultResult.RecoveryTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The longest outage of some faults, over all workloads, regions, operations and replications.
+ *
+ * @param seconds infinite if service did not recover
+ */
+record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, double seconds) {
+    /** If at least this share of the unserved requests failed, the outage is reported as failures and not as delays. */
+    private static final double MOSTLY = 0.9;
+
+    /** Empty if no recovery time is known. Of equally long outages, that of writes is chosen. */
+    static Optional<WorstOutage> of(RunResult result, List<FaultResult> faults) {
+        List<WorstOutage> all = new ArrayList<>();
+        for (FaultResult fault : faults) {
+            for (RecoveryTime time : fault.rto()) {
+                if (time.seconds() != null || !isUnknown(fault)) {
+                    all.add(new WorstOutage(result, fault, time, FigureOverRuns.seconds(result, fault, time)));
+                }
+            }
+        }
+        return all.stream()
+                .max(Comparator.comparingDouble(WorstOutage::seconds)
+                        .thenComparing(each -> each.time.operation().equals("write")));
+    }
+
+    /** The tolerated partial failures of a fault. Only the first replication records them. */
+    static List<WorstOutage> degraded(RunResult result, FaultResult fault) {
+        RunResult first = FigureOverRuns.first(result);
+        return fault.degraded().stream()
+                .map(time -> new WorstOutage(first, fault, time, WorstCase.outage(time)))
+                .toList();
+    }
+
+    /** True if the run cannot determine the RTO of a fault, and what it did measure does not already miss the objective. */
+    static boolean isUnknown(FaultResult fault) {
+        boolean missed = fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED;
+        return fault.rto().isEmpty() || (fault.rtoUnknown() != null && !missed);
+    }
+
+    /** The reason for an unknown RTO, as a clause. */
+    static String reason(FaultResult fault) {
+        return fault.rtoUnknown() == null ? "too few requests were sent before the fault" : fault.rtoUnknown();
+    }
+
+    /** True if the outage ended and its phases are known. */
+    boolean hasPhases() {
+        return time.seconds() != null && time.seconds() > 0 && !time.parts().isEmpty();
+    }
+
+    /** The RTO as text. */
+    String value() {
+        return FigureOverRuns.of(result, fault, time);
+    }
+
+    /** The affected requests: {@code 8 % of writes in us-east-1 (payments)}. */
+    private String subject() {
+        Downtime downtime = time.downtime();
+        List<String> names = new ArrayList<>();
+        if (time.workload() != null) {
+            names.add(time.workload());
+        }
+        if (downtime != null && downtime.transaction() != null) {
+            names.add("transaction " + downtime.transaction());
+        }
+        String share = isPartial() ? Figures.coarseShare(downtime.unserved()) + " of " : "";
+        return share + Story.plural(time.operation()) + " in " + time.region()
+                + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")");
+    }
+
+    private boolean isPartial() {
+        return time.downtime() != null && time.downtime().partial();
+    }
+
+    /** The text beside the RTO. */
+    String note() {
+        if (seconds == 0) {
+            return "no outage";
+        }
+        return subject()
+                + (isRepeated()
+                        ? "; " + time.downtime().count() + " outages, "
+                                + Figures.duration(time.downtime().total()) + " in total"
+                        : "");
+    }
+
+    private boolean isRepeated() {
+        return time.downtime() != null && time.downtime().count() > 1;
+    }
+
+    /** The outage in full sentences. */
+    String sentence() {
+        return Story.capitalized(subject()) + " " + course() + "." + hung() + shared();
+    }
+
+    private String course() {
+        boolean runs = FigureOverRuns.isRepeated(result);
+        if (Double.isInfinite(seconds)) {
+            return runs
+                    ? "did " + value().replace("recovered", "recover")
+                    : effect() + " from " + Figures.moment(Story.begun(fault, time)) + " and did not recover";
+        }
+        if (isRepeated() && !runs) {
+            Downtime downtime = time.downtime();
+            return effect() + " " + downtime.count() + " times, starting at "
+                    + Figures.moment(Math.round(downtime.first() * 10) / 10.0) + ", for "
+                    + Figures.duration(downtime.total()) + " in total (longest: " + value() + ")";
+        }
+        return effect() + " for " + value() + Story.later(result, fault, time);
+    }
+
+    private String effect() {
+        if (!isPartial()) {
+            return "were unavailable";
+        }
+        double failed = time.downtime().failed() / time.downtime().unserved();
+        return failed >= MOSTLY ? "failed" : failed <= 1 - MOSTLY ? "stalled" : "failed or stalled";
+    }
+
+    private String hung() {
+        Downtime downtime = time.downtime();
+        return downtime == null || downtime.hungClients() == 0
+                ? ""
+                : " " + downtime.hungClients() + " of " + Figures.counted(downtime.clients(), "client") + " hung.";
+    }
+
+    private String shared() {
+        if (time.downtime() == null || time.downtime().sharedWith().isEmpty()) {
+            return "";
+        }
+        List<String> faults = new ArrayList<>(List.of(fault.id()));
+        faults.addAll(time.downtime().sharedWith());
+        return " The outage is shared between the faults " + Story.listed(faults) + ".";
+    }
+}
