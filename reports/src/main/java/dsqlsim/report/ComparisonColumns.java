@@ -20,8 +20,8 @@ final class ComparisonColumns {
     private final List<String> clients;
 
     /** A figure of each architecture. */
-    record Column(String title, Function<WorstCase, String> cell, Function<WorstCase, Tone> colour) {
-        Column(String title, Function<WorstCase, String> cell) {
+    record SummaryColumn(String title, Function<WorstCase, String> cell, Function<WorstCase, Tone> colour) {
+        SummaryColumn(String title, Function<WorstCase, String> cell) {
             this(title, cell, each -> Tone.PLAIN);
         }
 
@@ -47,41 +47,42 @@ final class ComparisonColumns {
     }
 
     /** The figures that decide between architectures. */
-    List<Column> main() {
-        List<Column> columns = new ArrayList<>();
+    List<SummaryColumn> main() {
+        List<SummaryColumn> columns = new ArrayList<>();
         if (ran.stream().anyMatch(each -> each.verdict() != null)) {
-            columns.add(new Column(
+            columns.add(new SummaryColumn(
                     "Result",
                     ComparisonColumns::result,
                     each -> PassStatus.of(each.verdict()).tone()));
         }
         if (hasFaults()) {
-            columns.add(new Column("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
-            columns.add(new Column(
+            columns.add(new SummaryColumn("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
+            columns.add(new SummaryColumn(
                     "Data loss",
                     this::loss,
                     each -> missed(each, "RPO", !DataLoss.of(each).isNone())));
         }
-        columns.add(new Column("Availability by time", each -> Figures.share(availability(each))));
+        columns.add(new SummaryColumn("Availability by time", each -> Figures.share(availability(each))));
         if (!hasFaults()) {
             columns.addAll(errors());
         }
-        columns.add(new Column("Commit p50", this::latency));
+        columns.add(new SummaryColumn("Commit p50", this::latency));
         if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
-            columns.add(new Column("Monthly cost", each -> Figures.value(each.costMonth(), "USD")));
+            columns.add(new SummaryColumn("Monthly cost", each -> Figures.value(each.costMonth(), "USD")));
         }
         return columns;
     }
 
     /** The figures that explain them. */
-    List<Column> secondary() {
-        List<Column> columns = new ArrayList<>();
+    List<SummaryColumn> secondary() {
+        List<SummaryColumn> columns = new ArrayList<>();
         List<String> regions = comparison.failedRegions();
         if (regions.size() > 1) {
-            regions.forEach(region -> columns.add(new Column("RTO, fault in " + region, each -> outage(each, region))));
+            regions.forEach(
+                    region -> columns.add(new SummaryColumn("RTO, fault in " + region, each -> outage(each, region))));
         }
         if (ran.stream().anyMatch(each -> each.minutesAway() != null)) {
-            columns.add(new Column(
+            columns.add(new SummaryColumn(
                     "Expected annual downtime",
                     each -> each.minutesAway() == null ? UNKNOWN : RiskReport.time(each.minutesAway())));
         }
@@ -90,10 +91,10 @@ final class ComparisonColumns {
         }
         clients.stream()
                 .skip(1)
-                .forEach(region -> columns.add(
-                        new Column("Commit p50, " + region + " clients", each -> milliseconds(commit(each, region)))));
+                .forEach(region -> columns.add(new SummaryColumn(
+                        "Commit p50, " + region + " clients", each -> milliseconds(commit(each, region)))));
         if (ran.stream().anyMatch(each -> !each.commitP50Struck().isEmpty())) {
-            columns.add(new Column(
+            columns.add(new SummaryColumn(
                     "Commit p50 during fault",
                     each -> milliseconds(each.commitP50Struck().values().stream()
                             .max(Comparator.naturalOrder())
@@ -108,10 +109,10 @@ final class ComparisonColumns {
         return comparison.results().stream().allMatch(each -> each.run().simulated() == first);
     }
 
-    private List<Column> errors() {
+    private List<SummaryColumn> errors() {
         return List.of(
-                new Column("Abort rate", each -> Figures.share(highest(each, "abort-rate"))),
-                new Column("Failed transactions", each -> Figures.value(highest(each, "gave-up"), "count")));
+                new SummaryColumn("Abort rate", each -> Figures.share(highest(each, "abort-rate"))),
+                new SummaryColumn("Failed transactions", each -> Figures.value(highest(each, "gave-up"), "count")));
     }
 
     /** The explanations of marks and labels in the main table. */

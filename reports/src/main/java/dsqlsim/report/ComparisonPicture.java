@@ -30,7 +30,7 @@ final class ComparisonPicture {
 
     /** Returns the bottom of the table. */
     private static double table(
-            AnswerCanvas poster, List<WorstCase> designs, List<ComparisonColumns.Column> columns, double top) {
+            AnswerCanvas poster, List<WorstCase> designs, List<ComparisonColumns.SummaryColumn> columns, double top) {
         double width = (AnswerCanvas.RIGHT - AnswerCanvas.LEFT - NAMES) / columns.size();
         double y = top + 14;
         poster.text(FontOutlines.REGULAR, "soft", "Architecture", AnswerCanvas.LEFT, y, 14);

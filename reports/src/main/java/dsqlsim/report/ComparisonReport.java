@@ -95,7 +95,7 @@ public final class ComparisonReport {
     private Section summary() {
         TableOf<WorstCase> table =
                 new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described);
-        for (ComparisonColumns.Column column : columns.main()) {
+        for (ComparisonColumns.SummaryColumn column : columns.main()) {
             if (column.title().equals("Result")) {
                 table.name(column.title(), column::text, column::tone);
             } else {

@@ -75,7 +75,7 @@ public final class ComparisonSummary {
 
     /** The rows: the main figures, and the secondary ones if they were asked for. */
     public List<Row> rows() {
-        List<ComparisonColumns.Column> shown = new ArrayList<>(columns.main());
+        List<ComparisonColumns.SummaryColumn> shown = new ArrayList<>(columns.main());
         if (whole) {
             shown.addAll(columns.secondary());
         }

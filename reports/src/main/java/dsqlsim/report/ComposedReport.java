@@ -256,6 +256,11 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
             this(figures, "");
         }
 
+        @Override
+        public Importance importance() {
+            return Importance.FIRST;
+        }
+
         /** The figures as a table, with a column for objectives if there are any. */
         ReportTable table() {
             ReportTable.TableOf<Headline> table = new ReportTable.TableOf<>(figures)
