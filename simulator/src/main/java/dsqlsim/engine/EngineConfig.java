@@ -2,6 +2,7 @@ package dsqlsim.engine;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Station;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 
 /** The constants of an engine, read once from the assumption ledger. Durations are in nanoseconds. */
@@ -28,6 +29,7 @@ public final class EngineConfig {
     public final long lockTimeout;
     public final long keepAlive;
     public final long retention;
+    final PlantedBug bug;
 
     /** {@code serializable}: the scenario asks for more than the ledger's isolation. */
     public EngineConfig(Settings settings, boolean serializable) {
@@ -45,6 +47,7 @@ public final class EngineConfig {
         lockTimeout = settings.nanos("engine.lock-timeout");
         keepAlive = settings.nanos("engine.keepalive");
         retention = settings.nanos("engine.retention");
+        bug = PlantedBug.of(settings.text("faults.planted-bug"));
     }
 
     /** A number of servers of a {@link Station}. */

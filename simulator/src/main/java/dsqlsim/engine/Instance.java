@@ -136,15 +136,23 @@ public abstract class Instance extends Node {
         int[] all = attempt.plan.rows;
         int[] written = new int[all.length - attempt.plan.reads];
         System.arraycopy(all, attempt.plan.reads, written, 0, written.length);
-        return log(attempt.id, written, session);
+        Redo redo = redo(attempt.id, written, session);
+        redo.exclusiveFrom = attempt.plan.exclusiveFrom - attempt.plan.reads;
+        redo.newFrom = attempt.plan.newFrom - attempt.plan.reads;
+        append(redo);
+        return redo;
     }
 
     /** Logs a commit; {@code session} is null for one that nobody waits for. */
     protected final Redo log(long attempt, int[] written, SqlSession session) {
-        lastTimestamp = nextTimestamp();
-        Redo redo = new Redo(++lastLsn, lastTimestamp, attempt, written, world.now(), session);
+        Redo redo = redo(attempt, written, session);
         append(redo);
         return redo;
+    }
+
+    private Redo redo(long attempt, int[] written, SqlSession session) {
+        lastTimestamp = nextTimestamp();
+        return new Redo(++lastLsn, lastTimestamp, attempt, written, world.now(), session);
     }
 
     /** A commit is durable: from now on everybody may see it, and whoever waits for its locks goes on. */
@@ -161,10 +169,12 @@ public abstract class Instance extends Node {
 
     /** Makes the versions of a commit, and puts them into the rows. */
     protected final void write(Redo redo) {
-        Version[] versions = new Version[redo.rows.length];
+        Version[] versions = new Version[redo.newFrom];
         for (int i = 0; i < versions.length; i++) {
             int row = redo.rows[i];
-            versions[i] = new Version(redo.timestamp, redo.attempt, rows.newest(row));
+            versions[i] = i < redo.exclusiveFrom
+                    ? new Version(redo.timestamp, redo.attempt, rows.newest(row))
+                    : Version.exclusive(redo.timestamp, redo.attempt, rows.newest(row));
             rows.add(row, versions[i], world.now() - config.retention);
         }
         redo.versions = versions;

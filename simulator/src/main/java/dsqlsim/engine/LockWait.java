@@ -25,7 +25,7 @@ final class LockWait {
             instance.deadlockLane.start(deadlockCheck);
         } else if (instance.locks.deadlocked(session)) {
             instance.observer().lockWaited(instance.region, 0, instance.now());
-            session.reject(Outcome.ABORTED_DEADLOCK);
+            session.rejectForDeadlock();
             return;
         }
         if (instance.lockLane != null) {
@@ -48,7 +48,11 @@ final class LockWait {
     private void lasts(boolean deadlockOnly) {
         if (session.waitsForLock() && (!deadlockOnly || instance.locks.deadlocked(session))) {
             over();
-            session.reject(deadlockOnly ? Outcome.ABORTED_DEADLOCK : Outcome.FAILED_TIMEOUT);
+            if (deadlockOnly) {
+                session.rejectForDeadlock();
+            } else {
+                session.reject(Outcome.FAILED_TIMEOUT);
+            }
         }
     }
 

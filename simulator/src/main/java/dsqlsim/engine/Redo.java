@@ -14,7 +14,11 @@ public final class Redo {
     public final long attempt;
     /** The rows written. */
     public final int[] rows;
-    /** The versions written to them, made when the commit is installed. */
+    /** The index in {@link #rows} from which on they were written in exclusive mode. */
+    int exclusiveFrom;
+    /** The index in {@link #rows} from which on they are new rows, which no transaction can read. */
+    int newFrom;
+    /** The versions written to the rows, except new rows; made when the commit is installed. */
     public Version[] versions = NOTHING;
     /** True time when it was written to the log. */
     public final long appendedAt;
@@ -33,6 +37,8 @@ public final class Redo {
         this.timestamp = timestamp;
         this.attempt = attempt;
         this.rows = rows;
+        this.exclusiveFrom = rows.length;
+        this.newFrom = rows.length;
         this.appendedAt = appendedAt;
         this.session = session;
     }

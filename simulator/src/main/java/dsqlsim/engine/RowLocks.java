@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Row locks, shared or exclusive, held to the end of the transaction. Who can't have one waits in its queue, first come first served:
- * a shared lock does not overtake an exclusive one that waits.
+ * Row locks, held to the end of the transaction. As in PostgreSQL, a request that conflicts with no holder is granted at once, and
+ * the others queue in order of arrival. A shared lock never overtakes a waiting request, so readers cannot starve a writer.
  */
 public final class RowLocks {
     /** By row; null for a row that nobody holds. */
@@ -18,27 +18,40 @@ public final class RowLocks {
 
     /** Locks a row, now or later: answers whether it was granted at once, else {@link Locker#granted} says it. */
     public boolean acquire(Locker who, int row, boolean exclusive) {
+        return acquire(who, row, exclusive ? LockMode.EXCLUSIVE : LockMode.SHARE);
+    }
+
+    boolean acquire(Locker who, int row, LockMode mode) {
         RowLock lock = lock(row);
-        boolean mine = lock.heldBy(who);
-        if (mine && (lock.exclusive || !exclusive)) {
+        LockMode held = lock.modeOf(who);
+        if (held != null && held.covers(mode)) {
             return true;
         }
-        if (lock.compatible(who, exclusive) && (mine || lock.first == null)) {
-            grant(lock, who, exclusive, mine);
+        if (lock.blocker(who, mode) == null && (held != null || mode != LockMode.SHARE || lock.first == null)) {
+            lock.grant(who, mode);
             return true;
         }
-        lock.enqueue(who, exclusive, mine);
+        lock.enqueue(who, mode, held != null);
         return false;
+    }
+
+    /** The holders of a row, for invariants. */
+    List<Locker> holders(int row) {
+        RowLock lock = locks.get(row);
+        return lock == null ? List.of() : lock.holders;
+    }
+
+    /** The mode in which a transaction holds a row, or null. */
+    LockMode modeOf(Locker who, int row) {
+        RowLock lock = locks.get(row);
+        return lock == null ? null : lock.modeOf(who);
     }
 
     /** Ends a transaction's waiting, and gives up all it holds to those that wait. */
     public void release(Locker who) {
         withdraw(who);
         for (RowLock lock = who.drop(); lock != null; lock = who.drop()) {
-            lock.holders.remove(who);
-            if (lock.holders.isEmpty()) {
-                lock.exclusive = false;
-            }
+            lock.revoke(who);
             serve(lock);
         }
     }
@@ -63,25 +76,33 @@ public final class RowLocks {
         return graph.reaches(who);
     }
 
+    /** After {@link #deadlocked} returned true: the transaction on the cycle that this one waits for, a holder if possible. */
+    Locker deadlockPartner() {
+        return graph.partner;
+    }
+
     private void serve(RowLock lock) {
-        while (lock.first != null && lock.compatible(lock.first, lock.first.wantsExclusive)) {
-            Locker next = lock.first;
-            boolean exclusive = next.wantsExclusive;
-            lock.leave(next);
-            grant(lock, next, exclusive, lock.heldBy(next));
-            next.granted();
+        while (lock.first != null && lock.blocker(lock.first, lock.first.wants) == null) {
+            wake(lock, lock.first);
+        }
+        // Key-share requests pass waiting updates, which they do not conflict with.
+        Locker next = lock.first;
+        while (lock.keySharesWaiting > 0 && next != null && next.wants != LockMode.EXCLUSIVE) {
+            Locker waiter = next;
+            next = waiter.behind;
+            if (waiter.wants == LockMode.KEY_SHARE && lock.blocker(waiter, waiter.wants) == null) {
+                wake(lock, waiter);
+            }
         }
         if (lock.holders.isEmpty() && lock.first == null) {
             forget(lock);
         }
     }
 
-    private static void grant(RowLock lock, Locker who, boolean exclusive, boolean held) {
-        lock.exclusive = exclusive;
-        if (!held) {
-            lock.holders.add(who);
-            who.hold(lock);
-        }
+    private static void wake(RowLock lock, Locker waiter) {
+        lock.leave(waiter);
+        lock.grant(waiter, waiter.wants);
+        waiter.granted();
     }
 
     // ---- where they are
@@ -104,30 +125,56 @@ public final class RowLocks {
         }
     }
 
-    /** The lock of one row: who holds it, shared by many or exclusively by one, and who waits, first come first served. */
+    /** The lock of one row: its holders with their modes, and its queue. */
     static final class RowLock {
         int row;
         final List<Locker> holders = new ArrayList<>(1);
-        boolean exclusive;
+        /** The mode of each holder, in the same order. */
+        final List<LockMode> modes = new ArrayList<>(1);
+
+        int keySharesWaiting;
         /** Ends of the queue. */
         Locker first;
 
         private Locker last;
 
-        boolean heldBy(Locker who) {
-            return holders.contains(who);
+        LockMode modeOf(Locker who) {
+            int index = holders.indexOf(who);
+            return index < 0 ? null : modes.get(index);
         }
 
-        /** True if it could be granted at once, were there no queue. */
-        boolean compatible(Locker who, boolean wantsExclusive) {
-            int others = holders.size() - (heldBy(who) ? 1 : 0);
-            return others == 0 || !wantsExclusive && !exclusive;
+        /** The first other holder whose mode conflicts with a request, or null. */
+        Locker blocker(Locker who, LockMode mode) {
+            for (int i = 0; i < holders.size(); i++) {
+                if (holders.get(i) != who && modes.get(i).conflictsWith(mode)) {
+                    return holders.get(i);
+                }
+            }
+            return null;
         }
 
-        /** Waits: at the end, or at the front for one that holds it shared and wants more. */
-        void enqueue(Locker who, boolean wantsExclusive, boolean upgrade) {
+        void grant(Locker who, LockMode mode) {
+            int index = holders.indexOf(who);
+            if (index >= 0) {
+                modes.set(index, mode);
+            } else {
+                holders.add(who);
+                modes.add(mode);
+                who.hold(this);
+            }
+        }
+
+        void revoke(Locker who) {
+            int index = holders.indexOf(who);
+            holders.remove(index);
+            modes.remove(index);
+        }
+
+        /** Queues a request at the end, or at the front if it strengthens a lock that is already held. */
+        void enqueue(Locker who, LockMode mode, boolean upgrade) {
             who.waitingFor = this;
-            who.wantsExclusive = wantsExclusive;
+            who.wants = mode;
+            keySharesWaiting += mode == LockMode.KEY_SHARE ? 1 : 0;
             who.ahead = upgrade ? null : last;
             who.behind = upgrade ? first : null;
             if (who.ahead != null) {
@@ -143,6 +190,7 @@ public final class RowLocks {
         }
 
         void leave(Locker who) {
+            keySharesWaiting -= who.wants == LockMode.KEY_SHARE ? 1 : 0;
             if (who.ahead != null) {
                 who.ahead.behind = who.behind;
             } else {
@@ -167,7 +215,8 @@ public final class RowLocks {
         /** The lock it waits for; null when it does not wait. */
         RowLock waitingFor;
 
-        boolean wantsExclusive;
+        /** The mode that it waits for. */
+        LockMode wants;
         /** Neighbours in the queue of {@link #waitingFor}. */
         Locker ahead;
 
@@ -209,44 +258,64 @@ public final class RowLocks {
     /** The graph of waiting transactions: one that waits for a row lock waits for its holders, and for whoever is ahead of it. */
     static final class WaitGraph {
         private final List<Locker> open = new ArrayList<>();
+        private final List<Locker> direct = new ArrayList<>();
         private long search;
+        /** The first hop of the cycle that was found last. */
+        Locker partner;
 
         /** True if the waiting of a transaction leads back to itself: a deadlock. */
         boolean reaches(Locker who) {
             search++;
-            open.clear();
-            expand(who);
-            while (!open.isEmpty()) {
-                Locker next = open.remove(open.size() - 1);
-                if (next == who) {
+            direct.clear();
+            addBlockers(who, direct);
+            for (Locker hop : direct) {
+                if (leadsTo(hop, who)) {
+                    partner = hop;
                     return true;
                 }
-                expand(next);
             }
             return false;
         }
 
-        private void expand(Locker who) {
+        private boolean leadsTo(Locker from, Locker target) {
+            open.clear();
+            open.add(from);
+            while (!open.isEmpty()) {
+                Locker next = open.remove(open.size() - 1);
+                if (next == target) {
+                    return true;
+                }
+                if (next.searched != search) {
+                    next.searched = search;
+                    addBlockers(next, open);
+                }
+            }
+            return false;
+        }
+
+        private static void addBlockers(Locker who, List<Locker> blockers) {
             RowLock lock = who.waitingFor;
             if (lock == null) {
                 return;
             }
             for (int i = 0; i < lock.holders.size(); i++) {
                 Locker holder = lock.holders.get(i);
-                if (holder != who) {
-                    visit(holder);
+                if (holder != who
+                        && (who.wants == LockMode.SHARE || lock.modes.get(i).conflictsWith(who.wants))) {
+                    blockers.add(holder);
                 }
             }
-            if (who.ahead != null) {
-                visit(who.ahead);
+            Locker ahead = who.ahead;
+            while (ahead != null && passes(who.wants, ahead.wants)) {
+                ahead = ahead.ahead;
+            }
+            if (ahead != null) {
+                blockers.add(ahead);
             }
         }
 
-        private void visit(Locker who) {
-            if (who.searched != search) {
-                who.searched = search;
-                open.add(who);
-            }
+        private static boolean passes(LockMode one, LockMode other) {
+            return (one == LockMode.KEY_SHARE || other == LockMode.KEY_SHARE) && !one.conflictsWith(other);
         }
     }
 }

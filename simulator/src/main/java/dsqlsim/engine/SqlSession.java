@@ -9,9 +9,11 @@ import dsqlsim.engine.SqlMessages.SqlKinds;
 import dsqlsim.engine.SqlMessages.SqlReply;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.TimerLane;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
+import dsqlsim.txn.RowMode;
 import dsqlsim.txn.Version;
 import dsqlsim.world.Node;
 
@@ -35,6 +37,8 @@ public final class SqlSession extends Locker implements ServerEnd {
     private final EngineConfig config;
     private final Execute execute = new Execute(this);
     private final LockWait lockWait;
+    private final LockRules rules;
+    private final boolean repeatableRead;
     private final IdleCheck keepAlive = new IdleCheck(this);
     private Attempt attempt;
     private Plan plan;
@@ -42,14 +46,17 @@ public final class SqlSession extends Locker implements ServerEnd {
     private long start = -1;
 
     private int statement;
-    private int index;
-    /** True if the row at {@link #index} has been locked and is still to be taken. */
+    /** The access of the plan that the statement has reached. */
+    private int access;
+    /** True if the row of {@link #access} has been locked and is still to be taken. */
     private boolean holds;
 
     /** Rises with every statement. */
     private int turn;
 
     private long snapshot;
+    /** True once a statement of a repeatable-read transaction has taken its snapshot. */
+    private boolean hasSnapshot;
     /** Its commit that is logged and not durable yet. */
     private Redo committing;
 
@@ -62,6 +69,8 @@ public final class SqlSession extends Locker implements ServerEnd {
         this.origin = origin;
         this.config = instance.config;
         this.lockWait = new LockWait(this);
+        this.repeatableRead = config.isolation == EngineConfig.SqlIsolation.REPEATABLE_READ;
+        this.rules = new LockRules(this);
     }
 
     public Attempt attempt() {
@@ -100,6 +109,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         reset();
         attempt = next;
         plan = next.plan;
+        hasSnapshot = false;
         if (!instance.accepts() || committing != null) {
             reject(Outcome.FAILED_UNAVAILABLE);
         } else if (!plan.readOnly() && !instance.writes()) {
@@ -117,9 +127,9 @@ public final class SqlSession extends Locker implements ServerEnd {
         stopTimers();
         turn++;
         statement = number;
-        index = plan.from(number);
+        access = plan.from(number);
         holds = false;
-        long done = instance.work(attempt.id, number, plan.to(number) > plan.reads);
+        long done = instance.work(attempt.id, number, plan.writesIn(number));
         snapshot = -1;
         if (done == instance.now()) {
             execute();
@@ -175,45 +185,97 @@ public final class SqlSession extends Locker implements ServerEnd {
             return;
         }
         if (snapshot < 0) {
-            snapshot = config.isolation == EngineConfig.SqlIsolation.REPEATABLE_READ ? start : instance.snapshot(this);
+            snapshot = statementSnapshot();
         }
         int end = plan.to(statement);
-        while (index < end) {
-            if (!holds && locks(index) && !instance.locks.acquire(this, plan.rows[index], exclusive(index))) {
-                lockWait.begin();
+        while (access < end) {
+            if (plan.index(access) < plan.newFrom && !take()) {
                 return;
             }
-            holds = false;
-            if (!take(index)) {
-                return;
-            }
-            index++;
+            access++;
         }
         finishStatement();
     }
 
-    private boolean exclusive(int i) {
-        return i >= plan.reads || i < plan.forUpdate;
+    /** At repeatable read the first statement takes the snapshot of the whole transaction; BEGIN does not. */
+    private long statementSnapshot() {
+        if (!repeatableRead) {
+            return instance.snapshot(this);
+        }
+        if (!hasSnapshot) {
+            hasSnapshot = true;
+            if (config.bug != PlantedBug.ENGINE_SNAPSHOT_AT_BEGIN) {
+                start = instance.snapshot(this);
+            }
+            rules.tookSnapshot(start);
+        }
+        return start;
     }
 
-    private boolean locks(int i) {
-        return exclusive(i) || config.isolation == EngineConfig.SqlIsolation.SERIALIZABLE;
-    }
-
-    /** Reads a row that is locked, or needs no lock. False if the transaction may not go on. */
-    private boolean take(int i) {
-        int row = plan.rows[i];
-        // What another has written since, who has taken over, this one can't know.
-        Version version = instance.rows.asOf(row, locks(i) ? instance.snapshot(this) : snapshot);
-        boolean changed = version != null && version.timestamp > start;
-        if (changed && exclusive(i) && config.isolation == EngineConfig.SqlIsolation.REPEATABLE_READ) {
-            reject(Outcome.ABORTED_OCC_DATA);
+    /** Locks and reads the row of the current access. Returns false if the statement waits or has failed. */
+    private boolean take() {
+        int index = plan.index(access);
+        int row = plan.rows[index];
+        RowMode mode = plan.verb(access).mode();
+        LockMode lock = lockFor(mode);
+        if (lock != null && !holds && !instance.locks.acquire(this, row, lock)) {
+            if (config.bug == PlantedBug.ENGINE_WAITS_FOR_CHANGED_ROW || !failsIfChanged(row, mode)) {
+                rules.waits(row, mode, start);
+                lockWait.begin();
+            }
             return false;
         }
-        if (plan.isRead(i)) {
-            attempt.read[i] = version;
+        holds = false;
+        if (failsIfChanged(row, mode)) {
+            return false;
+        }
+        rules.took(row, mode, start);
+        if (plan.fetches(access)) {
+            // What another has written since, who has taken over, this one can't know.
+            attempt.read[index] =
+                    instance.rows.asOf(row, lock == null || repeatableRead ? snapshot : instance.snapshot(this));
         }
         return true;
+    }
+
+    private LockMode lockFor(RowMode mode) {
+        if (mode == RowMode.KEY_SHARE && config.bug == PlantedBug.ENGINE_REFERENCE_TAKES_NO_LOCK) {
+            return null;
+        }
+        if (mode == RowMode.KEY_SHARE && config.bug == PlantedBug.ENGINE_REFERENCE_BLOCKS_UPDATE) {
+            return LockMode.SHARE;
+        }
+        return LockMode.of(mode, config.isolation == EngineConfig.SqlIsolation.SERIALIZABLE);
+    }
+
+    /** At repeatable read, aborts the transaction if another wrote the row in a conflicting mode since the snapshot. */
+    private boolean failsIfChanged(int row, RowMode mode) {
+        if (!repeatableRead
+                || mode == RowMode.NONE
+                || (mode == RowMode.KEY_SHARE && config.bug == PlantedBug.ENGINE_REFERENCE_IGNORES_DELETE)) {
+            return false;
+        }
+        Version rival = null;
+        for (Version each = visibleVersion(row); each != null && each.timestamp > start; each = each.previous) {
+            rival = each.mode().conflictsWith(mode) ? each : rival;
+        }
+        if (rival != null) {
+            attempt.lostAt(access, rival.writer);
+            reject(Outcome.ABORTED_OCC_DATA);
+        }
+        return rival != null;
+    }
+
+    /** The newest version of a row that this database shows. */
+    Version visibleVersion(int row) {
+        return instance.rows.asOf(row, instance.snapshot(this));
+    }
+
+    /** Aborts the transaction as the victim of the deadlock that was just found. */
+    void rejectForDeadlock() {
+        Attempt winner = ((SqlSession) instance.locks.deadlockPartner()).attempt;
+        attempt.lostAt(access, winner == null ? -1 : winner.id);
+        reject(Outcome.ABORTED_DEADLOCK);
     }
 
     @Override
@@ -225,7 +287,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Ends a statement. Locked rows can't have changed since: the transaction stands where its last statement does. */
     private void finishStatement() {
-        if (config.isolation != EngineConfig.SqlIsolation.REPEATABLE_READ) {
+        if (!repeatableRead) {
             start = locksHeld() > 0 ? Math.max(snapshot, instance.snapshot(this)) : snapshot;
         }
         keepAlive();

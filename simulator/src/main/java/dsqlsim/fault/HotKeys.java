@@ -8,7 +8,7 @@ import dsqlsim.yaml.Shape;
 import java.util.Locale;
 
 /** A share of a workload's transactions (null: of every workload's) moves onto few keys. */
-public record HotKeys(String workload, double share, int keys) implements Action {
+public record HotKeys(String workload, double share, int keys, String table) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "hot-keys",
                     "a share of a workload moves onto few keys",
@@ -19,18 +19,25 @@ public record HotKeys(String workload, double share, int keys) implements Action
             .selfManaged("transactions queue for row locks")
             .lww("more updates overwrite each other unseen");
 
+    /** The fault for transactions without steps, which have only one table. */
+    public HotKeys(String workload, double share, int keys) {
+        this(workload, share, keys, null);
+    }
+
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new HotKeys(
                 Workloads.parse(fields, scope),
                 fields.field("share", "of its transactions").value(Shape.SHARE),
                 fields.optional("keys", "how many")
                         .or(1L, Shape.integer(1, 1_000_000))
-                        .intValue()));
+                        .intValue(),
+                fields.optional("table", "The table whose first keys become hot. Required for transactions with steps.")
+                        .or(null, Shape.TEXT)));
     }
 
     @Override
     public Healing begin(RunningSystem system) {
-        return system.workloads(workload, name -> system.clients().hotKeys(name, share, keys));
+        return system.workloads(workload, name -> system.clients().hotKeys(name, table, share, keys));
     }
 
     @Override
@@ -41,6 +48,7 @@ public record HotKeys(String workload, double share, int keys) implements Action
     @Override
     public String describe() {
         String whose = workload == null ? "every workload" : workload;
-        return String.format(Locale.ROOT, "%.3g %% of %s on %d keys", share * 100, whose, keys);
+        return String.format(Locale.ROOT, "%.3g %% of %s on %d keys", share * 100, whose, keys)
+                + (table == null ? "" : " of " + table);
     }
 }

@@ -83,12 +83,27 @@ public enum PlantedBug {
     VECTOR_CLOCK_TOTAL_ORDER,
     /** A clock's bound stays what it was at the last synchronisation, however long ago that is. */
     BOUND_IGNORES_DRIFT,
+    /** Locking engine: a repeatable-read transaction takes its snapshot at BEGIN instead of its first statement. */
+    ENGINE_SNAPSHOT_AT_BEGIN,
+    /** Locking engine: a repeatable-read transaction waits for a row that has already changed since its snapshot. */
+    ENGINE_WAITS_FOR_CHANGED_ROW,
+    /** Locking engine: a foreign key check does not lock the referenced row. */
+    ENGINE_REFERENCE_TAKES_NO_LOCK,
+    /** Locking engine: a foreign key check takes a lock that conflicts with plain updates. */
+    ENGINE_REFERENCE_BLOCKS_UPDATE,
+    /** Locking engine: a foreign key check succeeds although the row was deleted since the snapshot. */
+    ENGINE_REFERENCE_IGNORES_DELETE,
     /** An evicted region's leaders go on, and replicas still listen to them. */
     TWO_WRITERS;
 
     /** The name in settings and on the command line. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** True if it is a bug of the locking engine, which Aurora and self-managed PostgreSQL share. */
+    public boolean ofLockingEngine() {
+        return name().startsWith("ENGINE_");
     }
 
     /** The bug of a name. */

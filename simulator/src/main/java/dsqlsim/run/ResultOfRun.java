@@ -166,6 +166,7 @@ final class ResultOfRun {
         warnings.addAll(of.deployment.stoppedForGood());
         warnings.addAll(smallPools());
         warnings.addAll(scenario.assumed());
+        warnings.addAll(of.clients.warnings());
         warnings.addAll(of.surroundings.findings());
         warnings.addAll(of.operators.refused());
         of.faults.idle().forEach(each -> warnings.add("fault '" + each.fault() + "': " + each.reason()));

@@ -15,6 +15,7 @@ import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Map;
  * @param sweep what a study varies, or null
  * @param risk what fails by itself, and how often; empty where nothing is said of it
  * @param around what stands around the database, and what operators do
+ * @param caveats limits of the scenario that its author or an import noted; every result repeats them
  */
 public record Scenario(
         int format,
@@ -57,7 +59,8 @@ public record Scenario(
         SweepSpec sweep,
         List<FailureRate> risk,
         Surroundings around,
-        Source source) {
+        Source source,
+        List<String> caveats) {
 
     /** {@link #durationNanos} of a run that only a count ends. */
     public static final long UNBOUNDED = Long.MAX_VALUE / 4;
@@ -70,6 +73,59 @@ public record Scenario(
         network = List.copyOf(network);
         clocks = List.copyOf(clocks);
         risk = List.copyOf(risk);
+        caveats = List.copyOf(caveats);
+    }
+
+    /** A scenario without caveats. */
+    public Scenario(
+            int format,
+            String name,
+            String question,
+            long durationNanos,
+            long warmupNanos,
+            long seed,
+            Topology topology,
+            List<WorkloadSpec> workloads,
+            List<Fault> faults,
+            List<Objective> objectives,
+            List<Expectation> expectations,
+            Preset preset,
+            Settings settings,
+            Isolation isolation,
+            List<LinkDelay> network,
+            List<ClockSpec> clocks,
+            long stopAttempts,
+            int repeat,
+            Precision precision,
+            SweepSpec sweep,
+            List<FailureRate> risk,
+            Surroundings around,
+            Source source) {
+        this(
+                format,
+                name,
+                question,
+                durationNanos,
+                warmupNanos,
+                seed,
+                topology,
+                workloads,
+                faults,
+                objectives,
+                expectations,
+                preset,
+                settings,
+                isolation,
+                network,
+                clocks,
+                stopAttempts,
+                repeat,
+                precision,
+                sweep,
+                risk,
+                around,
+                source,
+                List.of());
     }
 
     /** The same experiment on another system, with the clients' routing to match; the settings of the file are kept. */
@@ -129,7 +185,8 @@ public record Scenario(
                 sweep,
                 risk,
                 around,
-                source);
+                source,
+                caveats);
     }
 
     private Scenario with(
@@ -162,7 +219,8 @@ public record Scenario(
                 sweep,
                 risk,
                 surroundings,
-                source);
+                source,
+                caveats);
     }
 
     /** All that fails by itself: as the file says, else as often as the ledger has it for places and links. */
@@ -182,9 +240,12 @@ public record Scenario(
         return new Rules(this).messages();
     }
 
-    /** The assumptions about its regions where nobody has published anything, in words. */
+    /** The warnings that are known before a run: assumptions about its regions, its caveats, and oversized transactions. */
     public List<String> assumed() {
-        return new RegionRule(this).assumptions();
+        List<String> warnings = new ArrayList<>(new RegionRule(this).assumptions());
+        warnings.addAll(caveats);
+        warnings.addAll(WorkloadRules.warnings(this));
+        return warnings;
     }
 
     /**

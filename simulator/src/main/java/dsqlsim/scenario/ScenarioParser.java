@@ -19,6 +19,7 @@ import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.scenario.Scenario.Surroundings;
 import dsqlsim.surroundings.Datastore.CacheSpec;
 import dsqlsim.workload.Ids;
+import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
@@ -90,7 +91,7 @@ final class ScenarioParser {
                         "clocks", "Overrides of clock offset, drift and error bound for selected nodes.")
                 .or(List.of(), each -> each.list(clock -> ClockParser.parse(clock, topology)));
         Cursor workloadField = yaml.field("workload", "The groups of clients, each with its load and transactions.");
-        List<WorkloadSpec> workloads = workloads(workloadField, topology, preset, settings);
+        List<WorkloadSpec> workloads = workloads(workloadField, TablesParser.parse(yaml), topology, preset, settings);
         Cursor faultsField = yaml.optional("faults", "The faults to inject.");
         List<Fault> faults = faults(faultsField, topology, workloads, duration);
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
@@ -128,12 +129,15 @@ final class ScenarioParser {
                 yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.")
                         .or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)),
                 around(yaml, topology, settings, duration),
-                source);
+                source,
+                yaml.optional("caveats", "Known limits of this scenario. Every result repeats them as warnings.")
+                        .or(List.of(), each -> each.list(caveat -> caveat.value(Shape.TEXT))));
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
             new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
         }
         if (!yaml.refused()) {
             new ScenarioLimits(scenario).check(workloadField, faultsField, settingsField);
+            WorkloadRules.check(scenario, yaml);
         }
         return scenario;
     }
@@ -201,8 +205,9 @@ final class ScenarioParser {
         return Isolation.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
-    private static List<WorkloadSpec> workloads(Cursor field, Topology topology, Preset preset, Settings settings) {
-        WorkloadParser parser = new WorkloadParser(topology, preset, settings);
+    private static List<WorkloadSpec> workloads(
+            Cursor field, List<TableSpec> tables, Topology topology, Preset preset, Settings settings) {
+        WorkloadParser parser = new WorkloadParser(topology, preset, settings, tables);
         List<WorkloadSpec> read = field.list(parser::parse);
         if (read.isEmpty() && field.present()) {
             field.reject("expected at least one workload");

@@ -3,6 +3,7 @@ package dsqlsim.scenario;
 import dsqlsim.architecture.Topology;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Shapes;
+import dsqlsim.scenario.StepsParser.StepScope;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.yaml.Cursor;
@@ -20,18 +21,18 @@ final class ScheduleParser {
 
     private ScheduleParser() {}
 
-    static ArrivalsSpec parse(Cursor yaml) {
+    static ArrivalsSpec parse(Cursor yaml, StepScope scope) {
         List<ArrivalsSpec.Scheduled> transactions = new ArrayList<>();
         List<Boolean> right = yaml.list(each -> {
             int number = transactions.size() + 1;
-            ArrivalsSpec.Scheduled scheduled = each.record(fields -> scheduled(fields, number));
+            ArrivalsSpec.Scheduled scheduled = each.record(fields -> scheduled(fields, number, scope));
             return scheduled != null && transactions.add(scheduled);
         });
         return right.contains(false) ? NOTHING : yaml.build(() -> new ArrivalsSpec.Schedule(transactions), NOTHING);
     }
 
     /** Null if it is none. */
-    private static ArrivalsSpec.Scheduled scheduled(Cursor fields, int number) {
+    private static ArrivalsSpec.Scheduled scheduled(Cursor fields, int number, StepScope scope) {
         Cursor atField = fields.field("at", "Start time of the transaction.");
         int ownNumber = fields.optional(
                         "number", "Number that determines its random samples. Default: its position in time order.")
@@ -51,14 +52,17 @@ final class ScheduleParser {
         Distribution work = fields.optional("work", "Client processing time before COMMIT. Default: 0s.")
                 .or(Distribution.ZERO, Shapes.DISTRIBUTION);
         int forUpdate = count(fields, "for-update", "Number of reads that use FOR UPDATE. Default: 0.", 0);
+        TransactionSpec withSteps = StepsParser.parse(fields, name, 1, scope);
         List<Integer> rows = new ArrayList<>(reads);
         rows.addAll(writes);
         ArrivalsSpec.Scheduled untimed = fields.build(
                 () -> new ArrivalsSpec.Scheduled(
                         0,
                         ownNumber,
-                        new TransactionSpec(
-                                name, 1, reads.size(), writes.size(), statements, blind, work, forUpdate, 0),
+                        withSteps != null
+                                ? withSteps
+                                : new TransactionSpec(
+                                        name, 1, reads.size(), writes.size(), statements, blind, work, forUpdate, 0),
                         rows),
                 null);
         long at = atField.value(Shape.DURATION); // Read last: a refused time must not hide a problem with the rows.
@@ -88,7 +92,7 @@ final class ScheduleParser {
         private TransactionParser() {}
 
         /** Null if it is none. */
-        static TransactionSpec parse(Cursor fields, int index, Topology topology) {
+        static TransactionSpec parse(Cursor fields, int index, Topology topology, StepScope scope) {
             String name = fields.optional("name", "Name of the transaction in results.")
                     .or("transaction-" + (index + 1), Shape.NAME);
             double weight = fields.optional("weight", "Relative frequency in the transaction mix. Default: 1.")
@@ -109,6 +113,10 @@ final class ScheduleParser {
             int shards = shardsField.or(0L, Shape.integer(1, 1_000)).intValue();
             if (shards > topology.shards()) {
                 shardsField.reject("the topology has " + topology.shards() + " shards, not " + shards);
+            }
+            TransactionSpec withSteps = StepsParser.parse(fields, name, weight, scope);
+            if (withSteps != null) {
+                return withSteps;
             }
             return fields.build(
                     () -> new TransactionSpec(name, weight, reads, writes, statements, blind, work, forUpdate, shards),

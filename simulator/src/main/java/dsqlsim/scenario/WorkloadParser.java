@@ -6,12 +6,14 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.Shapes;
 import dsqlsim.scenario.ScheduleParser.TransactionParser;
+import dsqlsim.scenario.StepsParser.StepScope;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.RetrySpec.BackoffLaw;
 import dsqlsim.workload.RetrySpec.Jitter;
 import dsqlsim.workload.RetrySpec.RetryTokens;
 import dsqlsim.workload.RoutingSpec;
+import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.WorkloadSpec.KeysSpec;
@@ -30,9 +32,13 @@ final class WorkloadParser {
     private final Topology topology;
     private final RoutingParser routing;
     private final ConnectionsSpec usualConnections;
+    private final List<TableSpec> declared;
+    private final Map<String, TableSpec> tables = new LinkedHashMap<>();
     private final List<String> names = new ArrayList<>();
 
-    WorkloadParser(Topology topology, Preset preset, Settings settings) {
+    WorkloadParser(Topology topology, Preset preset, Settings settings, List<TableSpec> declared) {
+        this.declared = List.copyOf(declared);
+        declared.forEach(each -> tables.put(each.name(), each));
         this.topology = topology;
         this.routing = new RoutingParser(topology, settings);
         this.usualConnections = (preset == Preset.IDEAL ? ConnectionsSpec.UNLIMITED : ConnectionsSpec.DEFAULT)
@@ -44,26 +50,28 @@ final class WorkloadParser {
     }
 
     private WorkloadSpec fields(Cursor fields) {
-        Cursor nameField = fields.optional("name", "unique in the scenario");
+        Cursor nameField = fields.optional("name", "A name that is unique in the scenario. Default: workload-N.");
         String name = nameField.or("workload-" + (names.size() + 1), Shape.NAME);
         if (names.contains(name)) {
-            (nameField.present() ? nameField : fields).reject("there are two workloads '" + name + "'");
+            (nameField.present() ? nameField : fields).reject("another workload is already named '" + name + "'");
         }
         names.add(name);
         String home = topology.places().fullRegionNames().get(0);
-        String region = fields.optional("region", "where its clients are").or(home, this::region);
+        String region = fields.optional("region", "The region of the clients. Default: the first region.")
+                .or(home, this::region);
         ArrivalsSpec arrivals = fields.exactlyOne("kind of arrivals", arrivals());
         List<TransactionSpec> transactions = transactions(fields, arrivals);
-        KeysSpec keys = fields.optional("keys", "the rows it touches").or(KeysSpec.DEFAULT, KeysParser::parse);
-        RetrySpec retry = fields.optional("retry", "what clients do about an attempt that did not commit")
+        KeysSpec keys = keys(fields, transactions);
+        RetrySpec retry = fields.optional("retry", "The retry policy for attempts that do not commit, or 'none'.")
                 .or(RetrySpec.DEFAULT, RetryParser::parse);
-        long timeout = fields.optional("timeout", "per attempt, from when it has a connection; none if left out")
+        long timeout = fields.optional(
+                        "timeout", "Time limit per attempt, counted from when it has a connection. Default: none.")
                 .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
-        long deadline =
-                fields.optional("deadline", "per transaction; none if left out").or(WorkloadSpec.NONE, Shape.TIME_SPAN);
-        ConnectionsSpec connections = fields.optional("connections", "the pool")
+        long deadline = fields.optional("deadline", "Time limit per transaction, including retries. Default: none.")
+                .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
+        ConnectionsSpec connections = fields.optional("connections", "The connection pool that the clients share.")
                 .or(usualConnections, each -> connections(each, usualConnections));
-        RoutingSpec routing = fields.optional("routing", "which endpoint clients use")
+        RoutingSpec routing = fields.optional("routing", "The endpoints that the clients use.")
                 .or(this.routing.usual(region), each -> this.routing.parse(each, region));
         if (arrivals instanceof ArrivalsSpec.Schedule schedule) {
             inSpace(fields, schedule, keys);
@@ -83,18 +91,36 @@ final class WorkloadParser {
                                 timeout,
                                 deadline,
                                 connections,
-                                routing),
+                                routing,
+                                declared),
                         null);
+    }
+
+    private KeysSpec keys(Cursor fields, List<TransactionSpec> transactions) {
+        Cursor field = fields.optional("keys", "The rows that transactions without steps touch.");
+        String usual = KeysSpec.DEFAULT.table();
+        KeysSpec keys = field.or(
+                KeysSpec.uniform(usual, KeysParser.defaultSpace(tables.get(usual))),
+                each -> KeysParser.parse(each, tables));
+        TableSpec table = tables.get(keys.table());
+        if (table != null && !table.hasKey() && transactions.stream().anyMatch(each -> each.script() == null)) {
+            (field.present() ? field : fields)
+                    .reject("table '" + table.name() + "' has no key, so transactions without steps cannot use it");
+        }
+        return keys;
     }
 
     /** The mix, which a schedule states itself. */
     private List<TransactionSpec> transactions(Cursor fields, ArrivalsSpec arrivals) {
-        Cursor field = fields.optional("transactions", "the mix, or its only one; needed unless there is a schedule");
-        List<TransactionSpec> mix =
-                field.or(List.of(), each -> each.byForm("transactions", null, this::mix, this::only));
+        Cursor field = fields.optional(
+                "transactions", "One transaction, or a weighted list. Required unless there is a schedule.");
+        StepScope scope = new StepScope(tables, arrivals instanceof ArrivalsSpec.Closed closed ? closed.count() : 0);
+        List<TransactionSpec> mix = field.or(
+                List.of(),
+                each -> each.byForm("transactions", null, list -> mix(list, scope), one -> only(one, scope)));
         if (arrivals instanceof ArrivalsSpec.Schedule schedule) {
             if (field.present()) {
-                field.refuse("a schedule states itself what its transactions do");
+                field.refuse("cannot be combined with 'schedule', which lists its own transactions");
             }
             return schedule.specs();
         }
@@ -109,7 +135,7 @@ final class WorkloadParser {
             for (int row : each.rows()) {
                 if (row >= keys.space()) {
                     fields.reject("transaction '" + each.what().name() + "' names row " + row
-                            + ", and the rows of the space are 0 to " + (keys.space() - 1));
+                            + ", but keys.space allows only rows 0 to " + (keys.space() - 1));
                 }
             }
         }
@@ -117,15 +143,18 @@ final class WorkloadParser {
 
     private void enoughRows(Cursor fields, List<TransactionSpec> transactions, KeysSpec keys) {
         for (TransactionSpec each : transactions) {
+            if (each.script() != null) {
+                continue;
+            }
             int needed = each.shards() == 0 ? 0 : topology.shards() * (each.reads() + perShard(each));
             if (each.rows() <= keys.space() && needed > keys.space()) {
                 fields.reject("transaction '" + each.name() + "' writes rows of " + each.shards()
-                        + " shards beside those that it reads, for which it needs a space of at least " + needed
-                        + " rows, not " + keys.space());
+                        + " shards in addition to its reads; this needs a keys.space of at least " + needed
+                        + ", not " + keys.space());
             }
             if (each.rows() > keys.space()) {
-                fields.reject("transaction '" + each.name() + "' needs " + each.rows() + " distinct rows of a space of "
-                        + keys.space());
+                fields.reject("transaction '" + each.name() + "' needs " + each.rows()
+                        + " distinct rows, but keys.space is " + keys.space());
             }
         }
     }
@@ -135,20 +164,23 @@ final class WorkloadParser {
         return (transaction.writes() + transaction.shards() - 1) / transaction.shards();
     }
 
-    private static Map<String, Cursor.Alternative<ArrivalsSpec>> arrivals() {
+    private Map<String, Cursor.Alternative<ArrivalsSpec>> arrivals() {
         Map<String, Cursor.Alternative<ArrivalsSpec>> kinds = new LinkedHashMap<>();
         kinds.put(
                 "arrivals",
                 new Cursor.Alternative<>(
-                        "open loop: a Poisson process of this rate",
+                        "Open loop: Poisson arrivals at this rate.",
                         yaml -> new ArrivalsSpec.OpenLoop(yaml.value(Shape.RATE))));
         kinds.put(
                 "clients",
-                new Cursor.Alternative<>("closed loop: so many clients, thinking in between", WorkloadParser::clients));
+                new Cursor.Alternative<>(
+                        "Closed loop: this many clients, each running one transaction at a time.",
+                        WorkloadParser::clients));
         kinds.put(
                 "schedule",
                 new Cursor.Alternative<>(
-                        "exactly these transactions, each at its time and on its rows", ScheduleParser::parse));
+                        "A fixed list of transactions, each with its time and rows.",
+                        yaml -> ScheduleParser.parse(yaml, new StepScope(tables, 0))));
         return kinds;
     }
 
@@ -159,14 +191,15 @@ final class WorkloadParser {
                 each -> new ArrivalsSpec.Closed(each.value(count).intValue(), Distribution.ZERO),
                 null,
                 each -> each.<ArrivalsSpec>record(fields -> new ArrivalsSpec.Closed(
-                        fields.field("count", "how many").value(count).intValue(),
-                        fields.optional("think", "between transactions").or(Distribution.ZERO, Shapes.DISTRIBUTION))));
+                        fields.field("count", "Number of clients.").value(count).intValue(),
+                        fields.optional("think", "Think time between transactions. Default: 0.")
+                                .or(Distribution.ZERO, Shapes.DISTRIBUTION))));
     }
 
-    private List<TransactionSpec> mix(Cursor yaml) {
+    private List<TransactionSpec> mix(Cursor yaml, StepScope scope) {
         List<TransactionSpec> mix = new ArrayList<>();
         yaml.list(each -> {
-            TransactionSpec spec = each.record(fields -> TransactionParser.parse(fields, mix.size(), topology));
+            TransactionSpec spec = each.record(fields -> TransactionParser.parse(fields, mix.size(), topology, scope));
             return spec != null && mix.add(spec);
         });
         if (mix.isEmpty()) {
@@ -175,14 +208,14 @@ final class WorkloadParser {
         return mix;
     }
 
-    private List<TransactionSpec> only(Cursor yaml) {
-        TransactionSpec spec = yaml.record(fields -> TransactionParser.parse(fields, 0, topology));
+    private List<TransactionSpec> only(Cursor yaml, StepScope scope) {
+        TransactionSpec spec = yaml.record(fields -> TransactionParser.parse(fields, 0, topology, scope));
         return spec == null ? List.of() : List.of(spec);
     }
 
     private static ConnectionsSpec connections(Cursor yaml, ConnectionsSpec usual) {
         return yaml.record(fields -> new ConnectionsSpec(
-                fields.optional("pool", "connections at most")
+                fields.optional("pool", "Maximum number of connections.")
                         .or(
                                 (long) usual.pool(),
                                 each -> each.value(endless(
@@ -190,13 +223,17 @@ final class WorkloadParser {
                                         ConnectionsSpec.POOL_MAX,
                                         Shape.integer(1, ConnectionsSpec.POOL_MAX))))
                         .intValue(),
-                fields.optional("max-age", "then a connection is replaced")
+                fields.optional("max-age", "Age at which a connection is replaced.")
                         .or(usual.maxAgeNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
-                fields.optional("max-age-jitter", "by how much of it each one's age limit is shorter")
+                fields.optional(
+                                "max-age-jitter",
+                                "Each connection's max-age is shortened by a random share of up to this.")
                         .or(usual.maxAgeJitter(), Shape.SHARE),
-                fields.optional("connect-timeout", "then connecting counts as refused")
+                fields.optional("connect-timeout", "Time after which a connection attempt counts as refused.")
                         .or(usual.connectTimeoutNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
-                fields.optional("wait", "for a connection, at most; only then the attempt's timeout begins")
+                fields.optional(
+                                "wait",
+                                "Maximum wait for a free connection. It does not count towards the attempt's timeout.")
                         .or(usual.waitNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN))));
     }
 
@@ -215,18 +252,33 @@ final class WorkloadParser {
 
         private KeysParser() {}
 
-        static KeysSpec parse(Cursor yaml) {
+        /** All rows of a declared table, or the default for another. */
+        static int defaultSpace(TableSpec declared) {
+            return declared == null || !declared.hasKey() ? KeysSpec.DEFAULT.space() : (int) declared.rows();
+        }
+
+        static KeysSpec parse(Cursor yaml, Map<String, TableSpec> tables) {
             return yaml.record(fields -> {
-                String table = fields.optional("table", "workloads that name one table share its rows")
+                String table = fields.optional(
+                                "table", "The table. Workloads that name the same table share its rows. Default: main.")
                         .or(KeysSpec.DEFAULT.table(), Shape.NAME);
-                int space = fields.optional("space", "rows of the table")
-                        .or((long) KeysSpec.DEFAULT.space(), Shape.integer(1, SPACE_MAX))
+                TableSpec declared = tables.get(table);
+                Cursor spaceField = fields.optional(
+                        "space", "Number of rows. Default: all rows of a declared table, else 1,000,000.");
+                int space = spaceField
+                        .or((long) defaultSpace(declared), Shape.integer(1, SPACE_MAX))
                         .intValue();
-                String law = fields.optional("distribution", "the law of a draw; uniform if left out")
+                if (declared != null && declared.hasKey() && space > declared.rows()) {
+                    spaceField.reject("table '" + table + "' has only " + declared.rows() + " rows, not " + space);
+                }
+                String law = fields.optional("distribution", "The distribution of keys. Default: uniform.")
                         .or("uniform", Shape.word(List.of("uniform", "zipf", "hotspot")));
-                Cursor skew = fields.optional("skew", "zipf: rank r has weight 1 / r^skew");
-                Cursor hotShare = fields.optional("hot-share", "hotspot: so much of the draws");
-                Cursor hotKeys = fields.optional("hot-keys", "hotspot: falls on so many rows");
+                Cursor skew =
+                        fields.optional("skew", "For zipf: the key of rank r has weight 1 / r^skew. Default: 0.99.");
+                Cursor hotShare = fields.optional(
+                        "hot-share", "For hotspot: the share of accesses that go to the hot keys. Default: 80%.");
+                Cursor hotKeys =
+                        fields.optional("hot-keys", "For hotspot: the number of hot keys. Default: 20% of the space.");
                 onlyFor("zipf", law, skew);
                 onlyFor("hotspot", law, hotShare, hotKeys);
                 double skewed = skew.or(KeysSpec.DEFAULT_SKEW, Shape.number(0, 10));
@@ -234,7 +286,7 @@ final class WorkloadParser {
                 long usualHot = Math.max(1, (long) (space * KeysSpec.DEFAULT_HOT_FRACTION));
                 int hot = hotKeys.or(usualHot, Shape.integer(1, SPACE_MAX)).intValue();
                 if (hot > space) {
-                    hotKeys.reject("expected at most the " + space + " rows of the space, not " + hot);
+                    hotKeys.reject("expected at most " + space + " hot keys (the space), not " + hot);
                     hot = space;
                 }
                 return switch (law.toLowerCase(Locale.ROOT)) {
@@ -248,7 +300,7 @@ final class WorkloadParser {
         private static void onlyFor(String law, String given, Cursor... fields) {
             for (Cursor field : fields) {
                 if (field.present() && !given.equals(law)) {
-                    field.reject("means something only with 'distribution: " + law + "'");
+                    field.reject("applies only with 'distribution: " + law + "'");
                 }
             }
         }
@@ -273,22 +325,26 @@ final class WorkloadParser {
 
         RoutingSpec parse(Cursor yaml, String region) {
             return yaml.record(fields -> {
-                Cursor policy =
-                        fields.optional("policy", "by DNS: the first healthy endpoint of the list, or the nearest");
+                Cursor policy = fields.optional(
+                        "policy",
+                        "For DNS: the first healthy endpoint (failover) or the nearest (latency). Default: failover.");
                 RoutingSpec routing = routing(
-                        fields.optional("home", "the endpoint of normal times").or(region, this::region),
-                        fields.optional("failover", "where to turn, in this order")
+                        fields.optional("home", "The endpoint used in normal operation. Default: the clients' region.")
+                                .or(region, this::region),
+                        fields.optional("failover", "The endpoints to fail over to, in order.")
                                 .or(List.of(), each -> each.list(this::region)),
-                        fields.optional("by", "clients turn at once, or when DNS tells them")
+                        fields.optional("by", "Failover by the clients themselves or by DNS. Default: client.")
                                 .or("client", Shape.word(List.of("client", "dns"))),
-                        fields.optional("reads", "where read-only transactions go, in designs that have readers")
+                        fields.optional(
+                                        "reads",
+                                        "The target of read-only transactions, if the architecture has readers. Default: writer.")
                                 .or("writer", Shape.word(List.of("writer", "reader"))),
                         policy.or("failover", Shape.word(List.of("failover", "latency"))));
                 if (routing.by() == RoutingSpec.By.DNS && settings.number("route53.checkers") > CHECKERS_MAX) {
                     fields.reject("expected at most " + CHECKERS_MAX + " route53.checkers");
                 }
                 if (policy.present() && routing.by() == RoutingSpec.By.CLIENT) {
-                    policy.reject("means something only with 'by: dns'");
+                    policy.reject("applies only with 'by: dns'");
                 }
                 return routing;
             });
@@ -323,7 +379,10 @@ final class WorkloadParser {
 
         static RetrySpec parse(Cursor yaml) {
             return yaml.byForm(
-                    "none or a policy", RetryParser::none, null, each -> each.<RetrySpec>record(RetryParser::policy));
+                    "'none' or a retry policy",
+                    RetryParser::none,
+                    null,
+                    each -> each.<RetrySpec>record(RetryParser::policy));
         }
 
         private static RetrySpec none(Cursor yaml) {
@@ -334,23 +393,25 @@ final class WorkloadParser {
         private static RetrySpec policy(Cursor fields) {
             Shape<Long> count =
                     WorkloadParser.endless("unlimited", RetrySpec.UNLIMITED, Shape.integer(1, RetrySpec.UNLIMITED));
-            int attempts = fields.optional("attempts", "tries in all, the first included")
+            int attempts = fields.optional("attempts", "Maximum number of attempts, including the first.")
                     .or((long) RetrySpec.DEFAULT.attempts(), count)
                     .intValue();
             BackoffLaw backoff = backoff(fields);
-            RetryTokens bucket = fields.optional("token-bucket", "a budget that all retries of the workload share")
+            RetryTokens bucket = fields.optional("token-bucket", "A retry budget that the whole workload shares.")
                     .or(null, RetryParser::bucket);
             String unknown = fields.optional(
-                            "unknown", "whether an unknown outcome is retried, at the risk of doing it twice")
+                            "unknown",
+                            "Action after an unknown outcome. A retry may apply the transaction twice. Default: stop.")
                     .or("stop", Shape.word(List.of("stop", "retry")));
             return new RetrySpec(attempts, backoff, bucket, unknown.equals("retry"));
         }
 
         private static BackoffLaw backoff(Cursor fields) {
-            Cursor delay = fields.optional("delay", "the same law before every retry");
-            Cursor base = fields.optional("base", "the first pause, which doubles");
-            Cursor cap = fields.optional("cap", "the longest pause");
-            Cursor jitter = fields.optional("jitter", "how chance enters the pause");
+            Cursor delay =
+                    fields.optional("delay", "A delay distribution for every retry, instead of exponential backoff.");
+            Cursor base = fields.optional("base", "The first backoff. It doubles with each retry.");
+            Cursor cap = fields.optional("cap", "The maximum backoff.");
+            Cursor jitter = fields.optional("jitter", "The randomization of the backoff. Default: full.");
             Distribution constant = delay.or(Distribution.ZERO, Shapes.DISTRIBUTION);
             long first = base.or(USUAL.baseNanos(), Shape.DURATION);
             long longest = cap.or(Math.max(first, USUAL.capNanos()), Shape.DURATION);
@@ -370,9 +431,11 @@ final class WorkloadParser {
 
         private static RetryTokens bucket(Cursor yaml) {
             return yaml.record(fields -> new RetryTokens(
-                    fields.field("capacity", "tokens at most, and at the start").value(Shape.number(0, 1e9)),
-                    fields.optional("refill", "tokens that come back with time").or(0.0, Shape.RATE),
-                    fields.optional("refill-per-success", "tokens that come back with each success")
+                    fields.field("capacity", "The maximum and initial number of tokens. A retry takes one.")
+                            .value(Shape.number(0, 1e9)),
+                    fields.optional("refill", "The rate at which tokens are refilled. Default: no refill.")
+                            .or(0.0, Shape.RATE),
+                    fields.optional("refill-per-success", "Tokens refilled by each successful transaction. Default: 0.")
                             .or(0.0, Shape.number(0, 1e6))));
         }
     }

@@ -7,7 +7,12 @@ public final class RowVersions {
     private static final int PAGE_BITS = 5;
     private static final int PAGE = 1 << PAGE_BITS;
 
-    private Version[][] pages;
+    /** Pages are listed in directories, so that a few rows with high numbers take little memory. */
+    private static final int DIRECTORY_BITS = 10;
+
+    private static final int DIRECTORY = 1 << DIRECTORY_BITS;
+
+    private Version[][][] directories;
 
     /** Versions that replaced another which may still be read, oldest first: a ring. */
     private Version[] replacing = new Version[64];
@@ -16,11 +21,11 @@ public final class RowVersions {
     private int count;
 
     public RowVersions() {
-        this(new Version[16][]);
+        this(new Version[1][][]);
     }
 
-    private RowVersions(Version[][] pages) {
-        this.pages = pages;
+    private RowVersions(Version[][][] directories) {
+        this.directories = directories;
     }
 
     /** The newest version at or before a timestamp, or null: the row's initial state. */
@@ -33,16 +38,23 @@ public final class RowVersions {
     }
 
     public Version newest(int index) {
-        int page = index >>> PAGE_BITS;
-        return page < pages.length && pages[page] != null ? pages[page][index & (PAGE - 1)] : null;
+        int directory = index >>> (PAGE_BITS + DIRECTORY_BITS);
+        Version[][] pages = directory < directories.length ? directories[directory] : null;
+        Version[] page = pages == null ? null : pages[(index >>> PAGE_BITS) & (DIRECTORY - 1)];
+        return page == null ? null : page[index & (PAGE - 1)];
     }
 
     /** Puts a version on top of what it replaces; what nobody may read any more, before a timestamp, is let go. */
     public void add(int index, Version version, long collectBefore) {
-        int page = index >>> PAGE_BITS;
-        if (page >= pages.length) {
-            pages = Arrays.copyOf(pages, Math.max(page + 1, pages.length * 2));
+        int directory = index >>> (PAGE_BITS + DIRECTORY_BITS);
+        if (directory >= directories.length) {
+            directories = Arrays.copyOf(directories, Math.max(directory + 1, directories.length * 2));
         }
+        if (directories[directory] == null) {
+            directories[directory] = new Version[DIRECTORY][];
+        }
+        Version[][] pages = directories[directory];
+        int page = (index >>> PAGE_BITS) & (DIRECTORY - 1);
         if (pages[page] == null) {
             pages[page] = new Version[PAGE];
         }
@@ -71,10 +83,18 @@ public final class RowVersions {
     }
 
     public RowVersions copy() {
+        Version[][][] copies = new Version[directories.length][][];
+        for (int i = 0; i < directories.length; i++) {
+            copies[i] = directories[i] == null ? null : copy(directories[i]);
+        }
+        return new RowVersions(copies);
+    }
+
+    private static Version[][] copy(Version[][] pages) {
         Version[][] copies = new Version[pages.length][];
         for (int i = 0; i < pages.length; i++) {
             copies[i] = pages[i] == null ? null : pages[i].clone();
         }
-        return new RowVersions(copies);
+        return copies;
     }
 }

@@ -49,7 +49,12 @@ interface Arrivals {
             this.thinkKey = Randomness.key(workloadKey, "think");
             this.count = spec.count();
             this.think = spec.think();
-            this.clientBits = Integer.SIZE - Integer.numberOfLeadingZeros(count) + FACTOR_BITS;
+            this.clientBits = clientBits(count);
+        }
+
+        /** The number of low bits of a serial number that hold the index of its client. */
+        static int clientBits(int count) {
+            return Integer.SIZE - Integer.numberOfLeadingZeros(count) + FACTOR_BITS;
         }
 
         @Override
@@ -61,7 +66,8 @@ interface Arrivals {
         public void scale(double factor) {
             long wanted = Math.round(count * factor);
             if (wanted >= 1L << clientBits) {
-                throw new IllegalArgumentException("a load of " + factor + " times " + count + " clients is too much");
+                throw new IllegalArgumentException(
+                        "a load factor of " + factor + " is too high for " + count + " clients");
             }
             active = (int) wanted;
             while (people.size() < active) {

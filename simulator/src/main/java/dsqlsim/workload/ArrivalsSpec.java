@@ -12,7 +12,8 @@ public sealed interface ArrivalsSpec {
     record OpenLoop(double ratePerSecond) implements ArrivalsSpec {
         public OpenLoop {
             if (!(ratePerSecond > 0) || ratePerSecond > 1e9) {
-                throw new IllegalArgumentException("arrivals need a rate above 0/s and up to 1e9/s: " + ratePerSecond);
+                throw new IllegalArgumentException(
+                        "expected an arrival rate above 0/s and at most 1e9/s, not " + ratePerSecond);
             }
         }
     }
@@ -27,7 +28,7 @@ public sealed interface ArrivalsSpec {
 
         public Closed {
             if (count < 1 || count > COUNT_MAX) {
-                throw new IllegalArgumentException("between 1 and " + COUNT_MAX + " clients, not " + count);
+                throw new IllegalArgumentException("expected 1 to " + COUNT_MAX + " clients, not " + count);
             }
         }
     }
@@ -40,7 +41,7 @@ public sealed interface ArrivalsSpec {
         public Schedule {
             if (transactions.isEmpty() || transactions.size() > COUNT_MAX) {
                 throw new IllegalArgumentException(
-                        "between 1 and " + COUNT_MAX + " scheduled transactions, not " + transactions.size());
+                        "expected 1 to " + COUNT_MAX + " scheduled transactions, not " + transactions.size());
             }
             transactions = transactions.stream()
                     .sorted(Comparator.comparingLong(Scheduled::atNanos))
@@ -50,7 +51,7 @@ public sealed interface ArrivalsSpec {
             long numbers =
                     transactions.stream().map(Scheduled::number).distinct().count();
             if (numbered > 0 && Math.min(numbered, numbers) < transactions.size()) {
-                throw new IllegalArgumentException("all transactions of a schedule have numbers of their own, or none");
+                throw new IllegalArgumentException("give every transaction of a schedule a distinct 'number', or none");
             }
         }
 
@@ -70,7 +71,8 @@ public sealed interface ArrivalsSpec {
      * One transaction of a schedule.
      *
      * @param number on which its draws hang; {@link #BY_TIME} for its place in the order of time
-     * @param rows of the workload's table, from 0: those that are only read, then those that are written
+     * @param rows of the workload's table, from 0: those that are only read, then those that are written; empty
+     *     for a transaction with steps
      */
     record Scheduled(long atNanos, int number, TransactionSpec what, List<Integer> rows) {
         /** A number that the order of time gives. */
@@ -78,9 +80,10 @@ public sealed interface ArrivalsSpec {
 
         public Scheduled {
             rows = List.copyOf(rows);
-            if (rows.size() != what.rows() || rows.stream().distinct().count() < rows.size()) {
+            boolean counted = what.script() != null || rows.size() == what.rows();
+            if (!counted || rows.stream().distinct().count() < rows.size()) {
                 throw new IllegalArgumentException(
-                        "transaction '" + what.name() + "' names a row twice; what is written is read anyway");
+                        "transaction '" + what.name() + "' names a row twice; a written row is read implicitly");
             }
         }
     }

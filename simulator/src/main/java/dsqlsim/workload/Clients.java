@@ -5,7 +5,6 @@ import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Observer;
-import dsqlsim.workload.Keyspace.KeyTable;
 import dsqlsim.workload.Router.CachedName;
 import dsqlsim.workload.Router.OwnChoice;
 import dsqlsim.workload.RowDraws.Ranks;
@@ -77,10 +76,9 @@ public final class Clients {
                     places,
                     bug);
             Router router = router(at, places, names);
-            KeyTable table = keyspace.table(spec.keys().table());
             clients.workloads.add(new Workload(
                     at,
-                    table,
+                    keyspace,
                     keys -> laws.computeIfAbsent(keys, Ranks::of),
                     router,
                     shardOfRow,
@@ -116,7 +114,12 @@ public final class Clients {
 
     /** Moves a share of a workload's draws onto the first {@code keys} rows of its table until what is returned is run. */
     public Runnable hotKeys(String workload, double share, int keys) {
-        return find(workload).hotKeys().begin(share, keys);
+        return hotKeys(workload, null, share, keys);
+    }
+
+    /** The same for a named table, which includes transactions with steps. */
+    public Runnable hotKeys(String workload, String table, double share, int keys) {
+        return find(workload).hotKeys(table, share, keys);
     }
 
     private Workload find(String name) {
@@ -145,6 +148,18 @@ public final class Clients {
         if (simulation.now() >= attemptsCountFrom && ++attempts == attemptsWanted) {
             whenAttemptsReached.run();
         }
+    }
+
+    /** The index, in its workload's mix, of the transaction that an attempt belongs to. */
+    public int kindOf(long attempt) {
+        return workloads.get(Ids.workloadOf(attempt)).kind(Ids.serialOf(attempt));
+    }
+
+    /** Warnings about steps whose keys were outside their tables or could not be evaluated. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        workloads.forEach(each -> warnings.addAll(each.warnings()));
+        return warnings;
     }
 
     /** The names of the workloads, in the scenario's order. */

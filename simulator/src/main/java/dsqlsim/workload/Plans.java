@@ -13,6 +13,9 @@ interface Plans {
     /** The plan of the transaction with a serial number. */
     Plan plan(long serial);
 
+    /** The index in the mix of the transaction with a serial number. */
+    int kind(long serial);
+
     /** Plans that are drawn from a mix: a function of the workload's key and a serial number. */
     static final class DrawnPlans implements Plans {
         private static final int KIND = 1;
@@ -23,14 +26,18 @@ interface Plans {
         private final long key;
         private final TransactionSpec[] mix;
         private final double[] upTo;
+        /** Null if every transaction has steps. */
         private final RowDraws rows;
 
-        DrawnPlans(int workload, long workloadKey, List<TransactionSpec> mix, RowDraws rows) {
+        private final ScriptPlans scripts;
+
+        DrawnPlans(int workload, long workloadKey, List<TransactionSpec> mix, RowDraws rows, ScriptPlans scripts) {
             this.workload = workload;
             this.key = Randomness.key(workloadKey, "plan");
             this.mix = mix.toArray(TransactionSpec[]::new);
             this.upTo = new double[this.mix.length];
             this.rows = rows;
+            this.scripts = scripts;
             double sum = 0;
             for (int i = 0; i < upTo.length; i++) {
                 sum += this.mix[i].weight();
@@ -41,8 +48,11 @@ interface Plans {
         @Override
         public Plan plan(long serial) {
             long transaction = Randomness.key(key, serial);
-            int kind = kind(Randomness.key(transaction, KIND));
+            int kind = kindOfKey(transaction);
             TransactionSpec spec = mix[kind];
+            if (spec.script() != null) {
+                return scripts.plan(kind, serial, Randomness.key(transaction, ROWS));
+            }
             long work = spec.work().isZero() ? 0 : spec.work().sample(Randomness.key(transaction, WORK));
             return new Plan(
                     workload,
@@ -55,8 +65,13 @@ interface Plans {
                     work);
         }
 
-        private int kind(long bits) {
-            double at = Randomness.uniform(bits) * upTo[upTo.length - 1];
+        @Override
+        public int kind(long serial) {
+            return kindOfKey(Randomness.key(key, serial));
+        }
+
+        private int kindOfKey(long transaction) {
+            double at = Randomness.uniform(Randomness.key(transaction, KIND)) * upTo[upTo.length - 1];
             int kind = 0;
             while (kind < upTo.length - 1 && at >= upTo[kind]) {
                 kind++;
@@ -69,14 +84,19 @@ interface Plans {
     static final class ScheduledPlans implements Plans {
         private final int workload;
         private final long workKey;
+        /** Null if every transaction has steps. */
         private final KeyTable table;
+
+        private final ScriptPlans scripts;
         private final List<ArrivalsSpec.Scheduled> transactions;
         private final LongMap placeOfNumber = new LongMap();
 
-        ScheduledPlans(int workload, long workloadKey, KeyTable table, ArrivalsSpec.Schedule schedule) {
+        ScheduledPlans(
+                int workload, long workloadKey, KeyTable table, ArrivalsSpec.Schedule schedule, ScriptPlans scripts) {
             this.workload = workload;
             this.workKey = Randomness.key(workloadKey, "work");
             this.table = table;
+            this.scripts = scripts;
             this.transactions = schedule.transactions();
             for (int place = 0; place < transactions.size(); place++) {
                 placeOfNumber.put(schedule.number(place), place);
@@ -84,10 +104,18 @@ interface Plans {
         }
 
         @Override
+        public int kind(long serial) {
+            return (int) placeOfNumber.get(ScheduledArrivals.number(serial));
+        }
+
+        @Override
         public Plan plan(long serial) {
-            int kind = (int) placeOfNumber.get(ScheduledArrivals.number(serial));
+            int kind = kind(serial);
             ArrivalsSpec.Scheduled scheduled = transactions.get(kind);
             TransactionSpec what = scheduled.what();
+            if (what.script() != null) {
+                return scripts.plan(kind, serial, Randomness.key(workKey, serial));
+            }
             int[] rows = new int[scheduled.rows().size()];
             for (int i = 0; i < rows.length; i++) {
                 rows[i] = table.base() + scheduled.rows().get(i);

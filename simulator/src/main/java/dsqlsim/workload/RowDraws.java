@@ -36,9 +36,14 @@ final class RowDraws {
         this.ranks = ranks;
         this.hotKeys = hotKeys;
         this.shardOfRow = shardOfRow;
-        this.taken = new RowSet(workload.rowsMax());
-        this.shardOfWrite = new int[workload.rowsMax()];
-        if (workload.rowsMax() > space) {
+        int rowsMax = workload.transactions().stream()
+                .filter(each -> each.script() == null)
+                .mapToInt(TransactionSpec::rows)
+                .max()
+                .orElse(0);
+        this.taken = new RowSet(rowsMax);
+        this.shardOfWrite = new int[rowsMax];
+        if (rowsMax > space) {
             throw new IllegalArgumentException("a transaction of " + workload.name() + " has more rows than its space");
         }
     }
@@ -162,6 +167,10 @@ final class RowDraws {
             Move move = new Move(PURPOSE + begun++, share, Math.min(keys, space));
             active.add(move);
             return () -> active.remove(move);
+        }
+
+        boolean isActive() {
+            return !active.isEmpty();
         }
 
         /** The rank that a draw means by now: its own, or a hot one. The draw itself is the same with and without faults. */

@@ -25,6 +25,7 @@ import java.util.function.IntUnaryOperator;
 final class Workload {
     private final ClientSide at;
     private final Plans plans;
+    private final ScriptPlans scripts;
     private final Arrivals arrivals;
     private final Pool pool;
     private final Backoff backoff;
@@ -43,7 +44,7 @@ final class Workload {
 
     Workload(
             ClientSide at,
-            KeyTable table,
+            Keyspace keyspace,
             Function<KeysSpec, Ranks> laws,
             Router router,
             IntUnaryOperator shardOfRow,
@@ -51,13 +52,16 @@ final class Workload {
         WorkloadSpec spec = at.spec();
         this.at = at;
         this.hotKeys = new HotKeyFaults(spec.keys().space());
+        this.scripts = new ScriptPlans(at.workload(), spec, keyspace);
+        KeyTable table = spec.usesKeys() ? keyspace.table(spec.keys().table()) : null;
         this.plans = spec.arrivals() instanceof ArrivalsSpec.Schedule schedule
-                ? new ScheduledPlans(at.workload(), at.key(), table, schedule)
+                ? new ScheduledPlans(at.workload(), at.key(), table, schedule, scripts)
                 : new DrawnPlans(
                         at.workload(),
                         at.key(),
                         spec.transactions(),
-                        new RowDraws(table, spec, laws.apply(spec.keys()), hotKeys, shardOfRow));
+                        table == null ? null : new RowDraws(table, spec, laws.apply(spec.keys()), hotKeys, shardOfRow),
+                        scripts);
         this.arrivals = arrivals(spec.arrivals());
         this.pool = new Pool(at, router);
         this.backoff = new Backoff(spec.retry().backoff());
@@ -104,8 +108,23 @@ final class Workload {
         }
     }
 
-    HotKeyFaults hotKeys() {
-        return hotKeys;
+    /** Starts a hot-keys fault on a table, or with null on the table of {@code keys}; the result ends it. */
+    Runnable hotKeys(String table, double share, int keys) {
+        boolean ofKeys = table == null || table.equals(at.spec().keys().table());
+        Runnable endForKeys = ofKeys ? hotKeys.begin(share, keys) : () -> {};
+        Runnable endForSteps = table == null ? () -> {} : scripts.hotKeys(table, share, keys);
+        return () -> {
+            endForKeys.run();
+            endForSteps.run();
+        };
+    }
+
+    int kind(long serial) {
+        return plans.kind(serial);
+    }
+
+    List<String> warnings() {
+        return scripts.warnings();
     }
 
     private void offer(long serial, Arrivals.User user) {

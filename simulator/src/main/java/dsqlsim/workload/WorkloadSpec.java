@@ -1,7 +1,10 @@
 package dsqlsim.workload;
 
 import dsqlsim.kernel.Distribution;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One entry of a scenario's {@code workload} block: who asks, how often, for what, and how patiently.
@@ -12,6 +15,7 @@ import java.util.List;
  *     None is the default, as in PostgreSQL's clients: a dead connection is noticed by the network's own timeout
  * @param deadlineNanos after how long from its offer a transaction is of no use any more; {@link #NONE} by default. No
  *     attempt outlives it and no retry begins after it
+ * @param tables all tables that the scenario declares
  */
 public record WorkloadSpec(
         String name,
@@ -23,13 +27,15 @@ public record WorkloadSpec(
         long timeoutNanos,
         long deadlineNanos,
         ConnectionsSpec connections,
-        RoutingSpec routing) {
+        RoutingSpec routing,
+        List<TableSpec> tables) {
 
     /** No timeout, no deadline. */
     public static final long NONE = Long.MAX_VALUE;
 
     public WorkloadSpec {
         transactions = List.copyOf(transactions);
+        tables = List.copyOf(tables);
         if (transactions.isEmpty()) {
             throw new IllegalArgumentException("workload " + name + " has no transactions");
         }
@@ -38,10 +44,68 @@ public record WorkloadSpec(
         }
     }
 
+    /** A workload of a scenario that declares no tables. */
+    public WorkloadSpec(
+            String name,
+            String region,
+            ArrivalsSpec arrivals,
+            List<TransactionSpec> transactions,
+            KeysSpec keys,
+            RetrySpec retry,
+            long timeoutNanos,
+            long deadlineNanos,
+            ConnectionsSpec connections,
+            RoutingSpec routing) {
+        this(
+                name,
+                region,
+                arrivals,
+                transactions,
+                keys,
+                retry,
+                timeoutNanos,
+                deadlineNanos,
+                connections,
+                routing,
+                List.of());
+    }
+
+    /** True if a transaction has no steps, and so takes its rows from {@link #keys}. */
+    public boolean usesKeys() {
+        return transactions.stream().anyMatch(each -> each.script() == null);
+    }
+
+    /** The names of the tables whose rows its transactions address by key. */
+    public List<String> keyedTablesUsed() {
+        Set<String> names = new LinkedHashSet<>();
+        for (TransactionSpec transaction : transactions) {
+            if (transaction.script() == null) {
+                names.add(keys.table());
+                continue;
+            }
+            for (Script.StepSpec step : transaction.script().steps()) {
+                step.rows().stream()
+                        .filter(each -> each.table().hasKey())
+                        .forEach(each -> names.add(each.table().name()));
+            }
+        }
+        return new ArrayList<>(names);
+    }
+
     /** The same with other endpoints. */
     public WorkloadSpec routed(RoutingSpec otherwise) {
         return new WorkloadSpec(
-                name, region, arrivals, transactions, keys, retry, timeoutNanos, deadlineNanos, connections, otherwise);
+                name,
+                region,
+                arrivals,
+                transactions,
+                keys,
+                retry,
+                timeoutNanos,
+                deadlineNanos,
+                connections,
+                otherwise,
+                tables);
     }
 
     /** The most rows that one of its transactions touches. */
@@ -82,7 +146,7 @@ public record WorkloadSpec(
                 throw new IllegalArgumentException("a pool needs 1 to " + POOL_MAX + " connections and positive times");
             }
             if (!(maxAgeJitter >= 0 && maxAgeJitter <= 1)) {
-                throw new IllegalArgumentException("the jitter of an age is a share, not " + maxAgeJitter);
+                throw new IllegalArgumentException("max-age-jitter must be from 0 to 1, not " + maxAgeJitter);
             }
         }
     }
@@ -117,10 +181,11 @@ public record WorkloadSpec(
 
         public KeysSpec {
             if (space < 1 || !(skew >= 0) || !(hotShare >= 0 && hotShare <= 1)) {
-                throw new IllegalArgumentException("keys of table " + table + " need a space, a skew and a hot share");
+                throw new IllegalArgumentException("the keys of table " + table
+                        + " need a positive space, a skew of at least 0 and a hot-share from 0 to 1");
             }
             if (kind == KeyLaw.HOTSPOT && (hotKeys < 1 || hotKeys > space)) {
-                throw new IllegalArgumentException("between 1 and " + space + " hot keys, not " + hotKeys);
+                throw new IllegalArgumentException("expected 1 to " + space + " hot keys, not " + hotKeys);
             }
         }
 
@@ -148,6 +213,8 @@ public record WorkloadSpec(
      * @param work the client's own time between the last answer and COMMIT; zero by default
      * @param forUpdate how many of the reads are FOR UPDATE; 0 by default
      * @param shards the writes are spread evenly over exactly this many shards; 0 (the default) leaves them as drawn
+     * @param script its steps, or null. With steps, {@code reads}, {@code writes}, {@code statements} and {@code work} are upper
+     *     bounds for the whole transaction
      */
     public record TransactionSpec(
             String name,
@@ -158,14 +225,37 @@ public record WorkloadSpec(
             boolean blind,
             Distribution work,
             int forUpdate,
-            int shards) {
+            int shards,
+            Script script) {
 
         public TransactionSpec {
-            if (!(weight > 0) || reads < 0 || writes < 0 || reads + writes < 1 || statements < 1) {
-                throw new IllegalArgumentException("transaction " + name + " needs a weight, rows and statements");
-            }
-            if (forUpdate < 0 || forUpdate > reads || shards < 0 || shards > writes) {
-                throw new IllegalArgumentException("transaction " + name + " has more for-update or shards than rows");
+            require(weight > 0, name, "needs a weight above 0");
+            require(
+                    reads >= 0 && writes >= 0 && (reads + writes > 0 || script != null),
+                    name,
+                    "touches no rows; give it 'reads', 'writes' or 'steps'");
+            require(statements >= 1, name, "needs at least one statement");
+            require(forUpdate >= 0 && forUpdate <= reads, name, "has more 'for-update' rows than 'reads'");
+            require(shards >= 0 && shards <= writes, name, "has more 'shards' than 'writes'");
+        }
+
+        /** A transaction without steps. */
+        public TransactionSpec(
+                String name,
+                double weight,
+                int reads,
+                int writes,
+                int statements,
+                boolean blind,
+                Distribution work,
+                int forUpdate,
+                int shards) {
+            this(name, weight, reads, writes, statements, blind, work, forUpdate, shards, null);
+        }
+
+        private static void require(boolean condition, String name, String problem) {
+            if (!condition) {
+                throw new IllegalArgumentException("transaction '" + name + "' " + problem);
             }
         }
 

@@ -56,8 +56,8 @@ class ScenarioProblemsTest {
                   - {arrivals: 10/s, transactions: {reads: 3, writes: 3, shards: 3}, keys: {space: 10}}
                 """))
                 .containsExactly(
-                        "case.yaml:5:5: workload: transaction 'transaction-1' writes rows of 3 shards beside those that it reads,"
-                                + " for which it needs a space of at least 12 rows, not 10");
+                        "case.yaml:5:5: workload: transaction 'transaction-1' writes rows of 3 shards in addition to its reads;"
+                                + " this needs a keys.space of at least 12, not 10");
     }
 
     @Test

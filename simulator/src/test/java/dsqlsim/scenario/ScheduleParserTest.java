@@ -50,13 +50,13 @@ class ScheduleParserTest {
                   - {name: neither, arrivals: 3/s}
                 """))
                 .containsExactly(
-                        "case.yaml:6:9: schedule: transaction 'transaction-1' names a row twice; what is written is read anyway",
+                        "case.yaml:6:9: schedule: transaction 'transaction-1' names a row twice; a written row is read implicitly",
                         "case.yaml:6:14: at: expected a duration such as '20ms' or '5m', not '1'",
                         "case.yaml:6:42: unknown field 'four-update'; did you mean 'for-update'?",
-                        "case.yaml:7:9: schedule: transaction transaction-1 needs a weight, rows and statements",
-                        "case.yaml:8:19: transactions: a schedule states itself what its transactions do",
-                        "case.yaml:9:28: schedule: between 1 and 1000000 scheduled transactions, not 0",
-                        "case.yaml:10:5: workload: transaction 'transaction-1' names row 10, and the rows of the space are 0 to 9",
+                        "case.yaml:7:9: schedule: transaction 'transaction-1' touches no rows; give it 'reads', 'writes' or 'steps'",
+                        "case.yaml:8:19: transactions: cannot be combined with 'schedule', which lists its own transactions",
+                        "case.yaml:9:28: schedule: expected 1 to 1000000 scheduled transactions, not 0",
+                        "case.yaml:10:5: workload: transaction 'transaction-1' names row 10, but keys.space allows only rows 0 to 9",
                         "case.yaml:11:5: workload: 'transactions' is missing");
     }
 }

@@ -68,7 +68,7 @@ class SurroundingsTest {
     @Test
     void aPolicyIsOfNames() {
         assertThat(problems(START.replace("{reads: 1}}", "{reads: 1}, routing: {policy: latency}}")))
-                .containsExactly("case.yaml:4:74: policy: means something only with 'by: dns'");
+                .containsExactly("case.yaml:4:74: policy: applies only with 'by: dns'");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Guarantees;
 import dsqlsim.engine.EngineConfig;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
@@ -58,6 +59,11 @@ public final class Aurora implements Architecture {
     @Override
     public Set<String> settings() {
         return global ? Set.of("engine", "aurora", "aurora-global") : Set.of("engine", "aurora");
+    }
+
+    @Override
+    public boolean canHave(PlantedBug bug) {
+        return bug == PlantedBug.NONE || bug.ofLockingEngine();
     }
 
     @Override

@@ -70,10 +70,10 @@ public final class Dsql implements Architecture {
                 "control-plane");
     }
 
-    /** All but the one of another design. */
+    /** All but those of other architectures. */
     @Override
     public boolean canHave(PlantedBug bug) {
-        return bug != PlantedBug.VECTOR_CLOCK_TOTAL_ORDER;
+        return bug != PlantedBug.VECTOR_CLOCK_TOTAL_ORDER && !bug.ofLockingEngine();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Guarantees;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
+import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,11 @@ public final class SelfManaged implements Architecture {
     @Override
     public boolean selfOperated() {
         return true;
+    }
+
+    @Override
+    public boolean canHave(PlantedBug bug) {
+        return bug == PlantedBug.NONE || bug.ofLockingEngine();
     }
 
     @Override

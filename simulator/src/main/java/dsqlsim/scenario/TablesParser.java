@@ -1,0 +1,104 @@
+package dsqlsim.scenario;
+
+import dsqlsim.workload.TableSpec;
+import dsqlsim.workload.TableSpec.KeyRange;
+import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Shape;
+import dsqlsim.yaml.Suggestion;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads {@code tables}. */
+final class TablesParser {
+    private static final int TABLES_MAX = 1_000;
+    private static final int COLUMNS_MAX = 32;
+    private static final String INTEGER = "(-?[0-9][0-9_]{0,25})";
+    private static final Pattern RANGE = Pattern.compile(INTEGER + " *\\.\\. *" + INTEGER);
+    private static final Shape<KeyRange> KEY_RANGE =
+            Shape.of("a range of integers such as '1..100'", TablesParser::range, new KeyRange(1, 1));
+    private static final Shape<String> NAME = Shape.of(
+            "a table name of letters, digits, '_', '-' and '.', other than 'none'",
+            text -> Optional.of(text)
+                    .filter(each -> each.matches("[A-Za-z0-9_][A-Za-z0-9._-]{0,99}") && !each.equals("none")),
+            "");
+
+    private final Map<String, TableSpec> tables = new LinkedHashMap<>();
+    private final Map<String, Cursor> indexOfFields = new LinkedHashMap<>();
+    private long rows;
+
+    private TablesParser() {}
+
+    /** Reads the field {@code tables} of a scenario. */
+    static List<TableSpec> parse(Cursor scenario) {
+        Cursor yaml = scenario.optional("tables", "The tables that transactions with steps use, by name.");
+        TablesParser parser = new TablesParser();
+        if (yaml.present() && yaml.entries(parser::table).size() > TABLES_MAX) {
+            yaml.reject("expected at most " + TABLES_MAX + " tables");
+        }
+        parser.indexOfFields.forEach(parser::checkIndex);
+        return new ArrayList<>(parser.tables.values());
+    }
+
+    private TableSpec table(Cursor nameField, Cursor yaml) {
+        String name = nameField.value(NAME);
+        TableSpec table = yaml.record(fields -> {
+            List<KeyRange> key = fields.optional(
+                            "key",
+                            "The range of each key column, such as [1..4, 1..10]. Without a key, every insert is a"
+                                    + " new row.")
+                    .or(List.of(), TablesParser::key);
+            Cursor indexOf = fields.optional("index-of", "Makes this table an index of the named table.");
+            String indexed = indexOf.or(null, NAME);
+            if (indexed != null && !indexed.isEmpty()) {
+                indexOfFields.put(name, indexOf);
+            }
+            return new TableSpec(name, key, indexed);
+        });
+        if (rows <= TableSpec.ROWS_MAX && rows + table.rows() > TableSpec.ROWS_MAX) {
+            yaml.refuse("all tables together may have at most " + TableSpec.ROWS_MAX + " rows; narrow the key ranges");
+        }
+        rows += table.rows();
+        tables.put(name, table);
+        return table;
+    }
+
+    private static List<KeyRange> key(Cursor yaml) {
+        List<KeyRange> key = yaml.byForm(
+                "a list of ranges such as [1..4, 1..10]",
+                one -> List.of(one.value(KEY_RANGE)),
+                list -> list.list(each -> each.value(KEY_RANGE)),
+                null);
+        if (key.isEmpty() || key.size() > COLUMNS_MAX) {
+            yaml.reject("expected 1 to " + COLUMNS_MAX + " key columns; omit 'key' for a table without a key");
+        }
+        return key;
+    }
+
+    private static Optional<KeyRange> range(String text) {
+        Matcher matcher = RANGE.matcher(text);
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new KeyRange(
+                    Long.parseLong(matcher.group(1).replace("_", "")),
+                    Long.parseLong(matcher.group(2).replace("_", ""))));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("the range " + text + " does not fit into 64 bits", e);
+        }
+    }
+
+    private void checkIndex(String name, Cursor field) {
+        String indexed = tables.get(name).indexOf();
+        if (!tables.containsKey(indexed)) {
+            field.refuse("unknown table '" + indexed + "'" + Suggestion.of(indexed, tables.keySet()));
+        } else if (tables.get(indexed).indexOf() != null) {
+            field.refuse("'" + indexed + "' is an index itself; name the table that it belongs to");
+        }
+    }
+}

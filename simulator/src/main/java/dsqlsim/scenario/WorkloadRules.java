@@ -1,0 +1,86 @@
+package dsqlsim.scenario;
+
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.HotKeys;
+import dsqlsim.workload.Keyspace;
+import dsqlsim.workload.TableSpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Suggestion;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The rules and warnings that relate the tables and steps of a scenario to its other parts. */
+final class WorkloadRules {
+    private WorkloadRules() {}
+
+    /** Warns of transactions that can write more rows than Aurora DSQL allows. */
+    static List<String> warnings(Scenario scenario) {
+        Set<String> warnings = new LinkedHashSet<>();
+        for (WorkloadSpec workload : scenario.workloads()) {
+            for (TransactionSpec each : workload.transactions()) {
+                int most = each.script() == null ? 0 : each.script().limitedWritesMax();
+                if (most > 0 && most > scenario.settings().number("limits.rows")) {
+                    warnings.add(workload.name() + "/" + each.name() + " can write up to " + most
+                            + " rows; Aurora DSQL aborts a transaction that writes more than "
+                            + scenario.settings().text("limits.rows") + " (limits.rows)");
+                }
+            }
+        }
+        return new ArrayList<>(warnings);
+    }
+
+    /** Checks the size of all tables and the table of each {@code hot-keys} fault. */
+    static void check(Scenario scenario, Cursor yaml) {
+        checkSize(scenario.workloads(), yaml.optional("workload", ""));
+        List<Fault> faults = scenario.faults();
+        if (faults.stream().noneMatch(each -> each.action() instanceof HotKeys)) {
+            return;
+        }
+        List<Cursor> places = yaml.optional("faults", "").list(each -> each);
+        for (int i = 0; i < Math.min(faults.size(), places.size()); i++) {
+            if (faults.get(i).action() instanceof HotKeys fault) {
+                check(fault, scenario.workloads(), places.get(i).optional("hot-keys", ""));
+            }
+        }
+    }
+
+    private static void checkSize(List<WorkloadSpec> workloads, Cursor yaml) {
+        long declared = 0;
+        for (TableSpec table :
+                workloads.isEmpty() ? List.<TableSpec>of() : workloads.get(0).tables()) {
+            declared += table.rows();
+        }
+        if (declared > TableSpec.ROWS_MAX) {
+            return; // Reported at the table.
+        }
+        Keyspace keyspace = yaml.build(() -> Keyspace.of(workloads), null);
+        boolean newRows =
+                keyspace != null && keyspace.specs().size() > keyspace.tables().size();
+        if (newRows && keyspace.rows() > TableSpec.ROWS_MAX) {
+            yaml.reject("all tables together may have at most " + TableSpec.ROWS_MAX + " rows");
+        }
+    }
+
+    private static void check(HotKeys fault, List<WorkloadSpec> workloads, Cursor yaml) {
+        Set<String> tables = new LinkedHashSet<>();
+        boolean usesKeys = false;
+        for (WorkloadSpec workload : workloads) {
+            if (fault.workload() == null || fault.workload().equals(workload.name())) {
+                usesKeys |= workload.usesKeys();
+                tables.addAll(workload.keyedTablesUsed());
+            }
+        }
+        String known = tables.isEmpty() ? "" : " (tables with a key in use: " + String.join(", ", tables) + ")";
+        if (fault.table() == null && !usesKeys && !workloads.isEmpty()) {
+            yaml.reject("'table' is missing; transactions with steps need it" + known);
+        } else if (fault.table() != null && !tables.contains(fault.table())) {
+            yaml.optional("table", "")
+                    .reject("no transaction uses a key of table '" + fault.table() + "'" + known
+                            + Suggestion.of(fault.table(), tables));
+        }
+    }
+}

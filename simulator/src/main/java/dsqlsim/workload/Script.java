@@ -1,0 +1,49 @@
+package dsqlsim.workload;
+
+import dsqlsim.expression.Expression;
+import dsqlsim.kernel.Distribution;
+import dsqlsim.txn.Verb;
+import java.util.List;
+
+/**
+ * A transaction written as {@code let} and {@code steps}.
+ *
+ * @param let variables, evaluated in order once per transaction
+ * @param limitedWritesMax an upper bound on the written rows that count against the row limit
+ */
+public record Script(List<Binding> let, List<StepSpec> steps, int limitedWritesMax) {
+    /** The variable that numbers the clients of a closed loop, from 0. */
+    public static final String CLIENT_ID = "client_id";
+
+    public Script {
+        let = List.copyOf(let);
+        steps = List.copyOf(steps);
+    }
+
+    /** A variable and its value. */
+    public record Binding(String name, Expression value) {}
+
+    /**
+     * One statement, or client time.
+     *
+     * @param when the step runs if this is not 0; null for always
+     * @param times the number of repetitions; null for one
+     * @param work the client's own time; null for a statement
+     * @param rows the rows of a statement, in the order in which it takes them
+     */
+    public record StepSpec(Expression when, Expression times, Distribution work, List<RowReference> rows) {
+        public StepSpec {
+            rows = List.copyOf(rows);
+        }
+    }
+
+    /** Rows of one table and their verb. The key is empty for a new row. */
+    public record RowReference(Verb verb, TableSpec table, List<KeyPart> key) {
+        public RowReference {
+            key = List.copyOf(key);
+        }
+    }
+
+    /** The value of one key column, or the inclusive range up to {@code to} if that is not null. */
+    public record KeyPart(Expression from, Expression to) {}
+}
