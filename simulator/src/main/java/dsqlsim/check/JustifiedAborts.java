@@ -9,10 +9,12 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Nobody is refused without a reason. A conflict is a decided commit of another attempt, after the start of the one that was refused, on
- * a row that it writes or reads FOR UPDATE; with {@code isolation: serializable} on any row that it reads. What that other one did with the
- * row must have been to write it or read it FOR UPDATE. A snapshot that is too old began before the conflict window, and a limit was
- * exceeded. Judged is what clients are told: of a leader that has been superseded nobody takes an answer.
+ * Checks that every abort reported to a client has a reason.
+ *
+ * <p>A conflict needs a decided commit of another attempt after the start, on a row that both hold in conflicting modes. With {@code
+ * isolation: serializable}, a read also conflicts with writes and locks. The row that the abort is blamed on must be such a row. A
+ * snapshot that is too old must have begun before the conflict window, and a limit must have been exceeded. The refusals of a superseded
+ * leader are not judged, because no client accepts them.
  */
 final class JustifiedAborts implements Checker {
     private final RowHistory rows;
@@ -76,7 +78,11 @@ final class JustifiedAborts implements Checker {
     @Override
     public void ended(Attempt attempt) {
         long refusedAt = unjustified.size() == 0 ? LongMap.ABSENT : unjustified.remove(attempt.id);
-        if (refusedAt == LongMap.ABSENT || !attempt.outcome.aborted()) {
+        if (refusedAt == LongMap.ABSENT) {
+            checkBlame(attempt);
+            return;
+        }
+        if (!attempt.outcome.aborted()) {
             return;
         }
         switch (attempt.outcome) {
@@ -98,15 +104,39 @@ final class JustifiedAborts implements Checker {
                 why);
     }
 
+    private void checkBlame(Attempt attempt) {
+        if (attempt.outcome != Outcome.ABORTED_OCC_DATA || attempt.conflictAccess < 0 || !limits.areKnown()) {
+            return;
+        }
+        int index = attempt.plan.index(attempt.conflictAccess);
+        if (!conflictsOn(attempt, index)) {
+            findings.found(
+                    "wrong-row",
+                    "the abort of attempt #%d was blamed on row %d, which had no conflicting commit after the start at %s",
+                    attempt.id,
+                    attempt.plan.rows[index],
+                    new Instant(attempt.start));
+        }
+    }
+
     private boolean conflicts(Attempt refused) {
-        int[] all = refused.plan.rows;
-        int checked = serializable ? refused.plan.reads : refused.plan.forUpdate;
-        for (int i = 0; i < all.length; i++) {
-            if ((i < checked || i >= refused.plan.reads) && committedSince(refused, all[i])) {
+        for (int i = 0; i < refused.plan.rows.length; i++) {
+            if (conflictsOn(refused, i)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean conflictsOn(Attempt refused, int index) {
+        int row = refused.plan.rows[index];
+        return switch (refused.plan.mode(index)) {
+            case NONE -> serializable && committedSince(refused, row);
+            case KEY_SHARE ->
+                locked.referenced.lockedSince(row, refused.start) || (serializable && committedSince(refused, row));
+            case UPDATE -> committedSince(refused, row);
+            case EXCLUSIVE -> committedSince(refused, row) || locked.referenced.referencedSince(row, refused.start);
+        };
     }
 
     private boolean committedSince(Attempt refused, int row) {

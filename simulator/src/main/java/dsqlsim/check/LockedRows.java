@@ -9,6 +9,9 @@ import dsqlsim.txn.Attempt;
  * reads it so, too, and commits later must have started later.
  */
 final class LockedRows {
+    /** The conflicts of exclusive claims with foreign keys. */
+    final ReferencedRows referenced = new ReferencedRows();
+
     private final RowHistory rows;
     private final Writers writers;
     private final LongMap timestamps = new LongMap();
@@ -27,7 +30,11 @@ final class LockedRows {
     /** A commit is decided, and its versions are in the history of rows. */
     void decided(long attempt, long timestamp, Findings findings) {
         Attempt writer = writers.get(attempt);
-        if (writer == null || timestamps.size() == 0 && writer.plan.forUpdate == 0) {
+        if (writer == null) {
+            return;
+        }
+        referenced.decided(writer, timestamp, findings);
+        if (timestamps.size() == 0 && writer.plan.forUpdate == 0) {
             return;
         }
         int[] all = writer.plan.rows;

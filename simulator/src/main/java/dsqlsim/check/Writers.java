@@ -67,6 +67,6 @@ final class Writers {
 
     /** True if a commit of a plan is decided by anybody but its own query processor. */
     static boolean asks(Plan plan) {
-        return !plan.readOnly() || plan.forUpdate > 0;
+        return plan.claimsRows();
     }
 }

@@ -112,7 +112,7 @@ final class ServedWorkloads {
     }
 
     static boolean writes(Attempt attempt) {
-        return !attempt.plan.readOnly() || attempt.plan.forUpdate > 0;
+        return attempt.plan.claimsRows();
     }
 
     /** How long a client must wait at least to be served on a good day, in nanoseconds. */

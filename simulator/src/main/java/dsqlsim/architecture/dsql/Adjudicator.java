@@ -12,6 +12,7 @@ import dsqlsim.kernel.LongObjectMap;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.txn.RowMode;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -45,7 +46,16 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     private int due;
 
     /** Last commits of this shard's rows, from all journals; only a leader needs it, and makes it from {@link #followed}. */
-    ConflictTable table;
+    CommittedClaims committed;
+
+    /**
+     * The key shares in {@link #committed} that the merged stream has delivered. The last key share of a busy row may always be
+     * undecided, so a lock would otherwise wait for ever.
+     */
+    ConflictTable decidedKeyShares;
+
+    /** The same commits as {@link #committed}, with their attempts. */
+    RecentClaims recent;
 
     /** The commits of the conflict window that touch this shard, in the order of the merged stream. */
     private EntryQueue followed = new EntryQueue();
@@ -98,17 +108,17 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         return membership.counts(members()[member].region) || !config.eviction;
     }
 
-    /** Every commit up to this timestamp, in any journal, is in {@link #table}. */
+    /** Every commit up to this timestamp, in any journal, is in {@link #committed}. */
     long complete() {
         return complete;
     }
 
-    /** The latest commit that its predecessor may have forgotten as too old: {@link #table} may lack it, and all before. */
+    /** The latest commit that its predecessor may have forgotten as too old: {@link #committed} may lack it, and all before. */
     long unknownThrough() {
         return unknownThrough;
     }
 
-    /** The time since which it has followed the stream without a gap: {@link #table} may lack commits from before. */
+    /** The time since which it has followed the stream without a gap: {@link #committed} may lack commits from before. */
     long horizon() {
         return horizon;
     }
@@ -148,7 +158,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
 
     /** Leads from the start of the run: the journal was founded with this leader. */
     void leadFromStart(long lease) {
-        table = new ConflictTable(layout.shards);
+        openTables();
         leader = new Leader(this, 1, new Log(), 0, 0);
         leadership = Leadership.ADOPTS;
         leader.foundedWith(lease);
@@ -165,7 +175,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         if (leader != null) {
             stepDown("another led since");
         }
-        table = new ConflictTable(layout.shards);
+        openTables();
         if (config.bug(PlantedBug.REPLAY_OWN_JOURNAL_ONLY)) {
             for (long sequence = log.first(); sequence <= log.last(); sequence++) {
                 record(log.at(sequence));
@@ -174,6 +184,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         unknownThrough = forgotten;
         for (long i = followed.first(); i <= followed.last(); i++) {
             record(followed.at(i));
+            noteDecided(followed.at(i));
         }
         long floor = Math.max(log.lastTimestamp(), config.bug(PlantedBug.FLOOR_IGNORES_LEASE) ? 0 : lease);
         leader = new Leader(this, epoch, log.copy(), floor, lease);
@@ -195,7 +206,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         if (leader != null) {
             leader.stop();
             leader = null;
-            table = null;
+            closeTables();
             world.observer().happened(EventTypes.STEPPED_DOWN, id, shard, election.knownEpoch(), world.now());
             election.hearAfresh();
             become(why);
@@ -296,21 +307,47 @@ final class Adjudicator extends DsqlNode implements Subscriber {
         if (leader != null && !ownAppend) {
             record(entry);
         }
+        if (leader != null) {
+            noteDecided(entry);
+        }
     }
 
-    /** Notes a commit of rows of this shard, decided or not: what is never decided goes with the leader, and the table too. */
+    private void openTables() {
+        committed = new CommittedClaims(layout.shards);
+        decidedKeyShares = new ConflictTable(layout.shards);
+        recent = new RecentClaims();
+    }
+
+    private void closeTables() {
+        committed = null;
+        decidedKeyShares = null;
+        recent = null;
+    }
+
+    /** Records an entry's claims on this shard. An append that is never decided disappears with the tables when the term ends. */
     void record(Entry entry) {
-        for (int row : entry.rows) {
+        record(entry, entry.rows, RowMode.UPDATE);
+        record(entry, entry.locks, RowMode.EXCLUSIVE);
+        record(entry, entry.keyShares, RowMode.KEY_SHARE);
+        committed.forget(world.now() - config.conflictMemory);
+        decidedKeyShares.forget(world.now() - config.conflictMemory);
+    }
+
+    private void record(Entry entry, int[] rows, RowMode mode) {
+        for (int row : rows) {
             if (layout.shardOf(row) == shard) {
-                table.record(row, entry.timestamp);
+                committed.record(row, mode, entry.timestamp);
+                recent.record(row, mode, entry.timestamp, entry.attempt);
             }
         }
-        for (int row : entry.locks) {
+    }
+
+    private void noteDecided(Entry entry) {
+        for (int row : entry.keyShares) {
             if (layout.shardOf(row) == shard) {
-                table.record(row, entry.timestamp);
+                decidedKeyShares.record(row, entry.timestamp);
             }
         }
-        table.forget(world.now() - config.conflictMemory);
     }
 
     private void resync() {
@@ -409,7 +446,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             leader.stop();
             leader = null;
         }
-        table = null;
+        closeTables();
         followed = new EntryQueue();
         Arrays.fill(lastSequence, 0);
         station.clear(world.now());

@@ -35,6 +35,7 @@ final class Certifier {
     private final Reservations reservations = new Reservations();
     private final ReservationTime reservationTime;
     private final ConflictCheck conflicts;
+    private final ConflictRules rules;
     private final Coordination coordination;
     private final GivenVerdicts verdicts;
     private List<Certify> deferred = new ArrayList<>();
@@ -60,6 +61,7 @@ final class Certifier {
         coordinatorEpochs = new long[layout.shards];
         reservationTime = new ReservationTime(self);
         conflicts = new ConflictCheck(self, leader, reservations);
+        rules = new ConflictRules(self, leader, reservations, conflicts);
         coordination = new Coordination(self, leader, this, reservations);
         verdicts = new GivenVerdicts(span);
     }
@@ -77,8 +79,8 @@ final class Certifier {
         return coordination;
     }
 
-    ConflictCheck conflicts() {
-        return conflicts;
+    ConflictRules rules() {
+        return rules;
     }
 
     /** The entry of a transaction that is in the log, or null. */
@@ -137,13 +139,13 @@ final class Certifier {
         if (earliest > m.request.validUntil()) {
             return;
         }
-        if (config.exceedsLimits(m.request.rows().length, earliest - m.start())) {
-            refuse(m, Outcome.ABORTED_LIMIT);
+        if (config.exceedsLimits(m.request.limitedWrites(), earliest - m.start())) {
+            refuse(m, new Aborted(Outcome.ABORTED_LIMIT));
             return;
         }
         if (m.start() < earliest - config.conflictWindow
                 || m.start() < Math.max(self.horizon(), self.unknownThrough())) {
-            refuse(m, Outcome.ABORTED_SNAPSHOT_TOO_OLD);
+            refuse(m, new Aborted(Outcome.ABORTED_SNAPSHOT_TOO_OLD));
             return;
         }
         if (m.start() < leader.firstFloor() && !replayed()) {
@@ -152,8 +154,8 @@ final class Certifier {
         }
         switch (conflicts.look(m.request)) {
             case CONFLICT -> {
-                self.rule(conflicts.isDecided(m.request), "refuses-for-what-is-decided");
-                refuse(m, Outcome.ABORTED_OCC_DATA);
+                self.rule(rules.hasDecidedRival(m.request), "refuses-for-what-is-decided");
+                refuse(m, conflicts.blame(m.request));
             }
             case UNDECIDED -> await(m, conflicts.decidedAfter());
             case BUSY -> busy(m);
@@ -194,7 +196,7 @@ final class Certifier {
             leader.acknowledgements().later(m, entry);
             return true;
         }
-        Outcome earlier = verdicts.refused(m.attempt());
+        Aborted earlier = verdicts.refused(m.attempt());
         if (earlier != null) {
             answer(m, earlier);
             return true;
@@ -226,10 +228,8 @@ final class Certifier {
         self.rule(
                 m.start() >= leader.firstFloor() || self.complete() >= leader.firstFloor(), "decides-after-the-replay");
         self.atLeast(m.start(), Math.max(self.horizon(), self.unknownThrough()), "decides-within-its-memory");
-        self.atLeast(m.start(), self.table.forgottenThrough(), "decides-by-what-it-has-not-forgotten");
-        self.rule(conflicts.isComplete(m.request), "knows-the-last-commit-of-each-row");
-        self.rule(conflicts.isNewest(m.request), "decides-over-nothing-newer");
-        self.rule(conflicts.isFree(m.request), "decides-over-no-reservation");
+        self.atLeast(m.start(), self.committed.writes.forgottenThrough(), "decides-by-what-it-has-not-forgotten");
+        rules.onAdmitted(m.request);
         self.atLeast(m.start(), earliest - config.conflictWindow, "decides-within-the-conflict-window");
         if (m.request.singleShard()) {
             Entry entry = leader.append(m, candidate);
@@ -239,7 +239,7 @@ final class Certifier {
         }
     }
 
-    private void refuse(Certify m, Outcome why) {
+    private void refuse(Certify m, Aborted why) {
         self.rule(verdicts.committed(m.attempt()) == null, "refuses-nothing-committed");
         Vote no = new Vote(m, shard, leader.epoch(), 0, 0, false, why);
         if (m.request.singleShard()) {
@@ -250,9 +250,9 @@ final class Certifier {
         }
     }
 
-    void answer(Certify m, Outcome why) {
-        world.observer().refused(m.attempt(), shard, why, m.start(), world.now());
-        reply(m, new Aborted(why));
+    void answer(Certify m, Aborted why) {
+        world.observer().refused(m.attempt(), shard, why.refusal(), m.start(), world.now());
+        reply(m, why);
     }
 
     void reply(Certify m, CommitOutcome outcome) {
@@ -299,8 +299,7 @@ final class Certifier {
                     m.attempt(),
                     m.tryNumber,
                     m.start(),
-                    m.request.writtenOn(shard, layout),
-                    m.request.readOn(shard, layout),
+                    m.request.claims().on(shard, layout),
                     candidate,
                     tauMax,
                     m.coordinatorEpoch);

@@ -12,14 +12,12 @@ import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
 import dsqlsim.world.World;
-import java.util.Arrays;
 
 /**
  * A query processor's side of a commit. It sends the request to the leader of every shard involved, and resends it under the same id
  * until a final outcome arrives. If the request expires first, the outcome is unknown.
  */
 final class Commit {
-    private static final int[] NONE = {};
     private static final int TRIES_AT_ONCE = 10;
 
     private final Session session;
@@ -55,12 +53,8 @@ final class Commit {
 
     private CommitRequest newRequest() {
         Plan plan = session.plan();
-        int[] rows = Arrays.copyOfRange(plan.rows, plan.reads, plan.rows.length);
-        int[] locks = plan.forUpdate == 0 ? NONE : Arrays.copyOf(plan.rows, plan.forUpdate);
-        int[] reads = config.serializable ? Arrays.copyOfRange(plan.rows, plan.forUpdate, plan.reads) : NONE;
-        long written = shardsOf(rows);
-        long shards = written | shardsOf(locks) | shardsOf(reads);
-        int coordinator = Long.numberOfTrailingZeros(written == 0 ? shards : written);
+        RowClaims claims = RowClaims.of(plan, config.serializable);
+        Layout layout = session.host.layout();
         long now = session.host.clock.earliest();
         long validUntil =
                 now > 0 && config.commitRetryFor > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + config.commitRetryFor;
@@ -69,20 +63,11 @@ final class Commit {
                 session.serial(),
                 session.attempt().id,
                 session.start(),
-                rows,
-                locks,
-                reads,
-                shards,
-                coordinator,
+                claims,
+                plan.limitedWrites(),
+                claims.shards(layout),
+                claims.coordinator(layout),
                 validUntil);
-    }
-
-    private long shardsOf(int[] some) {
-        long bits = 0;
-        for (int row : some) {
-            bits |= 1L << session.host.layout().shardOf(row);
-        }
-        return bits;
     }
 
     boolean running() {
@@ -163,6 +148,9 @@ final class Commit {
             session.host.rule(committed.commit() > session.start(), "is-committed-after-its-start");
             session.committed(m.shard, committed);
         } else if (m.outcome instanceof Aborted aborted) {
+            if (aborted.row() >= 0) {
+                session.attempt().lostOn(aborted.row(), aborted.winner());
+            }
             session.reject(aborted.refusal());
         } else {
             session.unknown();

@@ -1,7 +1,7 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
 import dsqlsim.kernel.Randomness;
-import dsqlsim.txn.Outcome;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
 
@@ -71,10 +71,12 @@ final class CommitMessages {
         final long candidate;
         final long tauMax;
         final boolean busy;
-        final Outcome refusal;
+        /** The reason for a final no, or null. */
+        final Aborted refusal;
+
         final int round;
 
-        Vote(Certify m, int shard, long epoch, long candidate, long tauMax, boolean busy, Outcome refusal) {
+        Vote(Certify m, int shard, long epoch, long candidate, long tauMax, boolean busy, Aborted refusal) {
             this.attempt = m.attempt();
             this.tryNumber = m.tryNumber;
             this.round = m.round;
@@ -110,7 +112,7 @@ final class CommitMessages {
                                     ? "reserves its shard's part"
                                     : busy
                                             ? "can't reserve yet: another reservation is in the way"
-                                            : "votes no: " + refusal.label());
+                                            : "votes no: " + refusal.refusal().label());
         }
 
         @Override

@@ -15,8 +15,17 @@ sealed interface CommitOutcome {
         }
     }
 
-    /** The transaction is aborted and will never commit. */
-    record Aborted(Outcome refusal) implements CommitOutcome {
+    /**
+     * The transaction is aborted and will never commit.
+     *
+     * @param row the row of a conflict, or -1 for any other reason
+     * @param winner the attempt that committed that row first, or -1 if it is unknown
+     */
+    record Aborted(Outcome refusal, int row, long winner) implements CommitOutcome {
+        Aborted(Outcome refusal) {
+            this(refusal, -1, -1);
+        }
+
         @Override
         public String description() {
             return "refuses: " + refusal.label();

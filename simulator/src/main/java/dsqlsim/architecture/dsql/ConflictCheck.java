@@ -1,18 +1,34 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.Acknowledgements.Pending;
+import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
+import dsqlsim.architecture.dsql.RecentClaims.RivalClaim;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.txn.Outcome;
+import dsqlsim.txn.RowMode;
 
-/** A leader's look at the rows that a transaction writes, locks or checks. */
+/**
+ * Checks a transaction's claims on one shard against commits since its start and against other reservations. The first committer
+ * wins, in either order of the two modes.
+ *
+ * <pre>
+ *             key share   update     exclusive
+ * key share   -           -          conflict
+ * update      -           conflict   conflict
+ * exclusive   conflict    conflict   conflict
+ * </pre>
+ *
+ * <p>{@link ConflictRules} states the same rules independently, as invariants.
+ */
 final class ConflictCheck {
-    /** The findings of a look; the worst of all rows counts. */
+    /** The result of a check. The most severe result of all rows counts. */
     enum Look {
         FREE,
-        /** Somebody else committed a row after the start. */
+        /** Another transaction committed a conflicting claim after the start. */
         CONFLICT,
-        /** The same, if a commit is decided that is not yet. */
+        /** A conflicting commit is under way, and its outcome is not yet known here. */
         UNDECIDED,
-        /** A row is reserved for somebody else. */
+        /** Another transaction has reserved a conflicting claim. */
         BUSY
     }
 
@@ -23,9 +39,11 @@ final class ConflictCheck {
     private final int shard;
     private final Reservations reservations;
 
+    // The results of the last check.
     private Look found;
     private Reservation blocker;
     private long decidedAfter;
+    private int conflictRow;
 
     ConflictCheck(Adjudicator self, Leader leader, Reservations reservations) {
         this.self = self;
@@ -36,37 +54,36 @@ final class ConflictCheck {
         this.reservations = reservations;
     }
 
-    /** The reservation that the last look found in the way. */
+    /** The reservation that blocked the last check. */
     Reservation blocker() {
         return blocker;
     }
 
-    /** The time that the merged stream has to pass for another shard's commit to be seen here, or -1. */
+    /** The time that the merged stream must pass before another shard's commit is visible here, or -1. */
     long decidedAfter() {
         return decidedAfter;
     }
 
-    /** Looks at the rows of this shard: committed since the start, being decided, or reserved for another. */
     Look look(CommitRequest request) {
         found = Look.FREE;
         decidedAfter = -1;
-        look(request, request.rows(), true);
-        look(request, request.locks(), true);
-        look(request, request.reads(), false);
+        RowClaims claims = request.claims();
+        lookAtWrites(request, claims.rows(), true);
+        lookAtWrites(request, claims.locks(), true);
+        lookAtWrites(request, claims.reads(), false);
+        lookAtLocks(request, claims.keyShares());
+        lookAtKeyShares(request, claims.locks());
         return found;
     }
 
-    /** Readers are in the way of who writes a row, and not of each other. */
-    private void look(CommitRequest request, int[] rows, boolean writes) {
+    /** Checks rows against writes and locks. Serializable readers also block a writer, but not each other. */
+    private void lookAtWrites(CommitRequest request, int[] rows, boolean writes) {
         for (int i = 0; i < rows.length && found != Look.CONFLICT; i++) {
             int row = rows[i];
-            if (layout.shardOf(row) != shard || config.bug(PlantedBug.NO_CONFLICT_CHECK) && row % 8 == 0) {
+            if (layout.shardOf(row) != shard || (config.bug(PlantedBug.NO_CONFLICT_CHECK) && row % 8 == 0)) {
                 continue;
             }
-            long last = lastCommitOf(row);
-            if (last > request.start()) {
-                found = undecided(last) ? Look.UNDECIDED : Look.CONFLICT;
-            }
+            lookAtCommit(request, row, lastWriteOf(row));
             lookAtReservation(request, reservations.on(row));
             if (writes) {
                 lookAtReservation(request, reservations.readerOf(row, request.attempt()));
@@ -74,11 +91,42 @@ final class ConflictCheck {
         }
     }
 
-    private long lastCommitOf(int row) {
-        long last = self.table.last(row);
+    /** Checks referenced rows against locks. An update of a referenced row is no conflict. */
+    private void lookAtLocks(CommitRequest request, int[] keyShares) {
+        for (int i = 0; i < keyShares.length && found != Look.CONFLICT; i++) {
+            int row = keyShares[i];
+            if (layout.shardOf(row) == shard) {
+                lookAtCommit(request, row, self.committed.locks.last(row));
+                lookAtReservation(request, reservations.lockerOf(row, request.attempt()));
+            }
+        }
+    }
+
+    /** Checks locked rows against key shares. Several key shares can be under way, and any decided one is a conflict. */
+    private void lookAtKeyShares(CommitRequest request, int[] locks) {
+        for (int i = 0; i < locks.length && found != Look.CONFLICT; i++) {
+            int row = locks[i];
+            if (layout.shardOf(row) == shard) {
+                long decided = self.decidedKeyShares.last(row);
+                lookAtCommit(request, row, decided > request.start() ? decided : self.committed.keyShares.last(row));
+                lookAtReservation(request, reservations.keySharerOf(row, request.attempt()));
+            }
+        }
+    }
+
+    /** The last commit that wrote or locked a row, or -1. */
+    long lastWriteOf(int row) {
+        long last = self.committed.writes.last(row);
         return config.bug(PlantedBug.CONFLICTS_OF_NEIGHBOURS)
-                ? Math.max(last, self.table.last(row + layout.shards))
+                ? Math.max(last, self.committed.writes.last(row + layout.shards))
                 : last;
+    }
+
+    private void lookAtCommit(CommitRequest request, int row, long last) {
+        if (last > request.start()) {
+            found = undecided(last) ? Look.UNDECIDED : Look.CONFLICT;
+            conflictRow = row;
+        }
     }
 
     private void lookAtReservation(CommitRequest request, Reservation reservation) {
@@ -94,82 +142,7 @@ final class ConflictCheck {
         }
     }
 
-    /** Whether no row of this shard that a transaction writes, locks or checks has a commit after its start. */
-    boolean isNewest(CommitRequest request) {
-        return isNewest(request.rows(), request.start())
-                && isNewest(request.locks(), request.start())
-                && isNewest(request.reads(), request.start());
-    }
-
-    private boolean isNewest(int[] rows, long start) {
-        for (int row : rows) {
-            if (layout.shardOf(row) == shard && self.table.last(row) > start) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /**
-     * Whether the conflict table has the last commit of each row that a transaction asks for, as far as the merged stream has come here and
-     * from when on this leader remembers it.
-     */
-    boolean isComplete(CommitRequest request) {
-        return isComplete(request.rows()) && isComplete(request.locks()) && isComplete(request.reads());
-    }
-
-    private boolean isComplete(int[] rows) {
-        for (int row : rows) {
-            if (layout.shardOf(row) == shard) {
-                long last = layout.evidence.lastCommitOf(row);
-                boolean seen = last <= self.complete() && last > Math.max(self.horizon(), self.unknownThrough());
-                if (seen && last > self.table.forgottenThrough() && self.table.last(row) < last) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    /** Whether nobody else has reserved a row of this shard that a transaction writes or locks, or writes one that it reads. */
-    boolean isFree(CommitRequest request) {
-        return isFree(request, request.rows(), true)
-                && isFree(request, request.locks(), true)
-                && isFree(request, request.reads(), false);
-    }
-
-    private boolean isFree(CommitRequest request, int[] rows, boolean writes) {
-        for (int row : rows) {
-            if (layout.shardOf(row) == shard) {
-                Reservation on = reservations.on(row);
-                boolean read = writes && reservations.readerOf(row, request.attempt()) != null;
-                if (on != null && on.attempt != request.attempt() || read) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    /** Whether a commit after the start of a transaction stands on one of its rows that nothing can undo any more. */
-    boolean isDecided(CommitRequest request) {
-        return isDecided(request, request.rows())
-                || isDecided(request, request.locks())
-                || isDecided(request, request.reads());
-    }
-
-    private boolean isDecided(CommitRequest request, int[] rows) {
-        for (int row : rows) {
-            if (layout.shardOf(row) == shard) {
-                long last = lastCommitOf(row);
-                if (last > request.start() && (last <= self.complete() || last <= leader.decidedThrough())) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
+    /** Returns true if a timestamp belongs to one of this leader's appends that is not yet durable. */
     private boolean undecided(long timestamp) {
         for (Pending each : leader.acknowledgements().undecided()) {
             if (each.entry.timestamp == timestamp) {
@@ -177,5 +150,40 @@ final class ConflictCheck {
             }
         }
         return false;
+    }
+
+    // ---- blame
+
+    /**
+     * Explains the conflict that the last check found: the row with the earliest rival commit, and that rival. If the rival is too old
+     * to be remembered, it names the row on which the check stopped.
+     */
+    Aborted blame(CommitRequest request) {
+        RowClaims claims = request.claims();
+        RivalClaim first = firstRival(null, request, claims.rows(), RowMode.UPDATE);
+        first = firstRival(first, request, claims.locks(), RowMode.EXCLUSIVE);
+        first = firstRival(first, request, claims.keyShares(), RowMode.KEY_SHARE);
+        first = firstRival(
+                first, request, claims.reads(), RowMode.UPDATE); // A serializable read has an update's rivals.
+        return first == null
+                ? new Aborted(Outcome.ABORTED_OCC_DATA, conflictRow, -1)
+                : new Aborted(Outcome.ABORTED_OCC_DATA, first.row(), first.attempt());
+    }
+
+    private RivalClaim firstRival(RivalClaim soFar, CommitRequest request, int[] rows, RowMode mode) {
+        RivalClaim first = soFar;
+        for (int row : rows) {
+            if (layout.shardOf(row) == shard) {
+                RivalClaim rival = self.recent.firstRival(row, mode, request.start(), this::isDurable);
+                if (rival != null && (first == null || rival.timestamp() < first.timestamp())) {
+                    first = rival;
+                }
+            }
+        }
+        return first;
+    }
+
+    private boolean isDurable(long timestamp) {
+        return timestamp <= leader.decidedThrough() || !undecided(timestamp);
     }
 }

@@ -106,7 +106,7 @@ final class Coordination {
         boolean expired = timestamp > ballot.tauMax && !config.bug(PlantedBug.NO_TAU_MAX);
         boolean late = self.clock.earliest() > m.request.validUntil();
         boolean overtaken =
-                !config.bug(PlantedBug.NO_RECHECK) && !certifier.conflicts().isNewest(m.request);
+                !config.bug(PlantedBug.NO_RECHECK) && !certifier.rules().isNewest(m.request);
         boolean pastLease = timestamp > leader.lease() && !config.bug(PlantedBug.VOTE_PAST_LEASE);
         if (expired) {
             world.observer().happened(EventTypes.PROMISE_EXPIRED, self.id, shard, leader.epoch(), world.now());

@@ -277,8 +277,8 @@ final class DsqlDeployment implements Deployment, Survivors {
             }
             for (int i = plan.reads; i < plan.rows.length; i++) {
                 int row = plan.rows[i];
-                ConflictTable table = host.leaderOf(layout.shardOf(row)).table;
-                sum += layout.evidence.lastCommitOf(row) + (table == null ? 0 : table.last(row));
+                CommittedClaims known = host.leaderOf(layout.shardOf(row)).committed;
+                sum += layout.evidence.commits.writes.last(row) + (known == null ? 0 : known.writes.last(row));
             }
             prefetched = sum;
         }

@@ -13,8 +13,10 @@ final class Entry {
     final long attempt;
     /** The rows written. */
     final int[] rows;
-    /** Rows read FOR UPDATE: checked like written ones, without a version. */
+    /** The rows held exclusively, written or not. */
     final int[] locks;
+    /** The rows that a foreign key references. A later leader learns locks and key shares from the journal. */
+    final int[] keyShares;
     /** Which storage partitions the rows written belong to, one bit each (partition modulo 64). */
     final long partitions;
     /** Which shards its rows belong to, one bit each. */
@@ -38,6 +40,7 @@ final class Entry {
             long attempt,
             int[] rows,
             int[] locks,
+            int[] keyShares,
             long shards,
             EntryPage page,
             int index) {
@@ -50,6 +53,7 @@ final class Entry {
         this.attempt = attempt;
         this.rows = rows;
         this.locks = locks;
+        this.keyShares = keyShares;
         this.shards = shards;
         long bits = 0;
         for (int row : rows) {

@@ -17,11 +17,14 @@ final class EntryPage {
     private static final int TERM = 3 * SIZE;
     private static final int SHARDS = 4 * SIZE;
 
+    /** Each entry has three lists of rows: written, locked and key-shared. */
+    private static final int LISTS = 3;
+
     final Layout layout;
     private Entry[] objects = new Entry[SIZE];
     private int size;
     private long[] columns;
-    /** The rows and the locks of each entry in turn, and where each of these lists begins. */
+    /** The lists of all entries in turn. {@link #from} holds the start of each list. */
     private int[] rows;
 
     private int[] from;
@@ -65,8 +68,9 @@ final class EntryPage {
                 columns[SEQUENCE + index],
                 timestamp(index),
                 attempt(index),
-                list(2 * index),
-                list(2 * index + 1),
+                list(LISTS * index),
+                list(LISTS * index + 1),
+                list(LISTS * index + 2),
                 columns[SHARDS + index],
                 this,
                 index);
@@ -78,7 +82,7 @@ final class EntryPage {
 
     private void pack() {
         columns = new long[SHARDS + SIZE];
-        from = new int[2 * SIZE + 1];
+        from = new int[LISTS * SIZE + 1];
         for (int i = 0; i < SIZE; i++) {
             Entry entry = objects[i];
             columns[i] = entry.timestamp;
@@ -86,15 +90,21 @@ final class EntryPage {
             columns[SEQUENCE + i] = entry.sequence;
             columns[TERM + i] = entry.epoch * Long.SIZE + entry.shard;
             columns[SHARDS + i] = entry.shards;
-            from[2 * i + 1] = from[2 * i] + entry.rows.length;
-            from[2 * i + 2] = from[2 * i + 1] + entry.locks.length;
+            from[LISTS * i + 1] = from[LISTS * i] + entry.rows.length;
+            from[LISTS * i + 2] = from[LISTS * i + 1] + entry.locks.length;
+            from[LISTS * i + 3] = from[LISTS * i + 2] + entry.keyShares.length;
         }
-        rows = new int[from[2 * SIZE]];
+        rows = new int[from[LISTS * SIZE]];
         for (int i = 0; i < SIZE; i++) {
-            System.arraycopy(objects[i].rows, 0, rows, from[2 * i], objects[i].rows.length);
-            System.arraycopy(objects[i].locks, 0, rows, from[2 * i + 1], objects[i].locks.length);
+            pack(objects[i].rows, LISTS * i);
+            pack(objects[i].locks, LISTS * i + 1);
+            pack(objects[i].keyShares, LISTS * i + 2);
         }
         objects = null;
+    }
+
+    private void pack(int[] list, int number) {
+        System.arraycopy(list, 0, rows, from[number], list.length);
     }
 
     /** The maker of a deployment's entries. */
@@ -117,6 +127,7 @@ final class EntryPage {
                 long attempt,
                 int[] rows,
                 int[] locks,
+                int[] keyShares,
                 long shards) {
             if (young.isEmpty() || young.peekLast().size == SIZE) {
                 young.add(new EntryPage(layout));
@@ -125,7 +136,8 @@ final class EntryPage {
                 young.poll().pack();
             }
             EntryPage page = young.peekLast();
-            Entry entry = new Entry(shard, epoch, sequence, timestamp, attempt, rows, locks, shards, page, page.size);
+            Entry entry = new Entry(
+                    shard, epoch, sequence, timestamp, attempt, rows, locks, keyShares, shards, page, page.size);
             page.objects[page.size++] = entry;
             return entry;
         }

@@ -3,6 +3,7 @@ package dsqlsim.architecture.dsql;
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
 import dsqlsim.architecture.dsql.MembershipMessages.Membership;
 import dsqlsim.kernel.LongMap;
+import dsqlsim.txn.RowMode;
 
 /**
  * A record of what parts of DSQL said and did, kept outside of them. Rules are checked against it, so that none rests on the memory of the
@@ -57,7 +58,7 @@ final class Evidence {
     private long caughtUpIn;
 
     /** The last commit of each row, of all that any crossbar has merged; and up to when that is. */
-    private final ConflictTable commits = new ConflictTable(1);
+    final CommittedClaims commits = new CommittedClaims(1);
 
     private long mergedThrough;
 
@@ -126,25 +127,21 @@ final class Evidence {
             return;
         }
         mergedThrough = entry.timestamp;
-        commit(entry.rows, entry.timestamp);
-        commit(entry.locks, entry.timestamp);
+        commit(entry.rows, RowMode.UPDATE, entry.timestamp);
+        commit(entry.locks, RowMode.EXCLUSIVE, entry.timestamp);
+        commit(entry.keyShares, RowMode.KEY_SHARE, entry.timestamp);
         commits.forget(now - layout.config.conflictMemory);
     }
 
-    private void commit(int[] rows, long timestamp) {
+    private void commit(int[] rows, RowMode mode, long timestamp) {
         for (int row : rows) {
-            commits.record(row, timestamp);
+            commits.record(row, mode, timestamp);
         }
     }
 
     /** The newest commit timestamp that any crossbar has merged. */
     long mergedThrough() {
         return mergedThrough;
-    }
-
-    /** The last commit that wrote or locked a row, of those that have been merged; or -1. */
-    long lastCommitOf(int row) {
-        return commits.last(row);
     }
 
     // ---- replicas of a journal

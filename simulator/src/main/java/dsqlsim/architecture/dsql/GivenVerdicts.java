@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
 import dsqlsim.kernel.ExpiringMap;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.txn.Outcome;
@@ -12,11 +13,16 @@ final class GivenVerdicts {
     /** By attempt: its position among those. */
     private final ExpiringMap committed;
 
+    /** By attempt: the row of the conflict in the upper half, and the ordinal of the outcome in the lower. */
     private final ExpiringMap refused;
+
+    /** By refused attempt: the attempt that it lost to. */
+    private final ExpiringMap winners;
 
     GivenVerdicts(long spanNanos) {
         committed = new ExpiringMap(spanNanos);
         refused = new ExpiringMap(spanNanos);
+        winners = new ExpiringMap(spanNanos);
     }
 
     /** The entry of an attempt, or null. */
@@ -25,10 +31,12 @@ final class GivenVerdicts {
         return position == LongMap.ABSENT ? null : entries.at(position);
     }
 
-    /** Why an attempt was refused, or null. */
-    Outcome refused(long attempt) {
+    /** The reason for which an attempt was refused, or null. */
+    Aborted refused(long attempt) {
         long why = refused.get(attempt);
-        return why == LongMap.ABSENT ? null : OUTCOMES[(int) why];
+        return why == LongMap.ABSENT
+                ? null
+                : new Aborted(OUTCOMES[(int) why], (int) (why >> Integer.SIZE), winners.get(attempt));
     }
 
     void commit(Entry entry, long now) {
@@ -39,7 +47,8 @@ final class GivenVerdicts {
         }
     }
 
-    void refuse(long attempt, Outcome why, long now) {
-        refused.put(attempt, why.ordinal(), now);
+    void refuse(long attempt, Aborted why, long now) {
+        refused.put(attempt, ((long) why.row() << Integer.SIZE) | why.refusal().ordinal(), now);
+        winners.put(attempt, why.winner(), now);
     }
 }

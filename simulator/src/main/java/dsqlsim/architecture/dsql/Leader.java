@@ -336,8 +336,9 @@ final class Leader {
                 log.last() + 1,
                 timestamp,
                 request.attempt(),
-                request.rows(),
-                request.locks(),
+                request.claims().rows(),
+                request.claims().locks(),
+                request.claims().keyShares(),
                 request.shards());
         self.rule(deciding(), "appends-while-it-serves");
         self.rule(self.clock.usable(), "appends-by-a-usable-clock");
@@ -347,7 +348,7 @@ final class Leader {
         self.atLeast(lease(), timestamp, "commits-within-the-lease");
         self.rule(certifier.committed(request.attempt()) == null, "commits-once");
         self.rule(!certifier.hasRefused(request.attempt()), "commits-nothing-refused");
-        self.rule(certifier.conflicts().isNewest(request), "commits-over-nothing-newer");
+        self.rule(certifier.rules().isNewest(request), "commits-over-nothing-newer");
         self.atLeast(request.validUntil(), self.clock.earliest(), "commits-while-valid");
         floor = timestamp;
         log.append(entry, world.now());

@@ -5,10 +5,10 @@ final class Reservation {
     final long attempt;
     final int tryNumber;
     final long start;
-    /** The transaction's rows in the voter's shard that it writes or locks. */
+    /** The transaction's claims on the voter's shard. */
+    final RowClaims claims;
+    /** The rows that it writes or locks. No other reservation may write or lock them. */
     final int[] rows;
-    /** Those that it only reads, with serializable isolation: others may read them, too. */
-    final int[] reads;
 
     final long candidate;
     final long tauMax;
@@ -20,16 +20,15 @@ final class Reservation {
             long attempt,
             int tryNumber,
             long start,
-            int[] rows,
-            int[] reads,
+            RowClaims claims,
             long candidate,
             long tauMax,
             long coordinatorEpoch) {
         this.attempt = attempt;
         this.tryNumber = tryNumber;
         this.start = start;
-        this.rows = rows;
-        this.reads = reads;
+        this.claims = claims;
+        this.rows = claims.writtenOrLocked();
         this.candidate = candidate;
         this.tauMax = tauMax;
         this.coordinatorEpoch = coordinatorEpoch;

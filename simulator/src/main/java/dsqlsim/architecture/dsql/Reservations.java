@@ -8,8 +8,11 @@ import java.util.List;
 final class Reservations {
     private final LongObjectMap<Reservation> byRow = new LongObjectMap<>();
     private final LongObjectMap<Reservation> byAttempt = new LongObjectMap<>();
-    /** Who reads a row, with serializable isolation: of them there may be several. */
-    private final LongObjectMap<List<Reservation>> readers = new LongObjectMap<>();
+    private final RowHolders readers = new RowHolders();
+    private final RowHolders keySharers = new RowHolders();
+
+    /** A reservation that locks a row is also in {@link #byRow}. */
+    private final RowHolders lockers = new RowHolders();
 
     private final List<Reservation> live = new ArrayList<>();
     private long nextDecision = Long.MAX_VALUE;
@@ -23,15 +26,19 @@ final class Reservations {
         return live.isEmpty() ? null : byRow.get(row);
     }
 
-    /** The reservation of a row for somebody else than an attempt who reads it, or null. */
-    Reservation readerOf(int row, long but) {
-        List<Reservation> all = live.isEmpty() ? null : readers.get(row);
-        for (int i = 0; all != null && i < all.size(); i++) {
-            if (all.get(i).attempt != but) {
-                return all.get(i);
-            }
-        }
-        return null;
+    /** A reservation of another attempt that read a row under serializable isolation, or null. */
+    Reservation readerOf(int row, long attempt) {
+        return readers.otherThan(attempt, row);
+    }
+
+    /** A reservation of another attempt that references a row, or null. */
+    Reservation keySharerOf(int row, long attempt) {
+        return keySharers.otherThan(attempt, row);
+    }
+
+    /** The reservation of another attempt that holds a row exclusively, or null. */
+    Reservation lockerOf(int row, long attempt) {
+        return lockers.otherThan(attempt, row);
     }
 
     Reservation of(long attempt) {
@@ -54,14 +61,9 @@ final class Reservations {
         for (int row : reservation.rows) {
             byRow.put(row, reservation);
         }
-        for (int row : reservation.reads) {
-            List<Reservation> all = readers.get(row);
-            if (all == null) {
-                all = new ArrayList<>(2);
-                readers.put(row, all);
-            }
-            all.add(reservation);
-        }
+        readers.add(reservation, reservation.claims.reads());
+        keySharers.add(reservation, reservation.claims.keyShares());
+        lockers.add(reservation, reservation.claims.locks());
         nextDecision = Math.min(nextDecision, reservation.decidedAfter());
     }
 
@@ -82,16 +84,13 @@ final class Reservations {
         for (int row : reservation.rows) {
             byRow.remove(row);
         }
+        keySharers.remove(reservation, reservation.claims.keyShares());
+        lockers.remove(reservation, reservation.claims.locks());
         letRead(reservation);
     }
 
     private void letRead(Reservation reservation) {
-        for (int row : reservation.reads) {
-            List<Reservation> all = readers.get(row);
-            if (all != null && all.remove(reservation) && all.isEmpty()) {
-                readers.remove(row);
-            }
-        }
+        readers.remove(reservation, reservation.claims.reads());
     }
 
     /** Whether every reservation is for something of which the merged stream has not told all yet. */
@@ -115,7 +114,8 @@ final class Reservations {
             }
             rows += each.rows.length;
         }
-        return rows == byRow.size() && live.size() == byAttempt.size() && (any() || readers.size() == 0);
+        boolean noHolders = readers.isEmpty() && keySharers.isEmpty() && lockers.isEmpty();
+        return rows == byRow.size() && live.size() == byAttempt.size() && (any() || noHolders);
     }
 
     /** Drops what the merged stream has passed: it has delivered the commit, or there was none. Returns whether any went. */
@@ -137,5 +137,44 @@ final class Reservations {
             }
         }
         return any;
+    }
+
+    /** The reservations that hold each row in one mode. */
+    private static final class RowHolders {
+        private final LongObjectMap<List<Reservation>> byRow = new LongObjectMap<>();
+
+        boolean isEmpty() {
+            return byRow.size() == 0;
+        }
+
+        Reservation otherThan(long attempt, int row) {
+            List<Reservation> all = isEmpty() ? null : byRow.get(row);
+            for (int i = 0; all != null && i < all.size(); i++) {
+                if (all.get(i).attempt != attempt) {
+                    return all.get(i);
+                }
+            }
+            return null;
+        }
+
+        void add(Reservation reservation, int[] rows) {
+            for (int row : rows) {
+                List<Reservation> all = byRow.get(row);
+                if (all == null) {
+                    all = new ArrayList<>(2);
+                    byRow.put(row, all);
+                }
+                all.add(reservation);
+            }
+        }
+
+        void remove(Reservation reservation, int[] rows) {
+            for (int row : rows) {
+                List<Reservation> all = byRow.get(row);
+                if (all != null && all.remove(reservation) && all.isEmpty()) {
+                    byRow.remove(row);
+                }
+            }
+        }
     }
 }

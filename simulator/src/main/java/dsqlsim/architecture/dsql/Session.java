@@ -177,7 +177,7 @@ final class Session implements ServerEnd {
 
     /** A question was on its way to the old host, or the answer had not left it: the proxy, which passed the one on, says that there is no other. */
     private void answerForTheLost(Attempt asks) {
-        boolean hasEffect = !asks.plan.readOnly() || asks.plan.forUpdate > 0;
+        boolean hasEffect = asks.plan.claimsRows();
         Reply reply = asks.commitSentAt >= 0 && hasEffect
                 ? Reply.unknown(this, asks)
                 : Reply.rejected(this, asks, Outcome.FAILED_UNAVAILABLE);
@@ -371,7 +371,7 @@ final class Session implements ServerEnd {
             return;
         }
         serial++;
-        if (plan.readOnly() && plan.forUpdate == 0) {
+        if (!plan.claimsRows()) {
             Reply done = Reply.committedReadOnly(this);
             long work = host.worksFor(host.serviceTime(attempt.id, 1 << 16));
             end();

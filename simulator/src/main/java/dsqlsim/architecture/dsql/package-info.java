@@ -20,7 +20,9 @@
  *   <li>{@code Leader} is one term. It uses {@code Followers} and {@code FollowerProgress} for replication, {@code Lease},
  *       {@code Promising} and {@code ClockLead} for closed timestamps, {@code Acknowledgements} for commit wait, and
  *       {@code HandingOver} for leadership transfer.
- *   <li>{@code Certifier} decides each request with {@code ConflictCheck}, {@code ConflictTable} and {@code GivenVerdicts}.
+ *   <li>{@code Certifier} decides each request. {@code ConflictCheck} compares its {@code RowClaims} with {@code CommittedClaims}, which
+ *       are {@code ConflictTable}s, and finds the winner in {@code RecentClaims}. {@code ConflictRules} holds the invariants, and
+ *       {@code GivenVerdicts} answers resent requests.
  *   <li>{@code Coordination}, {@code Reservations}, {@code Reservation} and {@code ReservationTime} commit across shards.
  *   <li>Messages: {@code CommitMessages}, {@code ElectionMessages}.
  * </ul>

@@ -23,6 +23,7 @@ class EntryQueueTest {
                 random.nextLong(),
                 random.ints(random.nextInt(4), 0, 999).toArray(),
                 random.ints(random.nextInt(2), 0, 999).toArray(),
+                random.ints(random.nextInt(3), 0, 999).toArray(),
                 random.nextLong());
     }
 

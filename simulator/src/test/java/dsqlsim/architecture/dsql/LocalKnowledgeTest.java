@@ -30,6 +30,7 @@ class LocalKnowledgeTest {
                             "Leader",
                             "Certifier",
                             "ConflictCheck",
+                            "ConflictRules",
                             "Coordination",
                             "Promising",
                             "Acknowledgements",

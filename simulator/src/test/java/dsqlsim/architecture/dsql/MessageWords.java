@@ -50,7 +50,17 @@ final class MessageWords {
             "heard");
 
     private static final Set<String> LEFT_OUT = Set.of(
-            "to", "index", "identity", "incarnation", "serial", "attempt", "round", "validUntil", "membershipEpoch");
+            "to",
+            "index",
+            "identity",
+            "incarnation",
+            "serial",
+            "attempt",
+            "round",
+            "validUntil",
+            "membershipEpoch",
+            "limitedWrites",
+            "unwrittenLocks");
 
     /** Numbers that say something when they are zero. */
     private static final Set<String> PLACES = Set.of("member", "shard", "coordinator");
@@ -86,7 +96,7 @@ final class MessageWords {
             }
             Object content = read(field, owner);
             String value = value(field.getName(), content, message);
-            if (content instanceof CommitRequest || content instanceof CommitOutcome) {
+            if (content instanceof CommitRequest || content instanceof RowClaims || content instanceof CommitOutcome) {
                 addFields(words, content, message);
             } else if (value != null) {
                 words.add(field.getName() + "=" + value);

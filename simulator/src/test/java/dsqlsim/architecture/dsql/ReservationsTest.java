@@ -7,8 +7,12 @@ import org.junit.jupiter.api.Test;
 class ReservationsTest {
     private final Reservations reservations = new Reservations();
 
+    private static RowClaims writing(int... rows) {
+        return new RowClaims(rows, new int[0], 0, new int[0], new int[0]);
+    }
+
     private Reservation add(long attempt, long tauMax, int... rows) {
-        Reservation reservation = new Reservation(attempt, 1, attempt, rows, new int[0], tauMax - 10, tauMax, 1);
+        Reservation reservation = new Reservation(attempt, 1, attempt, writing(rows), tauMax - 10, tauMax, 1);
         reservations.add(reservation);
         return reservation;
     }
@@ -58,7 +62,7 @@ class ReservationsTest {
 
     @Test
     void ofTwoTheOlderOneWaitsAndTheNumberBreaksATie() {
-        Reservation reservation = new Reservation(5, 1, 1000, new int[0], new int[0], 0, 0, 1);
+        Reservation reservation = new Reservation(5, 1, 1000, writing(), 0, 0, 1);
         assertThat(reservation.lowerThan(1001, 1)).isTrue();
         assertThat(reservation.lowerThan(999, 9)).isFalse();
         assertThat(reservation.lowerThan(1000, 6)).isTrue();

@@ -25,6 +25,6 @@ final class Rows {
     static Entry entryOf(int shard, long epoch, long sequence, long timestamp, int... rows) {
         return layout(Map.of())
                 .entries
-                .create(shard, epoch, sequence, timestamp, 1000 * epoch + sequence, rows, NONE, 1);
+                .create(shard, epoch, sequence, timestamp, 1000 * epoch + sequence, rows, NONE, NONE, 1);
     }
 }

@@ -12,6 +12,8 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
+import dsqlsim.txn.PlanBuilder;
+import dsqlsim.txn.Verb;
 import dsqlsim.world.Clock;
 import dsqlsim.world.Geography;
 import dsqlsim.world.Message;
@@ -111,6 +113,7 @@ final class SteppedWorld implements Observer, Traffic {
             case "lose-disk" -> deployment.loseDisk(node(parts[1]));
             case "tell" -> tell(parts);
             case "write" -> write(parts);
+            case "statement" -> statement(parts);
             default -> throw new IllegalArgumentException("no such command: " + command);
         }
     }
@@ -138,13 +141,23 @@ final class SteppedWorld implements Observer, Traffic {
 
     /** {@code write east 1,2}: a client in a region writes rows in one transaction. */
     private void write(String[] parts) {
-        int region = 0;
-        while (!world.geography().regionName(region).equals(parts[1])) {
-            region++;
-        }
         int[] rows =
                 Arrays.stream(parts[2].split(",")).mapToInt(Integer::parseInt).toArray();
-        Plan plan = new Plan(0, 0, rows, 0, 0, true, 1, 0);
+        connect(parts[1], new Plan(0, 0, rows, 0, 0, true, 1, 0));
+    }
+
+    /** {@code statement east references:1 delete:2}: a client in a region runs a transaction of one statement. */
+    private void statement(String[] parts) {
+        PlanBuilder plan = new PlanBuilder().statement(1);
+        for (String access : Arrays.asList(parts).subList(2, parts.length)) {
+            String[] verbAndRow = access.split(":");
+            plan.access(Integer.parseInt(verbAndRow[1]), Verb.valueOf(verbAndRow[0].toUpperCase(Locale.ROOT)));
+        }
+        connect(parts[1], plan.build(0, 0));
+    }
+
+    private void connect(String regionName, Plan plan) {
+        int region = world.geography().regionIndex(regionName);
         Attempt attempt = new Attempt(attempts++, plan, 1, 0, world.now(), world.now());
         Connection connection = new Connection(attempt.id, 0, region, 0, region, new Writer());
         connection.attempt = attempt;
