@@ -14,6 +14,7 @@ import dsqlsim.report.ImpactReport;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,7 @@ public final class AssumptionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
-        prefix = FlagValues.keyword(prefix);
+        prefix = Keywords.fold(prefix);
         options.require(
                 Ledger.ids().stream().anyMatch(each -> each.startsWith(prefix)),
                 "no model parameter starts with '" + prefix + "'" + Suggestion.of(prefix, Ledger.ids()));

@@ -81,8 +81,9 @@ final class BaselineOptions {
     /** A percentage may exceed 100 %. Without the percent sign only a fraction below 1 is unambiguous. */
     private double share() {
         String text = CharMatcher.whitespace().trimFrom(tolerance);
-        boolean percent = text.endsWith("%");
-        String digits = CharMatcher.whitespace().trimFrom(percent ? text.substring(0, text.length() - 1) : text);
+        String unitless = text.replaceFirst("(?i)(%|pct|per ?cent)$", "");
+        boolean percent = !unitless.equals(text);
+        String digits = CharMatcher.whitespace().trimFrom(unitless);
         double number = Quantity.number(digits).orElse(-1);
         if (number < 0) {
             throw new ParameterException(

@@ -5,6 +5,7 @@ import dsqlsim.cli.Output.JsonFile;
 import dsqlsim.fault.FaultKind;
 import dsqlsim.fault.Faults;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Suggestion;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public final class FaultsCommand implements Callable<Integer> {
             return 0;
         }
         print(all.stream()
-                .filter(each -> each.kind.equals(FlagValues.keyword(kind)))
+                .filter(each -> each.kind.equals(Keywords.fold(kind)))
                 .findFirst()
                 .orElseThrow(this::unknown));
         return 0;

@@ -1,10 +1,12 @@
 package dsqlsim.cli;
 
+import dsqlsim.yaml.Keywords;
+import dsqlsim.yaml.Quantity;
 import dsqlsim.yaml.Shape;
+import dsqlsim.yaml.UserText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -41,7 +43,8 @@ final class FlagValues {
                         threads, THREADS_PER_CORE_MAX * Runtime.getRuntime().availableProcessors()));
             } else if (value instanceof String text) {
                 option.setValue(normalized(spec, name, text));
-            } else if (!option.splitRegex().isEmpty() && option.auxiliaryTypes()[0] == String.class) {
+            } else if (name.equals("--metric")
+                    || !option.splitRegex().isEmpty() && option.auxiliaryTypes()[0] == String.class) {
                 option.setValue(option.<List<String>>getValue().stream()
                         .map(each -> normalized(spec, name, each.strip()))
                         .toList());
@@ -49,12 +52,12 @@ final class FlagValues {
         }
     }
 
-    /** The canonical form of a keyword. */
-    static String keyword(String text) {
-        return text.strip().toLowerCase(Locale.ROOT);
-    }
-
     private static String normalized(CommandSpec spec, String option, String text) {
+        if (option.equals(
+                "--metric")) { // Arguments and phases keep their case, because the scenario defines those names.
+            String metric = text.replaceFirst("(?s)(\\(| during ).*", "");
+            return Keywords.fold(metric) + text.substring(metric.length());
+        }
         Shape<?> shape = switch (option) {
             case "--rto", "--rpo", "--longer-than" -> Shape.DURATION;
             case "--time" -> Shape.TIME_SPAN;
@@ -62,33 +65,23 @@ final class FlagValues {
             default -> null;
         };
         if (shape == null) {
-            return KEYWORD_OPTIONS.contains(option) ? keyword(text) : text;
+            return KEYWORD_OPTIONS.contains(option) ? Keywords.fold(text) : text;
         }
         try {
-            read(shape, text.strip());
+            shape.parse(text.strip());
             return text.strip();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), option + ": " + e.getMessage(), e);
         }
     }
 
-    /** Reads a value, or throws an {@link IllegalArgumentException} with the message that a scenario file would get. */
-    private static <T> T read(Shape<T> shape, String text) {
-        return shape.read()
-                .apply(text)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("expected " + shape.expected() + ", not '" + text + "'"));
-    }
-
     private static long toLong(String text) {
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException notPlain) {
-            try {
-                return read(Shape.integer(Long.MIN_VALUE, Long.MAX_VALUE), text.strip());
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException("expected a whole number, not '" + text + "'");
-            }
+        } catch (NumberFormatException e) {
+            return Quantity.whole(text.strip())
+                    .orElseThrow(
+                            () -> new TypeConversionException("expected a whole number, not " + UserText.quoted(text)));
         }
     }
 

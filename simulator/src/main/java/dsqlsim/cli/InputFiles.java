@@ -5,15 +5,13 @@ import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Document;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Problem;
+import dsqlsim.yaml.TextInput;
+import dsqlsim.yaml.TextInput.UnreadableText;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,9 +19,6 @@ import java.util.List;
 final class InputFiles {
     /** The file name that stands for standard input or standard output. */
     static final String STANDARD_STREAM = "-";
-
-    /** Size limit of a result, history or validation file, in bytes. */
-    static final int DATA_BYTES_MAX = 256 << 20;
 
     /** The character that Java substitutes for argument bytes that the locale cannot decode. */
     private static final char UNDECODABLE = 0xFFFD;
@@ -41,7 +36,7 @@ final class InputFiles {
         if (argument.equals(STANDARD_STREAM)) {
             return new Library.Text(argument, read(argument, Document.LENGTH_MAX));
         }
-        if (!Library.NAMES.contains(argument)) {
+        if (Keywords.match(argument, Library.NAMES).isEmpty()) {
             path(argument);
         }
         return Library.open(argument);
@@ -49,7 +44,7 @@ final class InputFiles {
 
     /** Reads a result, a history or another data file. */
     static String data(String argument) throws InvalidScenario {
-        return read(argument, DATA_BYTES_MAX);
+        return read(argument, TextInput.DATA_BYTES_MAX);
     }
 
     /** Explains why a text cannot be used as a file name. */
@@ -61,34 +56,17 @@ final class InputFiles {
 
     private static String read(String argument, int limit) throws InvalidScenario {
         try {
-            if (argument.equals(STANDARD_STREAM)) {
-                return read(argument, System.in, limit);
+            if (!argument.equals(STANDARD_STREAM)) {
+                return TextInput.read(path(argument), limit);
             }
-            Path path = path(argument);
-            if (Files.isRegularFile(path) && Files.size(path) > limit) {
-                throw tooLarge(argument, limit);
+            String text = TextInput.read(argument, System.in, limit);
+            if (text.isEmpty()) {
+                throw problem(argument, "standard input is empty");
             }
-            try (InputStream stream = Files.newInputStream(path)) {
-                return read(argument, stream, limit);
-            }
-        } catch (NoSuchFileException e) {
-            throw problem(argument, "no such file");
-        } catch (AccessDeniedException e) {
-            throw problem(argument, "cannot read the file: permission denied");
-        } catch (IOException e) {
-            throw problem(argument, "cannot read the file: " + e.getMessage());
+            return text;
+        } catch (UnreadableText e) {
+            throw new InvalidScenario(List.of(e.problem()));
         }
-    }
-
-    private static String read(String argument, InputStream stream, int limit) throws IOException, InvalidScenario {
-        byte[] bytes = stream.readNBytes(limit);
-        if (stream.read() >= 0) {
-            throw tooLarge(argument, limit);
-        }
-        if (bytes.length == 0 && argument.equals(STANDARD_STREAM)) {
-            throw problem(argument, "standard input is empty");
-        }
-        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** Returns the path of an input file. Rejects folders and names that the platform cannot represent. */
@@ -112,10 +90,6 @@ final class InputFiles {
         return scenarios == null || scenarios.length == 0
                 ? ""
                 : "; to name the scenarios in it, write " + folder + File.separator + "*.yaml";
-    }
-
-    private static InvalidScenario tooLarge(String argument, int limit) {
-        return problem(argument, "the file is larger than the limit of " + (limit >> 20) + " MiB");
     }
 
     /** A problem with an input as a whole. */

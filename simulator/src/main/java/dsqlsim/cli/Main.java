@@ -119,7 +119,7 @@ public final class Main {
         try {
             return PipedOutput.around(spec, () -> new RunLast().execute(parsed));
         } catch (Error e) { // Picocli handles exceptions only.
-            return Failures.failed(e, spec.commandLine());
+            return CommandErrors.failed(e, spec.commandLine());
         }
     }
 
@@ -147,8 +147,8 @@ public final class Main {
                 .setErr(err)
                 .setUsageHelpWidth(Math.max(NARROWEST, Terminal.width()))
                 .setExecutionStrategy(Main::execute)
-                .setParameterExceptionHandler(Failures::usage)
-                .setExecutionExceptionHandler((exception, failed, parsed) -> Failures.failed(exception, failed));
+                .setParameterExceptionHandler(CommandErrors::usage)
+                .setExecutionExceptionHandler((exception, failed, parsed) -> CommandErrors.failed(exception, failed));
     }
 
     /** Makes the commands, of which {@code run} is given, and their parts. */

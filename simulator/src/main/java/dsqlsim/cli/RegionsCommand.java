@@ -9,6 +9,7 @@ import dsqlsim.ledger.RegionSet;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.Figures;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Suggestion;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class RegionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws UnwritableOutputException {
-        region = region == null ? null : FlagValues.keyword(region);
+        region = region == null ? null : Keywords.fold(region);
         if (region != null && AwsRegion.find(region).isEmpty()) {
             List<String> known = AwsRegion.all().stream().map(AwsRegion::name).toList();
             throw new ParameterException(

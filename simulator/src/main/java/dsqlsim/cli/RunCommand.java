@@ -395,8 +395,8 @@ public final class RunCommand implements Callable<Integer> {
     /** Reports a run that ran out of memory or hit a bug, with the command that reproduces the bug. */
     private int failed(Scenario scenario, long seed, Throwable failure) {
         PrintWriter err = spec.commandLine().getErr();
-        if (Failures.isOutOfMemory(failure)) {
-            Output.error(err, scenario.name() + ": " + Failures.outOfMemory(spec.name()));
+        if (CommandErrors.isOutOfMemory(failure)) {
+            Output.error(err, scenario.name() + ": " + CommandErrors.outOfMemory(spec.name()));
             return Main.BAD_INPUT;
         }
         long its = failure instanceof SimulationFailure simulation ? simulation.seed() : seed;
@@ -407,6 +407,6 @@ public final class RunCommand implements Callable<Integer> {
                 err,
                 "  again: " + Reproduction.line(Terminal.command(), scenario, its, !noChecks)
                         + (its == seed ? "" : " --set repeat=1"));
-        return Failures.bugReport(failure, "scenario file", err);
+        return CommandErrors.bugReport(failure, "scenario file", err);
     }
 }

@@ -5,6 +5,7 @@ import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.ResultJson;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Suggestion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ public final class SchemaCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws UnwritableOutputException {
-        kind = FlagValues.keyword(kind);
+        kind = Keywords.fold(kind);
         String text = text();
         if (json == null) {
             new Output(spec).line(text.stripTrailing());

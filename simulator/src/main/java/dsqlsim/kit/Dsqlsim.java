@@ -7,16 +7,15 @@ import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
+import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A scenario that is ready to run. Instances are immutable: each method returns a changed copy, so tests can share a common base.
@@ -28,17 +27,24 @@ import java.util.regex.Pattern;
 @SuppressWarnings("deprecation") // OutcomeSource keeps callers of the first release linking.
 public final class Dsqlsim implements Outcome.OutcomeSource {
     private final Library.Text text;
+    /** False if the text has no file or bundled name that a command could refer to. */
+    private final boolean stored;
+    /** Overrides that add faults. They apply before the other overrides, which may refer to the added faults. */
+    private final List<String> additions;
+
     private final List<String> overrides;
 
-    private Dsqlsim(Library.Text text, List<String> overrides) {
+    private Dsqlsim(Library.Text text, boolean stored, List<String> additions, List<String> overrides) {
         this.text = text;
-        this.overrides = List.copyOf(overrides);
+        this.stored = stored;
+        this.additions = additions;
+        this.overrides = overrides;
     }
 
     /** Loads a bundled scenario by name, or a scenario file by path. */
     public static Dsqlsim scenario(String nameOrPath) {
         try {
-            return new Dsqlsim(Library.open(nameOrPath), List.of());
+            return new Dsqlsim(Library.open(nameOrPath), true, List.of(), List.of());
         } catch (InvalidScenario e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -46,7 +52,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     /** Loads a scenario from YAML text. */
     public static Dsqlsim yaml(String text) {
-        return new Dsqlsim(new Library.Text("scenario.yaml", text), List.of());
+        return new Dsqlsim(new Library.Text("scenario.yaml", text), false, List.of(), List.of());
     }
 
     /** Returns the scenario that {@code dsqlsim explore --budget survivable} generates for a seed and a run number. */
@@ -56,14 +62,12 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     /** Overrides a scenario value or a model parameter, as {@code --set path=value} does. */
     public Dsqlsim set(String path, String value) {
-        List<String> more = new ArrayList<>(overrides);
-        more.add(path + "=" + value);
-        return new Dsqlsim(text, more);
+        return new Dsqlsim(text, stored, additions, joined(overrides, List.of(path + "=" + value)));
     }
 
     /** Adds one more fault, written as in the file: {@code {at: 5s, for: 1s, crash: {role: journal}}}. */
     public Dsqlsim with(String fault) {
-        return new Dsqlsim(new Library.Text(text.path(), FaultText.added(text.content(), fault)), overrides);
+        return new Dsqlsim(text, stored, joined(additions, List.of("faults+=" + unindented(fault))), overrides);
     }
 
     /** Sets the seed for all randomness. */
@@ -76,11 +80,15 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     public RunOutcome run() {
         Scenario scenario;
         try {
-            scenario = ScenarioReader.read(text.path(), text.content(), overrides);
+            scenario = ScenarioReader.read(text.path(), text.content(), joined(additions, overrides));
         } catch (InvalidScenario e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        return new RunOutcome(run(scenario, scenario.topology().design()));
+        String command = stored
+                ? Reproduction.line("dsqlsim", scenario, scenario.seed(), true)
+                : Reproduction.piped(scenario, scenario.seed());
+        return new RunOutcome(
+                Reproduction.withCommand(run(scenario, scenario.topology().design()), command));
     }
 
     /** With all its replications, as the command line does. */
@@ -103,25 +111,24 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     @Override
     public String toString() {
         StringBuilder whole = new StringBuilder(text.content());
-        overrides.forEach(each -> whole.append("# --set ").append(each).append('\n'));
+        joined(additions, overrides)
+                .forEach(each -> whole.append("# --set ").append(each).append('\n'));
         return whole.toString();
     }
 
-    /** Adds a fault to a scenario's text. */
-    static final class FaultText {
-        private static final Pattern BLOCK = Pattern.compile("(?m)^faults:[ \\t]*(#.*)?\\R([ \\t]*)(?=-)");
+    /** Aligns a fault in block style whose later lines are indented as they would be in a file's list. */
+    private static String unindented(String fault) {
+        String block = fault.strip();
+        int rest = block.indexOf('\n') + 1;
+        boolean aligned = rest == 0
+                || block.startsWith("{")
+                || block.substring(rest).lines().anyMatch(each -> each.matches("\\S.*"));
+        return aligned
+                ? block
+                : block.substring(0, rest) + block.substring(rest).stripIndent();
+    }
 
-        private FaultText() {}
-
-        static String added(String text, String fault) {
-            Matcher block = BLOCK.matcher(text);
-            if (block.find()) {
-                String element = block.group(2) + "- " + fault + "\n";
-                int first = block.end() - block.group(2).length();
-                return text.substring(0, first) + element + text.substring(first);
-            }
-            String line = text.endsWith("\n") ? "" : "\n";
-            return text + line + "faults:\n  - " + fault + "\n";
-        }
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -7,14 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The command line that runs something again, quoted so that it can be pasted into a shell. */
 public final class Reproduction {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+][A-Za-z0-9_./:=,@%+-]*");
 
-    /** Starts the line of a report that holds the command. A colour code may follow it. */
-    private static final String AGAIN = "again: ";
+    /** The start of the report line that holds the command. Its label may be coloured. */
+    private static final Pattern AGAIN = Pattern.compile("(?m)^(\033\\[[0-9;]*m)?again: (\033\\[0m)?dsqlsim ");
 
     private static final String PROGRAM = "dsqlsim ";
     private static final String STANDARD_INPUT = "-";
@@ -41,9 +42,11 @@ public final class Reproduction {
     public static String here(String text, String command, Scenario scenario) {
         String named = " " + quoted(argument(scenario, path(scenario))) + " ";
         String reached = " " + quoted(argument(scenario, scenario.source().path())) + " ";
-        int again = text.lastIndexOf("\n" + AGAIN);
-        again = again < 0 ? text.lastIndexOf(AGAIN) : again;
-        int program = again < 0 ? -1 : text.indexOf(PROGRAM, again);
+        Matcher again = AGAIN.matcher(text);
+        int program = -1;
+        while (again.find()) {
+            program = again.end() - PROGRAM.length();
+        }
         if (program < 0) {
             return text;
         }

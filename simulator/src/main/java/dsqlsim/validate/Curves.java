@@ -21,7 +21,7 @@ final class Curves {
     private static final List<String> JITTERS = List.of("without", "none", "decorrelated", "equal", "full");
 
     private static final List<String> POLICIES =
-            List.of("no back-off", "exponential", "decorrelated jitter", "equal jitter", "full jitter");
+            List.of("no backoff", "exponential", "decorrelated jitter", "equal jitter", "full jitter");
     private static final List<String> ELECTIONS = List.of("none failed", "one failed", "two failed");
 
     private final ValidationTable table;
@@ -66,17 +66,17 @@ final class Curves {
     private Curve tolerances() {
         List<CaseGroup> groups = CaseGroup.of(table.outcomes());
         Plot plot =
-                Plot.rows(groups.stream().map(CaseGroup::name).toList(), "share of the tolerance that is used up", 1);
+                Plot.rows(groups.stream().map(CaseGroup::name).toList(), "deviation as a share of the tolerance", 1);
         for (CaseGroup group : groups) {
             for (CaseOutcome outcome : group.outcomes()) {
                 dots(plot, groups.indexOf(group), outcome);
             }
         }
-        plot.named("dot many w0", "within").named("dot miss", "out of tolerance");
+        plot.named("dot many w0", "within tolerance").named("dot miss", "out of tolerance");
         return new Curve(
-                "How close",
-                "Each point is a number that was measured: how far it is from what it has to be, in parts of its tolerance (mostly"
-                        + " four standard errors, so that most lie below a half). Numbers that must be exact, and bounds to one side, have no point.",
+                "Deviation from expected values",
+                "Each point is one measurement. Most tolerances are four standard errors, so most points lie below"
+                        + " 0.5. Exact values and one-sided bounds are not shown.",
                 plot);
     }
 
@@ -119,16 +119,16 @@ final class Curves {
                 .curve("w0", "theory: aT / (1 + aT)", theory)
                 .points("w1", "simulated", measured);
         return new Curve(
-                "Aborts over load",
-                "Each transaction writes one of 100 rows and takes 50 ms until it is decided. The form that is often quoted overstates,"
-                        + " since an attempt that aborts hinders nobody.",
+                "Abort probability under load",
+                "Each transaction writes one of 100 rows and takes 50 ms. The often quoted formula overstates the"
+                        + " abort probability, because an aborted attempt causes no conflicts.",
                 plot);
     }
 
     // ---- elections
 
     private Curve elections() throws InterruptedException {
-        Plot plot = Plot.axes("ms until there is a leader", 2000, "share of elections", 1);
+        Plot plot = Plot.axes("time to elect a leader (ms)", 2000, "share of elections", 1);
         List<CaseOutcome> cases = of("D3");
         for (int i = 0; i < cases.size(); i++) {
             List<String> set = new ArrayList<>(cases.get(i).of().runs().get(""));
@@ -141,8 +141,8 @@ final class Curves {
         }
         plot.named("dot ring offered", "published quantiles");
         return new Curve(
-                "How long elections take",
-                "Five servers over a wide-area network with one-way delays of 30 to 40 ms and time-outs of 300 to 600 ms. Lines: simulated;"
+                "Election time",
+                "Five servers over a wide-area network with one-way delays of 30 to 40 ms and timeouts of 300 to 600 ms. Lines: simulated;"
                         + " rings: medians and 99th percentiles read off the figures of the Raft dissertation.",
                 plot);
     }
@@ -201,15 +201,15 @@ final class Curves {
         }
         plot.named("dot ring w0", "published").named("dot w1", "simulated").named("range offered", "accepted");
         return new Curve(
-                "Latency against the DSQL paper",
-                "99th percentiles. The preset was calibrated to these, so that they show how well it could be, not that it is right.",
+                "Latency compared with the DSQL paper",
+                "99th percentiles. The aws preset was calibrated to these figures, so agreement is not independent evidence.",
                 plot);
     }
 
     // ---- back-off
 
     private Curve backoff() {
-        Plot plot = Plot.axes("clients", 200, "calls until all are done", most());
+        Plot plot = Plot.axes("clients", 200, "total calls", most());
         for (int i = 0; i < JITTERS.size(); i++) {
             String jitter = JITTERS.get(i);
             Map<Double, CaseOutcome.MeasuredNumber> calls = new TreeMap<>();
@@ -228,8 +228,8 @@ final class Curves {
         }
         plot.named("dot offered", "simulated; lines: published");
         return new Curve(
-                "Back-off and jitter",
-                "Clients that write the same row, each until it succeeds. Lines: the program of the AWS Architecture Blog (2015); points: simulated.",
+                "Backoff and jitter",
+                "Each client writes the same row and retries until it succeeds. Lines: the simulation from the AWS Architecture Blog (2015); points: simulated.",
                 plot);
     }
 
@@ -247,9 +247,9 @@ final class Curves {
                 'B', "quorums and latency",
                 'C', "aborts and retries",
                 'D', "elections",
-                'E', "time",
-                'F', "other designs",
-                'G', "recovery and storms");
+                'E', "clocks",
+                'F', "other architectures",
+                'G', "recovery and retry storms");
 
         /** Those about Aurora DSQL by themselves, the others by the first letter of the case; in the order in which they first come. */
         static List<CaseGroup> of(List<CaseOutcome> outcomes) {

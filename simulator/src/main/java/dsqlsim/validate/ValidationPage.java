@@ -16,7 +16,7 @@ public final class ValidationPage {
         Curves curves = new Curves(table, new Campaign(false, table.seed(), 1));
         return new ValidationReport(
                         ProgramVersion.NUMBER,
-                        table.full() ? "at full size" : "at a small size",
+                        table.full() ? "at full size" : "at small size",
                         "seed " + table.seed(),
                         curves.all(),
                         table.rows(),

@@ -8,6 +8,8 @@ import com.google.common.base.Splitter;
 import dsqlsim.report.ValidationReport.ValidationRow;
 import dsqlsim.validate.Case.Measure;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,9 @@ import java.util.stream.Collectors;
 /** The findings of several campaigns: of each number and seed the latest, where full size counts for more than small. */
 public final class ValidationRecord {
     private static final JsonMapper JSON = new JsonMapper();
+
+    /** Maps the titles and labels that earlier releases wrote to the current ones. */
+    private static final Map<String, String> FORMER_LABELS = formerLabels();
 
     /** A number of a case. What was measured of it is of no use once the case expects or allows something else. */
     private record Measured(String id, String title, String what, String expected) {
@@ -67,11 +72,39 @@ public final class ValidationRecord {
     }
 
     public void addAll(List<ValidationRow> rows) {
-        for (ValidationRow row : rows) {
+        for (ValidationRow stored : rows) {
+            ValidationRow row = numbers.containsKey(Measured.of(stored)) ? stored : relabelled(stored);
             SortedMap<Long, ValidationRow> seeds = numbers.get(Measured.of(row));
             if (seeds != null) {
                 seeds.merge(row.seed(), row, ValidationRecord::better);
             }
+        }
+    }
+
+    /** Gives a row from an earlier release the current title and label of its measurement. */
+    private static ValidationRow relabelled(ValidationRow row) {
+        return new ValidationRow(
+                row.id(),
+                FORMER_LABELS.getOrDefault(row.title(), row.title()),
+                FORMER_LABELS.getOrDefault(row.what(), row.what()),
+                row.source(),
+                row.kind(),
+                row.expected(),
+                row.measured(),
+                row.value(),
+                row.tolerance(),
+                row.verdict(),
+                row.seed(),
+                row.size(),
+                row.cpu());
+    }
+
+    private static Map<String, String> formerLabels() {
+        try (InputStream resource =
+                ValidationRecord.class.getResourceAsStream("/dsqlsim/validation-former-labels.json")) {
+            return JSON.readValue(resource, new TypeReference<>() {});
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

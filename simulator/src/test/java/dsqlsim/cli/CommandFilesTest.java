@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The rules for inputs, outputs and flags that every command shares. */
@@ -165,6 +167,67 @@ class CommandFilesTest {
             assertThat(run(each)).isEqualTo(2);
             assertThat(err.toString()).contains(huge, "256 MiB").hasLineCount(1);
         }
+    }
+
+    @Test
+    void resultsAndStandardInputMayHaveAByteOrderMark() throws IOException {
+        run("run", tiny, "--json", "-");
+        String result = "\uFEFF" + out;
+        for (Charset each : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            String file = Files.writeString(folder.resolve("result.json"), result, each)
+                    .toString();
+            assertThat(run("run", tiny, "--baseline", file)).as("%s", err).isZero();
+            assertThat(run("diff", file, file)).as("%s", err).isZero();
+        }
+        assertThat(piped("\uFEFF" + TINY, "check", "-")).isZero();
+    }
+
+    @Test
+    void flagsAcceptTheSpellingsOfScenarioFiles() {
+        assertThat(run("sweep", tiny, "--vary", "duration=1s", "--seed", "1000", "--metric", "abort-rate"))
+                .isZero();
+        String clean = out.toString();
+        assertThat(run(
+                        "sweep",
+                        tiny,
+                        "--vary",
+                        "duration=1s",
+                        "--seed",
+                        "1,000",
+                        "--metric",
+                        "Abort_Rate",
+                        "--repeat",
+                        "1e0"))
+                .isZero();
+        assertThat(out.toString()).isEqualTo(clean);
+
+        CommandLine root = commandLine(new RunCommand());
+        CommandSpec decide = root.parseArgs(
+                        "decide",
+                        "--regions",
+                        "US-EAST-1, us-east-2",
+                        "--rto",
+                        "1 min",
+                        "--rpo",
+                        "0",
+                        "--load",
+                        "500tps")
+                .subcommand()
+                .commandSpec();
+        FlagValues.normalize(decide);
+        assertThat(decide.findOption("--regions").<List<String>>getValue()).containsExactly("us-east-1", "us-east-2");
+        assertThat(run("decide", "--rto", "1,5s")).isEqualTo(2);
+        assertThat(err.toString()).contains("--rto: ", "comma");
+    }
+
+    @Test
+    void namesFromFileNamesStayInsideTheOutputFolder() throws IOException {
+        String unnamed = TINY.replace("name: tiny\n", "");
+        Path results = Files.createDirectories(folder.resolve("a/results"));
+        assertThat(run("run", write("...yaml", unnamed), tiny, "--quiet", "--out", results.toString()))
+                .isZero();
+        assertThat(results.getParent().toFile().list()).containsExactly("results");
+        assertThat(results.toFile().list()).containsExactlyInAnyOrder("scenario", "tiny");
     }
 
     @Test

@@ -27,11 +27,11 @@ class CurvesTest {
         assertThat(curves)
                 .extracting(Curve::title)
                 .containsExactly(
-                        "How close",
-                        "Aborts over load",
-                        "How long elections take",
-                        "Latency against the DSQL paper",
-                        "Back-off and jitter");
+                        "Deviation from expected values",
+                        "Abort probability under load",
+                        "Election time",
+                        "Latency compared with the DSQL paper",
+                        "Backoff and jitter");
         assertThat(curves)
                 .allSatisfy(each -> assertThat(each.plot().svg(each.title()))
                         .contains("<svg", each.title())

@@ -50,7 +50,7 @@ class ValidationRecordTest {
         record.addAll(found("D1", 952, true, 202, 990));
         record.addAll(found("C1a", 0.1, false, 101, 0.1));
         assertThat(ValidationMarkdown.render(record))
-                .contains("| seed 101 | seed 202 | verdict |")
+                .contains("| Seed 101 | Seed 202 | Verdict |")
                 .contains("| 952 | ±8 | 951 | 990 | **out** |")
                 .contains("| 0.1 *small* | - | ok |")
                 .contains("1 of 3 measurements, marked *small*")

@@ -27,8 +27,8 @@ class ValidationTest {
     private static final Path PAGE = Path.of("../docs/VALIDATION.md");
     /** What was found at full size. */
     private static final Path FOUND = Path.of("../docs/validation.json");
-    /** All cells but those between the sixth and the last. */
-    private static final String FIXED_CELLS = "^((?:\\| [^|]*){6}).*(\\| [^|]* \\|)$";
+    /** All cells but those between the fourth and the last. */
+    private static final String FIXED_CELLS = "^((?:\\| [^|]*){4}).*(\\| [^|]* \\|)$";
 
     private static final boolean FULL = Boolean.getBoolean("validation.full");
     private static final long[] SEEDS = FULL ? new long[] {101, 202, 303} : new long[] {101};

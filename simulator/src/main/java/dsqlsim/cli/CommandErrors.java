@@ -12,8 +12,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns the failure of a command into a message on standard error and an exit status. */
-final class Failures {
-    private Failures() {}
+final class CommandErrors {
+    private CommandErrors() {}
 
     /** Reports a usage error with a pointer to the help. The whole usage text would push the message off the screen. */
     static int usage(ParameterException exception, String[] arguments) {

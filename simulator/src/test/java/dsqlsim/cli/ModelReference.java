@@ -1,0 +1,135 @@
+package dsqlsim.cli;
+
+import static dsqlsim.cli.ReferencePage.code;
+import static dsqlsim.cli.ReferencePage.plain;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.fault.FaultKind;
+import dsqlsim.fault.Faults;
+import dsqlsim.ledger.Assumption;
+import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.Preset;
+import dsqlsim.measure.Metric;
+import dsqlsim.measure.MetricCatalog;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Generates the reference pages for faults, metrics and model parameters. */
+final class ModelReference {
+    private static final String FAULTS = """
+            Each fault in a scenario's `faults` list has one of these kinds. [Scenarios](../SCENARIOS.md) explains how to schedule a fault.
+            `dsqlsim faults KIND` prints the same information.
+            """;
+
+    private static final String METRICS = """
+            Use these metrics in a scenario's `expect` list and with `--metric`. [Results](../RESULTS.md) defines how they are measured.
+
+            - Arguments in parentheses narrow a metric. They are optional, except for a check or an event.
+            - **During** says which phase may follow `during` in an expectation.
+            - **Better** is the direction that `--baseline` treats as an improvement. A metric without one is never a regression.
+            """;
+
+    private static final String PARAMETERS = """
+            Override a model parameter in a scenario's `settings` or with `--set ID=VALUE`.
+            `dsqlsim assumptions --impact SCENARIO` ranks the parameters by their effect on a scenario.
+
+            - **Default** is the value in the `aws` preset. The values for multi-region topologies and for the `ideal` preset follow if they differ.
+            - **Range** is the plausible range, which `--ranges` and `--impact` use. For a choice, it lists the allowed words.
+            - **Confidence** is one of the following:
+              - `documented`: stated in product documentation.
+              - `engineer`: stated by an engineer who builds the system.
+              - `measured`: measured by a third party on the live service.
+              - `inferred`: unpublished. The value is derived from other information, calibrated to published latencies, or assumed.
+            """;
+
+    private ModelReference() {}
+
+    static String faults() {
+        ReferencePage page = new ReferencePage("Faults");
+        page.markdown(FAULTS);
+        page.table(
+                List.of("Kind", "Effect"),
+                Faults.all().stream()
+                        .map(each ->
+                                List.of("[" + code(each.name()) + "](#" + each.name() + ")", plain(each.summary())))
+                        .toList());
+        for (FaultKind kind : Faults.all()) {
+            page.heading(kind.name());
+            page.markdown("Example: " + code(kind.example()));
+            Map<String, List<String>> byEffect = new LinkedHashMap<>();
+            for (Architecture each : Architectures.all()) {
+                String effect = kind.meaningFor(each);
+                byEffect.computeIfAbsent(effect == null ? "not applicable" : effect, key -> new ArrayList<>())
+                        .add(code(each.name()));
+            }
+            List<List<String>> rows = new ArrayList<>();
+            byEffect.forEach((effect, names) ->
+                    rows.add(List.of(byEffect.size() == 1 ? "all" : String.join(", ", names), plain(effect))));
+            page.table(List.of("Architecture", "Effect"), rows);
+        }
+        return page.text();
+    }
+
+    static String metrics() {
+        ReferencePage page = new ReferencePage("Metrics");
+        page.markdown(METRICS);
+        page.table(
+                List.of("Metric", "Unit", "During", "Better", "Description"),
+                MetricCatalog.all().stream().map(ModelReference::row).toList());
+        return page.text();
+    }
+
+    private static List<String> row(Metric metric) {
+        String during = switch (metric.restriction()) {
+            case ANY -> "any phase";
+            case FAULTS -> "a fault";
+            case NONE -> "-";
+        };
+        String better = metric.better() == Metric.Better.NEITHER
+                ? "-"
+                : metric.better().name().toLowerCase(Locale.ROOT);
+        return List.of(code(metric.usage()), metric.unit().label(), during, better, plain(metric.description()));
+    }
+
+    static String parameters() {
+        ReferencePage page = new ReferencePage("Model parameters");
+        page.markdown(PARAMETERS);
+        Map<String, List<List<String>>> groups = new LinkedHashMap<>();
+        for (Assumption each : Ledger.all()) {
+            groups.computeIfAbsent(each.id().substring(0, each.id().indexOf('.')), key -> new ArrayList<>())
+                    .add(row(each));
+        }
+        page.markdown(groups.keySet().stream()
+                .map(each -> "[" + each + "](#" + each + ")")
+                .collect(Collectors.joining(", ", "Groups: ", ".")));
+        groups.forEach((group, rows) -> {
+            page.heading(group);
+            page.table(List.of("Parameter", "Description", "Default", "Range", "Confidence and source"), rows);
+        });
+        return page.text();
+    }
+
+    private static List<String> row(Assumption parameter) {
+        String ideal = parameter.standard(Preset.IDEAL, true);
+        String defaults = code(parameter.awsSingle())
+                + (parameter.awsMulti().equals(parameter.awsSingle())
+                        ? ""
+                        : "; multi-region " + code(parameter.awsMulti()))
+                + (ideal.equals(parameter.awsMulti()) ? "" : "; ideal " + code(ideal));
+        String words = parameter.words().stream().map(ReferencePage::code).collect(Collectors.joining(", "));
+        String range = parameter.low().isEmpty()
+                ? words
+                : code(parameter.low()) + " to " + code(parameter.high()) + (words.isEmpty() ? "" : "; also " + words);
+        return List.of(
+                code(parameter.id()),
+                plain(parameter.note()),
+                defaults,
+                range,
+                "**" + parameter.confidence().label() + "**: " + plain(parameter.source()));
+    }
+}

@@ -1,0 +1,51 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.ledger.Ledger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The pages in {@code docs/reference} match the code. With {@code -Ddsqlsim.update=true} the test rewrites them. */
+class ReferencePagesTest {
+    private static final Path FOLDER = Path.of("../docs/reference");
+
+    @Test
+    void commandsAreCurrent() throws IOException {
+        requireCurrent("commands.md", CommandReference.page());
+    }
+
+    @Test
+    void faultsAreCurrent() throws IOException {
+        requireCurrent("faults.md", ModelReference.faults());
+    }
+
+    @Test
+    void metricsAreCurrent() throws IOException {
+        requireCurrent("metrics.md", ModelReference.metrics());
+    }
+
+    @Test
+    void parametersAreCurrent() throws IOException {
+        requireCurrent("parameters.md", ModelReference.parameters());
+    }
+
+    @Test
+    void everyParameterHasADescription() {
+        assertThat(Ledger.all())
+                .allSatisfy(each -> assertThat(each.note()).as(each.id()).isNotBlank());
+    }
+
+    private static void requireCurrent(String name, String page) throws IOException {
+        Path file = FOLDER.resolve(name);
+        if (Boolean.getBoolean("dsqlsim.update")) {
+            Files.createDirectories(FOLDER);
+            Files.writeString(file, page);
+        }
+        assertThat(file)
+                .as("to regenerate the page, run ReferencePagesTest with -Ddsqlsim.update=true")
+                .hasContent(page);
+    }
+}

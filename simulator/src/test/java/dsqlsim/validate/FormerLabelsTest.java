@@ -1,0 +1,24 @@
+package dsqlsim.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.ValidationReport.ValidationRow;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class FormerLabelsTest {
+    @Test
+    void aRowThatAnEarlierReleaseWroteIsMergedUnderItsCurrentLabels() throws IOException {
+        ValidationRecord record = new ValidationRecord(Case.all());
+        record.addJson("""
+                [{"id":"A8a","title":"50 clients who think, one server","what":"response","source":"birth-death process",
+                  "kind":"theory","expected":"0.5023 s","measured":"0.5044 s","value":0.5044,"tolerance":"±0.005023 s",
+                  "verdict":"ok","seed":101,"size":"full","cpu":1.0}]
+                """);
+        assertThat(record.rows())
+                .singleElement()
+                .returns("50 clients with think time, one server", ValidationRow::title)
+                .returns("response time", ValidationRow::what)
+                .returns(0.5044, ValidationRow::value);
+    }
+}
