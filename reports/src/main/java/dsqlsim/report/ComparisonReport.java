@@ -109,7 +109,8 @@ public final class ComparisonReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText(summary.title() + "."));
         blocks.add(table.table("Worst result of each architecture").asRecords());
-        blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.footnotes())));
+        columns.footnotes().forEach(each -> blocks.add(new ReportText(Tone.SOFT, each).only(BRIEF)));
+        blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.footnotes())).only(DETAIL));
         summary.tradeOff().ifPresent(each -> blocks.add(new ReportText(each)));
         summary.assumption().ifPresent(each -> blocks.add(new ReportText(each)));
         return new Section("summary", "", blocks);

@@ -39,8 +39,9 @@ public final class ComparisonSummary {
                 .toList();
         List<String> regions = comparison.failedRegions();
         String where = regions.isEmpty() ? "" : " in " + String.join(" or ", regions);
-        String statistic = (regions.size() > 1 ? "worst region, " : "") + comparison.statistic();
-        return (kinds.isEmpty() ? "No fault" : "Fault: " + String.join(", ", kinds) + where) + " (" + statistic + ")";
+        String worse = regions.size() > 2 ? ", whichever is worst" : regions.size() > 1 ? ", whichever is worse" : "";
+        return (kinds.isEmpty() ? "No fault" : "Fault: " + String.join(", ", kinds) + where + worse) + " ("
+                + comparison.statistic() + ")";
     }
 
     /** The objectives and the load, in a sentence each. */

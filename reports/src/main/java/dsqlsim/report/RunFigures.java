@@ -181,11 +181,11 @@ final class RunFigures {
             return "whole run";
         }
         Double during = CommitTimes.disturbed(result, workload).p50();
-        return during == null ? "before the fault" : Figures.duration(during) + " during the fault";
+        return "before the fault" + (during == null ? "" : ", " + Figures.duration(during) + " during");
     }
 
     private String where(WorkloadResult workload) {
-        return result.workloads().size() > 1 ? "; worst: " + workload.name() : "";
+        return result.workloads().size() > 1 ? " (" + workload.name() + ")" : "";
     }
 
     /** A count over all workloads. */

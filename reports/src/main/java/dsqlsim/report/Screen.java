@@ -2,11 +2,15 @@ package dsqlsim.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Lines of text of a given width, being written from the top. */
 final class Screen {
     /** The width of output to files and pipes, and tables in one piece. */
     private static final int USUAL = 100;
+
+    /** A line may end at a space, but not between a number and its unit. */
+    private static final Pattern GAP = Pattern.compile(" (?!(?:s|ms|us|min|h|%)(?:[ ,.;:)\u001b]|$))");
 
     private final int width;
     private final List<String> lines = new ArrayList<>();
@@ -51,7 +55,7 @@ final class Screen {
     void wrap(String sentence, String indent) {
         StringBuilder line = new StringBuilder(indent);
         boolean first = true;
-        for (String word : sentence.split(" ", -1)) {
+        for (String word : GAP.split(sentence, -1)) {
             if (!first && TextTable.width(line.toString()) + 1 + TextTable.width(word) > width) {
                 lines.add(line.toString());
                 line = new StringBuilder(indent).append("  ").append(word);

@@ -14,6 +14,9 @@ final class TextTable {
     /** Less room than this is not worth a column of text. */
     private static final int NARROWEST = 20;
 
+    /** Column heads are first wrapped at this width, then at smaller ones. */
+    private static final int HEAD_WIDTH = 20;
+
     private final String alignment;
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -41,8 +44,14 @@ final class TextTable {
                     .lines(indent);
         }
         int[] bodies = widthsFrom(1);
-        TextTable stacked = wrapped(column -> bodies[column], 1);
-        return total(stacked.widths()) <= room ? stacked.lines(indent) : stacked.inParts(indent, room);
+        for (int head = HEAD_WIDTH; head > 0; head--) {
+            int least = head;
+            TextTable stacked = wrapped(column -> Math.max(least, bodies[column]), 1);
+            if (total(stacked.widths()) <= room) {
+                return stacked.lines(indent);
+            }
+        }
+        return wrapped(column -> bodies[column], 1).inParts(indent, room);
     }
 
     private List<String> lines(String indent) {

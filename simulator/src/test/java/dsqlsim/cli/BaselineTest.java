@@ -60,7 +60,7 @@ class BaselineTest {
                 .isEqualTo(1);
         assertThat(out.toString()).contains("\n  latency.commit.p50: ");
         assertThat(junit).content().contains("failures=\"1\"", "latency.commit.p50: ");
-        assertThat(markdown).content().contains("but not all that was required", "latency.commit.p50: ");
+        assertThat(markdown).content().contains("## FAIL: ", "Requirement missed: ", "latency.commit.p50: ");
         out.getBuffer().setLength(0);
         run("run", scenario, "--baseline", stored, "--set", "journal.persist=40ms", "--tolerance", "100000%");
         assertThat(out.toString()).doesNotContain("\n  latency.commit.p50: ");

@@ -115,7 +115,7 @@ class CompareCommandsTest {
                         .toArray(String[]::new)))
                 .isIn(0, 1);
         assertThat(out.toString())
-                .contains("If a region is struck, whichever it is", "commits lost", "a month at this load")
+                .contains("Fault: region outage in us-east-1 or us-east-2", "Objectives: RTO 60 s", "Data loss")
                 .contains("again: dsqlsim decide --regions us-east-1,us-east-2 --load 20/s --rto 60s --seed 1 --set");
         JsonNode decided = valid("comparison");
         assertThat(decided.path("worst").size()).isEqualTo(6);
@@ -141,7 +141,7 @@ class CompareCommandsTest {
     @Test
     void twoRunsOfOneScenarioDoNotDiffer() throws IOException {
         assertThat(run("diff", two, two, "--json", json.toString())).isZero();
-        assertThat(out.toString()).contains("All their events agree.", "No metric differs.");
+        assertThat(out.toString()).contains("Both runs have identical events.", "No metric differs.");
         JsonNode written = valid("diff");
         assertThat(written.path("first-event").isNull()).isTrue();
         assertThat(written.at("/transactions/same").asLong())

@@ -56,7 +56,7 @@ class RunCommandTest {
     void aRunSaysItsVerdictSeedFingerprintAndHowToReproduceIt() {
         assertThat(run("run", small)).isZero();
         assertThat(out.toString())
-                .contains("MET  small")
+                .contains("PASS  small")
                 .contains("seed 3, fingerprint ")
                 .contains("again: dsqlsim run " + small + " --seed 3\n")
                 .doesNotContain("\033[");

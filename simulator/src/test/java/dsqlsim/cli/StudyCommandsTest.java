@@ -182,7 +182,7 @@ class StudyCommandsTest {
                         kept))
                 .isZero();
         assertThat(out.toString())
-                .contains("throughput hinges most on workload.orders.arrivals", "--sobol 8", "32 points");
+                .contains("throughput is most sensitive to workload.orders.arrivals", "--sobol 8", "32 points");
         assertThat(run("sweep", tiny, "--vary", "duration=2s,3s", "--sobol", "8", "--latin-hypercube", "9"))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("expected only one of these options");

@@ -124,7 +124,11 @@ class DesignComparisonTest {
         String text = TerminalReport.render(ComparisonReport.of(comparison), false, 80);
         assertThat(text)
                 .contains(
-                        "HOLDS", "not promised", "commit p99", "lives in us-east-1", "again: dsqlsim compare tiny.yaml")
+                        "HOLDS",
+                        "not guaranteed",
+                        "commit p99",
+                        "lives in us-east-1",
+                        "again: dsqlsim compare tiny.yaml")
                 .contains(comparison.workloadFingerprint());
         assertThat(text.lines()).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(110));
     }
@@ -146,7 +150,7 @@ class DesignComparisonTest {
                         .get(0)
                         .cells()
                         .get(1))
-                .isEqualTo("all, till it is back");
+                .isEqualTo("down*");
         assertThat(row(comparison, "lost").cells().get(1).best())
                 .as("the dead lose nothing, and are not praised for it")
                 .isFalse();
@@ -173,8 +177,8 @@ class DesignComparisonTest {
         Comparison comparison = new DesignComparison(dark, fits, 1, 1, true, Options.STANDARD).run(2, null);
         assertThat(comparison.results()).hasSize(2);
         assertThat(comparison.worst().get(1).struck()).isNull();
-        assertThat(new ComparisonSummary(comparison, false).rows().get(0).cells())
-                .containsExactly("none", "not struck");
+        assertThat(new ComparisonSummary(comparison, false).rows().get(1).cells())
+                .containsExactly("none", "not affected");
         assertThat(comparison.reproduce()).endsWith("--as-written");
     }
 

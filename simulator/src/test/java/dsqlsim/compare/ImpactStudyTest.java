@@ -45,7 +45,7 @@ class ImpactStudyTest {
                 .orElseThrow();
         assertThat(lease.low().value()).isEqualTo(impact.base().get(LATENCY));
         assertThat(TerminalReport.render(ImpactReport.of(impact), false, 120))
-                .contains("Not tried: adjudicator.lease at 20ms");
+                .contains("Skipped adjudicator.lease = 20ms");
     }
 
     @Test

@@ -195,7 +195,8 @@ class StudyTest {
         assertThat(doubled.low()).isGreaterThan(20);
         assertThat(doubled.high()).isLessThan(60);
         String report = TerminalReport.render(SweepReport.of(result, Map.of(), List.of("throughput")), false, 200);
-        assertThat(report).contains("Compared with membership.detect 2s, workload.orders.arrivals 40/s", "the same");
+        assertThat(report)
+                .contains("Paired differences from membership.detect 2s, workload.orders.arrivals 40/s", "no change");
     }
 
     private static Interval throughput(SweepResult.Point point) {
