@@ -25,7 +25,10 @@ final class DesignDice {
     }
 
     Draft draw(int number) {
-        Architecture design = request.design();
+        boolean engineBug = request.bug().ofLockingEngine();
+        Architecture design = engineBug && request.dsql()
+                ? Architectures.of(dice.pick("family", List.of(Family.AURORA, Family.SELF_MANAGED)), false)
+                : request.design();
         boolean multi = design.span().several();
         Topology topology = ScenarioDice.usual(design, 1, 1);
         RunLength span = RunLength.drawn(dice, multi, Bias.NONE);
@@ -44,6 +47,12 @@ final class DesignDice {
         FaultDice faults = new FaultDice(dice.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
         draft.put("faults", faults.draw());
         settings(design.family());
+        if (engineBug) {
+            settings.put("engine.isolation", "repeatable-read");
+        }
+        if (engineBug || dice.chance("steps", StepsDice.SHARE)) {
+            StepsDice.addTo(draft, dice.of("steps"));
+        }
         return draft.put("settings", settings);
     }
 

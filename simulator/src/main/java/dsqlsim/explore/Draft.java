@@ -82,6 +82,18 @@ final class Draft {
         return this;
     }
 
+    /** Adds a top-level key directly before another. */
+    void putBefore(String next, String key, Object value) {
+        Map<String, Object> old = new LinkedHashMap<>(top);
+        top.clear();
+        old.forEach((name, each) -> {
+            if (name.equals(next)) {
+                top.put(key, value);
+            }
+            top.put(name, each);
+        });
+    }
+
     void remove(String key) {
         top.remove(key);
     }

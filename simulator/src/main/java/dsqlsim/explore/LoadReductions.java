@@ -154,7 +154,9 @@ final class LoadReductions {
                 }
             }
         }
-        rows(smaller, draft);
+        if (!draft.has("tables")) {
+            rows(smaller, draft);
+        }
         return smaller;
     }
 
@@ -173,7 +175,7 @@ final class LoadReductions {
 
     private static int space(Map<String, Object> load) {
         Object keys = load.get("keys");
-        return keys == null
+        return keys == null || !Draft.map(keys).containsKey("space")
                 ? Integer.MAX_VALUE
                 : Integer.parseInt(String.valueOf(Draft.map(keys).get("space")));
     }

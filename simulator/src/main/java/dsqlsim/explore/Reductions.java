@@ -30,6 +30,8 @@ final class Reductions {
             Reduction.reseeding(LoadReductions::simplerTransactions),
             Reduction.reseeding(LoadReductions::plainWorkloads),
             Reduction.reseeding(ScheduleReductions::simpler),
+            Reduction.reseeding(StepReductions::fewerSteps),
+            Reduction.reseeding(StepReductions::fewerTables),
             Reduction.reseeding(ScheduleReductions::together),
             Reduction.reseeding(ScheduleReductions::lowerRows),
             Reduction.reseeding(ScheduleReductions::unnumbered),

@@ -30,7 +30,9 @@ final class ScenarioDice {
                 ? BaseDice.vary(request, dice)
                 : request.bug() == PlantedBug.VECTOR_CLOCK_TOTAL_ORDER
                         ? LwwDice.draw(dice, number)
-                        : request.dsql() ? anything(dice, number) : new DesignDice(request, dice).draw(number);
+                        : request.dsql() && !request.bug().ofLockingEngine()
+                                ? anything(dice, number)
+                                : new DesignDice(request, dice).draw(number);
         if (request.bug() != PlantedBug.NONE) {
             draft.block("settings").put("faults.planted-bug", request.bug().label());
         }
@@ -61,6 +63,9 @@ final class ScenarioDice {
         draft.put("settings", SettingsDice.draw(dice.of("settings"), topology, bias));
         if (request.bug() == PlantedBug.NONE) {
             honest(draft);
+            if (dice.chance("steps", StepsDice.SHARE)) {
+                StepsDice.addTo(draft, dice.of("steps"));
+            }
         }
         return draft;
     }

@@ -146,12 +146,16 @@ final class ScheduleReductions {
         };
         transaction.computeIfPresent("at", (key, at) -> rounded.apply((String) at));
         transaction.computeIfPresent("work", (key, work) -> rounded.apply((String) work));
+        for (Map<String, Object> step : StepReductions.steps(transaction)) {
+            step.computeIfPresent(
+                    "work", (key, work) -> ((String) work).contains("(") ? work : rounded.apply((String) work));
+        }
     }
 
     /** The rows numbered anew, from 0, each on its shard; and no more rows than that. */
     static List<Draft> lowerRows(Draft draft) {
         List<Draft> smaller = new ArrayList<>();
-        if (few(draft)) {
+        if (few(draft) && !draft.has("tables")) {
             int shards = Integer.parseInt(String.valueOf(draft.block("topology").getOrDefault("shards", "1")));
             Map<String, String> lower = new LinkedHashMap<>();
             for (Map<String, Object> each : Schedules.of(draft)) {

@@ -125,9 +125,16 @@ final class Schedules {
                 return;
             }
             WorkloadSpec spec = scenario.workloads().get(workload);
-            int base = keyspace.table(spec.keys().table()).base();
             TransactionSpec kind = spec.transactions().get(plan.kind);
             List<Map<String, Object>> schedule = schedules.get(workload);
+            if (plan.hasSteps()) {
+                schedule.add(Draft.entries(
+                        "at", Schedules.time(now),
+                        "number", String.valueOf(schedule.size()),
+                        "steps", RecordedSteps.of(plan, kind.script(), keyspace)));
+                return;
+            }
+            int base = keyspace.table(spec.keys().table()).base();
             schedule.add(Draft.entries(
                     "at",
                     Schedules.time(now),

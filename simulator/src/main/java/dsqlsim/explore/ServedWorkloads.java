@@ -76,7 +76,7 @@ final class ServedWorkloads {
     private void note(Attempt attempt, int by) {
         if (!writes(attempt)) {
             readersTried[attempt.plan.workload] += by;
-        } else if (attempt.plan.writes() <= rowsMax) {
+        } else if (attempt.plan.limitedWrites() <= rowsMax) {
             writersTried[attempt.plan.workload] += by;
         }
     }
@@ -129,6 +129,9 @@ final class ServedWorkloads {
         long needed = attempt.plan.workNanos
                 + (attempt.plan.statements + 2) * roundTripNanos
                 + (severalRegions ? PATIENT_NANOS : PATIENT_IN_A_REGION_NANOS);
+        for (int statement = 0; statement < attempt.plan.statements; statement++) {
+            needed += attempt.plan.pauseBefore(statement);
+        }
         return !crowded
                 && needed <= workloads.get(attempt.plan.workload).timeoutNanos()
                 && needed <= deadlineNanos - attempt.startedAt;

@@ -8,6 +8,7 @@ import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Operation;
+import dsqlsim.txn.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,13 +136,12 @@ public final class ViolationStory {
         if (attempt.start >= 0) {
             line.append(" with start timestamp ").append(seconds(attempt.start));
         }
-        rows(line, " read rows ", attempt, 0, attempt.plan.reads);
-        rows(
-                line,
-                attempt.plan.blind ? " overwrote rows " : " updated rows ",
-                attempt,
-                attempt.plan.reads,
-                attempt.plan.rows.length);
+        Plan plan = attempt.plan;
+        rows(line, " locked rows ", attempt, 0, plan.hasSteps() ? plan.forUpdate : 0);
+        rows(line, " referenced rows ", attempt, plan.forUpdate, plan.keySharesEnd);
+        rows(line, " read rows ", attempt, plan.hasSteps() ? plan.keySharesEnd : 0, plan.reads);
+        rows(line, plan.blind ? " overwrote rows " : " updated rows ", attempt, plan.reads, plan.exclusiveFrom);
+        rows(line, " inserted, deleted or rewrote rows ", attempt, plan.exclusiveFrom, plan.rows.length);
         if (attempt.commitSentAt >= 0) {
             line.append(", sent COMMIT at ").append(seconds(attempt.commitSentAt));
         }
