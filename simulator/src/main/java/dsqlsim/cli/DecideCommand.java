@@ -71,6 +71,9 @@ public final class DecideCommand implements Callable<Integer> {
     @Option(names = "--save", paramLabel = "F", description = "Writes the scenario, to be changed and compared again.")
     private Path save;
 
+    @Option(names = "--force", description = "With --save: replace a file that holds a different scenario.")
+    private boolean force;
+
     @Mixin
     private ScenarioOptions options;
 
@@ -82,6 +85,9 @@ public final class DecideCommand implements Callable<Integer> {
         DecisionFile file = file();
         Scenario scenario = options.read(DecisionFile.PATH, file.text());
         files.require();
+        if (save != null && !force) {
+            OutputGuard.requireSavable(spec, save, file.text());
+        }
         if (save != null) {
             FileOutput.write(save, file.text().getBytes(StandardCharsets.UTF_8));
         }

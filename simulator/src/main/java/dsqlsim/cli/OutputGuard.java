@@ -31,6 +31,8 @@ final class OutputGuard {
     private static final Pattern SCENARIO_MARKER =
             Pattern.compile("(?m)(?:^|[{,]) {0,200}[\"']?dsqlsim[\"']? {0,20}: {0,20}[\"']?\\d");
 
+    private static final Pattern HISTORY_MARKER = Pattern.compile("\"txns\"\\s*:|:type\\s+:");
+
     private OutputGuard() {}
 
     /** Checks the file arguments of a parsed command. */
@@ -54,6 +56,14 @@ final class OutputGuard {
             requireNoInput(spec, name, target);
             if (!name.equals("--save")) {
                 requireNoScenario(spec, name, target);
+            }
+            // In 'history --json *.json' the shell makes the first history the output.
+            if (spec.name().equals("history")
+                    && HISTORY_MARKER.matcher(asciiHead(target)).find()) {
+                throw refusal(
+                        spec,
+                        name + ": " + target + " is a history and would be overwritten; " + name
+                                + " takes the name of the output");
             }
         }
     }
@@ -145,15 +155,19 @@ final class OutputGuard {
 
     /** True if a file has a scenario's format marker, or is a YAML file, which may be a scenario with errors in it. */
     private static boolean isScenario(Path file) {
-        // Dropping everything but ASCII removes byte order marks and makes UTF-16 readable.
-        String text = new String(head(file), StandardCharsets.ISO_8859_1)
-                .replaceAll("[^\\x01-\\x7f]+", "")
-                .strip();
+        String text = asciiHead(file);
         if (text.isEmpty() || text.startsWith("<")) {
             return false;
         }
         boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.ya?ml");
         return yaml && !text.startsWith("{") || SCENARIO_MARKER.matcher(text).find();
+    }
+
+    /** The ASCII characters at the start of a file. Dropping the rest removes byte order marks and makes UTF-16 readable. */
+    private static String asciiHead(Path file) {
+        return new String(head(file), StandardCharsets.ISO_8859_1)
+                .replaceAll("[^\\x01-\\x7f]+", "")
+                .strip();
     }
 
     /** Reads as much of a file as a scenario can hold. Returns no bytes unless it is a readable regular file. */

@@ -87,7 +87,7 @@ public final class StudyAnswer {
         if (!Study.isCurrent(plan)) {
             warnings.add("These stored figures come from " + ModelId.describe(plan.model())
                     + ". This build has a different model (" + ModelId.current()
-                    + "). Use a new folder to get current figures.");
+                    + "). Use a new folder to get current figures");
         }
         boolean all = (long) study.points() * runs.metrics(0).size() <= DISTRIBUTIONS_MAX;
         boolean any = (long) study.points() * shown.size() <= DISTRIBUTIONS_MAX;

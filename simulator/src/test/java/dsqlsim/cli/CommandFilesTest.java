@@ -93,6 +93,13 @@ class CommandFilesTest {
     }
 
     @Test
+    void decideDoesNotSaveOverAnotherScenario() {
+        assertThat(run("decide", "--save", tiny)).isEqualTo(2);
+        assertThat(err.toString()).contains("--force");
+        assertThat(Path.of(tiny)).hasContent(TINY);
+    }
+
+    @Test
     void earlierOutputsAreReplaced() {
         for (int i = 0; i < 2; i++) {
             assertThat(run("check", tiny, "--json", path("problems.yaml"))).isZero();
@@ -119,6 +126,8 @@ class CommandFilesTest {
             assertThat(run(each)).isEqualTo(2);
             assertThat(err.toString()).contains("is an input of this command");
         }
+        assertThat(run("history", "--json", history, write("second.json", HISTORY)))
+                .isEqualTo(2);
         assertThat(Path.of(history)).hasContent(HISTORY);
         assertThat(Path.of(result)).hasContent(stored);
         assertThat(run("run", tiny, "--json", path("x"), "--trace", path("x"))).isEqualTo(2);
