@@ -14,15 +14,13 @@ import java.util.function.UnaryOperator;
 public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "clock",
-                    "`lose-sync` (bound widens), `drift`, `step`, `disrupt`, and `lie` (the bound excludes true time)",
+                    "Clocks misbehave: `lose-sync` (the error bound grows), `drift`, `step`, `disrupt`, or `lie` (the clock is outside its error bound).",
                     "clock: {role: query-processor, region: us-east-1, lie: -10ms}",
                     ClockFault::parse)
-            .dsql("query processor: start timestamps; reads wait longer with a wider bound, and begin nothing without"
-                    + " one; adjudicator: commit timestamps and promises; steps down without a bound. A lie can break"
-                    + " linearizability, never durability or isolation")
+            .dsql(
+                    "Query processor: affects start timestamps. Reads wait longer with a wider bound, and no transaction starts without one. Adjudicator: affects commit timestamps and closed timestamps. It steps down without a bound. A clock outside its bound can break linearizability, but never durability or isolation.")
             .lww(
-                    "replica: with a clock that is ahead its writes win over later ones, with one that is behind they lose, and an"
-                            + " update may be replaced by what it was based on");
+                    "Replica: with a fast clock its writes win over later ones, and with a slow clock they lose. An update can be replaced by the version that it was based on.");
 
     /** The ways in which a clock goes wrong. */
     public sealed interface ClockTrouble {
@@ -66,7 +64,7 @@ public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Ac
     public record Lie(long nanos) implements ClockTrouble {
         @Override
         public String describe() {
-            return "lies by " + Durations.format((double) nanos);
+            return "outside its error bound, offset " + Durations.format((double) nanos);
         }
     }
 
@@ -77,14 +75,19 @@ public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Ac
 
     private static Map<String, Cursor.Alternative<ClockTrouble>> wrongs() {
         Map<String, Cursor.Alternative<ClockTrouble>> wrongs = new LinkedHashMap<>();
-        wrongs.put("lose-sync", flag("not synchronised any more: the bound widens", new LoseSync()));
-        wrongs.put("drift", new Cursor.Alternative<>("added drift", yaml -> new Drift(yaml.value(Shape.PPM))));
-        wrongs.put("step", new Cursor.Alternative<>("a jump", yaml -> new ClockStep(yaml.value(Shape.OFFSET))));
-        wrongs.put("disrupt", flag("no usable bound, as after a live migration", new Disrupt()));
+        wrongs.put("lose-sync", flag("Stops synchronisation, so the error bound grows.", new LoseSync()));
+        wrongs.put(
+                "drift", new Cursor.Alternative<>("Additional drift rate.", yaml -> new Drift(yaml.value(Shape.PPM))));
+        wrongs.put(
+                "step",
+                new Cursor.Alternative<>("Size of a single jump.", yaml -> new ClockStep(yaml.value(Shape.OFFSET))));
+        wrongs.put(
+                "disrupt",
+                flag("Leaves the clock without a usable error bound, as after a live migration.", new Disrupt()));
         wrongs.put(
                 "lie",
                 new Cursor.Alternative<>(
-                        "an offset that the bound does not cover", yaml -> new Lie(yaml.value(Shape.OFFSET))));
+                        "An offset that the error bound does not cover.", yaml -> new Lie(yaml.value(Shape.OFFSET))));
         return wrongs;
     }
 

@@ -12,15 +12,16 @@ import java.util.Locale;
 public record Conflict(double share, Outcome outcome) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "conflict",
-                    "a share of commits is refused with OC000 or OC001, on a deterministic schedule",
+                    "A share of commits is rejected with OC000 or OC001, on a deterministic schedule.",
                     "conflict: {share: 5%, code: OC001}",
                     Conflict::parse)
-            .dsql("the client sees SQLSTATE 40001 and retries; nothing was written");
+            .dsql("The client receives SQLSTATE 40001 and retries. Nothing is written.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
-            double share = fields.field("share", "of commits").value(Shape.SHARE);
-            String code = fields.optional("code", "OC000: data conflict; OC001: the catalog changed")
+            double share = fields.field("share", "Share of commits to reject.").value(Shape.SHARE);
+            String code = fields.optional(
+                            "code", "OC000 for a data conflict, or OC001 for a catalog change. Default: OC000.")
                     .or("OC000", Shape.word(List.of("OC000", "OC001")));
             return new Conflict(share, code.equals("OC000") ? Outcome.ABORTED_OCC_DATA : Outcome.ABORTED_OCC_CATALOG);
         });

@@ -12,17 +12,19 @@ import java.util.function.UnaryOperator;
 public record ConnectionFailure(List<Target> endpoints, double share, String mode) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "connection-failure",
-                    "a share of connections is refused or dropped (the AWS FIS action for DSQL)",
+                    "A share of connections is refused or dropped (the AWS FIS action for DSQL).",
                     "connection-failure: {target: us-east-1, share: 30%}",
                     ConnectionFailure::parse)
-            .everywhere("that share of clients must connect again, and retry what it was doing");
+            .everywhere("The affected clients reconnect and retry their transactions.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new ConnectionFailure(
-                fields.optional("target", "the regions whose endpoints fail; left out: all")
+                fields.optional("target", "Regions whose endpoints fail. Default: all.")
                         .or(null, each -> Targets.regions(each, scope)),
-                fields.field("share", "of connections").value(Shape.SHARE),
-                fields.optional("mode", "new ones are refused, or open ones dropped as well")
+                fields.field("share", "Share of connections that fail.").value(Shape.SHARE),
+                fields.optional(
+                                "mode",
+                                "`refuse` rejects new connections; `drop` also closes open ones. Default: drop.")
                         .or("drop", Shape.word(List.of("drop", "refuse")))));
     }
 

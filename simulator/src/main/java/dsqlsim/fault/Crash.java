@@ -11,21 +11,17 @@ import java.util.function.UnaryOperator;
 public record Crash(List<Target> targets) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "crash",
-                    "nodes lose volatile state; restart after `for`",
+                    "Nodes crash and lose volatile state. They restart when the fault ends.",
                     "crash: {role: adjudicator-leader, shard: 0}",
                     Crash::parse)
             .dsql(
-                    "query processor: its connections break, running transactions are gone; adjudicator: a standby is"
-                            + " elected, query processors send commits again; journal, crossbar and storage replica: the"
-                            + " others carry on, it catches up when it is back; control plane: its region is voted out when the other has missed it for long")
-            .aurora("writer: a reader is promoted, or the writer re-created; reader: its sessions break; storage copy:"
-                    + " quorums of the others")
+                    "Query processor: its connections break and open transactions fail. Adjudicator: a standby is elected and query processors resend their commits. Journal, crossbar or storage replica: the other replicas continue, and it catches up after restarting. Control plane: its region is evicted after the detection timeout.")
+            .aurora(
+                    "Writer: a reader is promoted, or the writer is re-created. Reader: its sessions break. Storage copy: the other copies form the quorums.")
             .selfManaged(
-                    "database: nothing is served until it is back with what its disk holds, or people have replaced it; standby: with"
-                            + " a synchronous one commits wait; backup: nothing is stored or restored")
+                    "Database: unavailable until it restarts from its disk or operators replace it. Synchronous standby: commits wait. Backup store: no backup is stored or restored.")
             .lww(
-                    "replica: its connections break and come back at another's; neighbours send its log on, and it takes in what it"
-                            + " missed when it is back; router: no new connections in the region");
+                    "Replica: its clients reconnect to another replica, its neighbours forward its log, and it catches up after restarting. Router: the region accepts no new connections.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return new Crash(Targets.parse(yaml, scope));

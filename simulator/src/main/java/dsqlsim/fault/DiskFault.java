@@ -17,16 +17,16 @@ import java.util.function.UnaryOperator;
 public record DiskFault(List<Target> targets, DiskTrouble wrong, double factor) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "disk",
-                    "journal or storage disk: `stall`, `slow`, `lose`",
+                    "Journal or storage disks fail: `stall`, `slow` or `lose`.",
                     "disk: {role: journal, shard: 0, zone: us-east-1a, stall: true}",
                     DiskFault::parse)
-            .dsql("journal: its acknowledgements stop or slow down, quorums go to the others; lost: it is a learner"
-                    + " until it has the whole log again; storage: applies slowly, or is replaced from a snapshot")
-            .aurora("storage copy: quorums of the others; repaired from them")
+            .dsql(
+                    "Journal: its acknowledgements stop or slow down, and the other replicas form the quorums. After disk loss it does not vote until it has copied the whole log. Storage: applies commits slowly, or is rebuilt from a snapshot.")
+            .aurora("Storage copy: the other copies form the quorums and repair it.")
             .selfManaged(
-                    "database: commits wait; lost: restored from the last backup that can be read, or the standby takes over; standby:"
-                            + " a new one is made; backup: no backups any more")
-            .lww("replica: its commits wait; lost: out of service until it has copied another");
+                    "Database: commits wait. After disk loss the standby takes over, or operators restore the last readable backup. Standby: it is rebuilt. Backup store: the backups are lost.")
+            .lww(
+                    "Replica: its commits wait. After disk loss it is out of service until it has copied another replica.");
 
     /** The ways in which a disk goes wrong. */
     public enum DiskTrouble {
@@ -47,13 +47,13 @@ public record DiskFault(List<Target> targets, DiskTrouble wrong, double factor) 
 
     private static Map<String, Cursor.Alternative<Way>> ways() {
         Map<String, Cursor.Alternative<Way>> ways = new LinkedHashMap<>();
-        ways.put("stall", flag("writes do not end while it lasts", DiskTrouble.STALL));
+        ways.put("stall", flag("Blocks writes until the fault ends.", DiskTrouble.STALL));
         ways.put(
                 "slow",
                 new Cursor.Alternative<>(
-                        "what the time of a write is multiplied with",
+                        "Multiplier for the duration of a write.",
                         yaml -> new Way(DiskTrouble.SLOW, yaml.value(Shape.FACTOR))));
-        ways.put("lose", flag("what was durable is gone; the replica must be given all of it anew", DiskTrouble.LOSE));
+        ways.put("lose", flag("Erases the disk. The replica must copy all data again.", DiskTrouble.LOSE));
         return ways;
     }
 

@@ -14,24 +14,24 @@ import java.util.function.UnaryOperator;
 public record Dns(String what, List<Target> endpoints) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "dns",
-                    "`stale` answers, `empty` ones, or an outage of `health-checks`",
+                    "DNS fails: `stale` answers, `empty` answers, or an outage of `health-checks`.",
                     "dns: {what: empty, target: us-east-1}",
                     Dns::parse)
-            .everywhere("stale: clients that ask DNS keep their endpoint; those that choose themselves notice nothing;"
-                    + " empty: nobody can open a connection, those that are open go on");
+            .everywhere(
+                    "Stale: clients that route by DNS keep their endpoint, and other clients are unaffected. Empty: no new connection can be opened, and open connections keep working.");
 
     private static final String EMPTY = "empty";
     private static final List<String> WHATS = List.of("stale", EMPTY, "health-checks");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.byForm(
-                "what is wrong with DNS",
+                "stale, empty or health-checks",
                 each -> new Dns(each.value(Shape.word(WHATS)), null),
                 null,
                 each -> each.record(fields -> new Dns(
-                        fields.field("what", "stale answers, empty ones, or an outage of health checks")
+                        fields.field("what", "Stale answers, empty answers, or an outage of health checks.")
                                 .value(Shape.word(WHATS)),
-                        fields.optional("target", "the regions whose endpoints it is about; left out: all")
+                        fields.optional("target", "Regions whose endpoints are affected. Default: all.")
                                 .or(null, target -> Targets.regions(target, scope)))));
     }
 

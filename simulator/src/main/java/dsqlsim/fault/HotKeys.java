@@ -11,13 +11,13 @@ import java.util.Locale;
 public record HotKeys(String workload, double share, int keys, String table) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "hot-keys",
-                    "a share of a workload moves onto few keys",
+                    "A share of a workload concentrates on a few keys.",
                     "hot-keys: {workload: orders, share: 50%, keys: 1}",
                     HotKeys::parse)
-            .dsql("one commit per key and commit path wins; the others abort and retry")
-            .aurora("transactions queue for row locks")
-            .selfManaged("transactions queue for row locks")
-            .lww("more updates overwrite each other unseen");
+            .dsql("Of concurrent transactions on a key, one commits. The others abort and retry.")
+            .aurora("Transactions queue for row locks.")
+            .selfManaged("Transactions queue for row locks.")
+            .lww("Lost updates increase.");
 
     /** The fault for transactions without steps, which have only one table. */
     public HotKeys(String workload, double share, int keys) {
@@ -27,8 +27,9 @@ public record HotKeys(String workload, double share, int keys, String table) imp
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new HotKeys(
                 Workloads.parse(fields, scope),
-                fields.field("share", "of its transactions").value(Shape.SHARE),
-                fields.optional("keys", "how many")
+                fields.field("share", "Share of transactions that move to the hot keys.")
+                        .value(Shape.SHARE),
+                fields.optional("keys", "Number of hot keys. Default: 1.")
                         .or(1L, Shape.integer(1, 1_000_000))
                         .intValue(),
                 fields.optional("table", "The table whose first keys become hot. Required for transactions with steps.")

@@ -17,26 +17,33 @@ import java.util.function.UnaryOperator;
 public record Impair(List<Target> side, List<Target> other, Impairment impairment) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "impair",
-                    "links get added `delay`, `jitter`, `loss`, `duplicate`, for a `share` of flows",
+                    "Links degrade with added `delay`, `jitter`, `loss` or `duplicate`, for a `share` of flows.",
                     "impair: {between: [us-east-1, us-east-2], delay: 30ms, loss: 1%}",
                     Impair::parse)
-            .everywhere("every message over them: commits between regions or zones, replication, heartbeats;"
-                    + " enough of it looks like a cut");
+            .everywhere(
+                    "Affects every message on those links: commits, replication and heartbeats. Severe impairment acts like a partition.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
             Sides sides = Sides.parse(fields, scope);
             Impairment impairment = new Impairment(
-                    fields.optional("delay", "added to each message").or(Distribution.ZERO, Shapes.DISTRIBUTION),
-                    fields.optional("jitter", "added to each message as well, drawn anew")
+                    fields.optional("delay", "Delay added to each message. Default: 0s.")
                             .or(Distribution.ZERO, Shapes.DISTRIBUTION),
-                    fields.optional("loss", "of packets; each is a delay, as with TCP")
+                    fields.optional("jitter", "Further delay, sampled for each message. Default: 0s.")
+                            .or(Distribution.ZERO, Shapes.DISTRIBUTION),
+                    fields.optional(
+                                    "loss",
+                                    "Share of packets lost. With TCP, a loss causes a retransmission delay. Default: 0%.")
                             .or(0.0, Shape.SHARE),
-                    fields.optional("duplicate", "of packets").or(0.0, Shape.SHARE),
-                    fields.optional("share", "of the flows that are hit").or(1.0, Shape.SHARE),
-                    fields.optional("datagrams", "raw loss, duplication and reordering instead of TCP")
+                    fields.optional("duplicate", "Share of packets duplicated. Default: 0%.")
+                            .or(0.0, Shape.SHARE),
+                    fields.optional("share", "Share of flows affected. Default: 100%.")
+                            .or(1.0, Shape.SHARE),
+                    fields.optional(
+                                    "datagrams",
+                                    "Exposes loss, duplication and reordering instead of modelling TCP. Default: false.")
                             .or(false, Shape.SWITCH),
-                    fields.optional("clients", "whether it hits the way of clients to the endpoints, too")
+                    fields.optional("clients", "Also affects the links between clients and endpoints. Default: false.")
                             .or(false, Shape.SWITCH));
             return new Impair(sides.side(), sides.other(), impairment);
         });

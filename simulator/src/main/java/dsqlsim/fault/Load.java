@@ -10,15 +10,15 @@ import dsqlsim.yaml.Shape;
 public record Load(String workload, double factor) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "load",
-                    "a workload's arrivals times `factor` (surge)",
+                    "A load surge: a workload's arrival rate is multiplied by `factor`.",
                     "load: {workload: orders, factor: x3}",
                     Load::parse)
-            .everywhere("more transactions, more connections, more conflicts");
+            .everywhere("Transactions, connections and conflicts increase.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new Load(
                 Workloads.parse(fields, scope),
-                fields.field("factor", "what arrivals are multiplied with").value(Shape.FACTOR)));
+                fields.field("factor", "Multiplier for the arrival rate.").value(Shape.FACTOR)));
     }
 
     @Override

@@ -12,18 +12,18 @@ import java.util.function.UnaryOperator;
 public record Operate(String what, Target to, long decisionNanos) implements Action {
     static final FaultKind FAILOVER = FaultKind.of(
                     "failover",
-                    "operator action of Aurora, with decision time: a secondary region is promoted, data may be lost",
+                    "An operator fails Aurora over after a decision time. Data can be lost.",
                     "failover: {to: us-east-2, decision-time: 5m}",
                     Operate::failover)
-            .aurora("multi-AZ, or to the region that writes: a reader of it is promoted; global: the secondary becomes"
-                    + " primary with what it has, what had not arrived is lost");
+            .aurora(
+                    "Multi-AZ, or within the primary region: a reader is promoted. Global: the secondary region becomes primary, and unreplicated commits are lost.");
 
     static final FaultKind SWITCHOVER = FaultKind.of(
                     "switchover",
-                    "operator action of Aurora Global Database, with decision time: roles change, nothing is lost",
+                    "An operator switches the primary region of Aurora Global Database after a decision time. No data is lost.",
                     "switchover: {to: us-east-2}",
                     Operate::switchover)
-            .global("writes stop, the secondary catches up to a marker and takes over");
+            .global("Writes stop until the secondary region has caught up and taken over.");
 
     static Action failover(Cursor yaml, FaultScope scope) {
         return parse("failover", yaml, scope);
@@ -36,8 +36,8 @@ public record Operate(String what, Target to, long decisionNanos) implements Act
     private static Action parse(String what, Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new Operate(
                 what,
-                Targets.place(fields.field("to", "the region that becomes primary"), scope),
-                fields.optional("decision-time", "from injection to the operator's action")
+                Targets.place(fields.field("to", "Region that becomes primary."), scope),
+                fields.optional("decision-time", "Delay from the injection to the operator's action. Default: 0s.")
                         .or(0L, Shape.DURATION)));
     }
 

@@ -11,30 +11,30 @@ import java.util.function.UnaryOperator;
 public record Outage(List<Target> targets) implements Action {
     static final FaultKind ZONE = FaultKind.of(
                     "zone-outage",
-                    "power: every node of the zone crashes and its links are dead",
+                    "A zone loses power: all its nodes crash and its links go down.",
                     "zone-outage: us-east-1a",
                     Outage::zone)
-            .dsql("its connections break and come back in other zones; leaders there are replaced; journals carry on"
-                    + " with two of three replicas; reads go to other zones' storage")
-            .aurora("storage keeps its write quorum; the writer fails over if it was there")
+            .dsql(
+                    "Clients reconnect in other zones, and leaders in the zone are replaced. Journals continue with two of three replicas. Reads move to storage in other zones.")
+            .aurora("Storage keeps its write quorum. The writer fails over if it was in the zone.")
             .selfManaged(
-                    "nothing is served if the database was there: people wait for it, fail over, or restore a backup")
-            .lww("as a crash of its replica; the others of the region carry on with two of three");
+                    "If the database was in the zone, it is unavailable until the zone recovers or operators fail over or restore a backup.")
+            .lww("The zone's replica crashes. The region continues with two of three replicas.");
 
     static final FaultKind REGION = FaultKind.of(
                     "region-outage",
-                    "power: every node of the region crashes and its links are dead",
+                    "A region loses power: all its nodes crash and its links go down.",
                     "region-outage: us-east-2",
                     Outage::region)
             .dsql(
-                    "out until the region is back",
-                    "reads and commits stall everywhere until the region is evicted, then the survivor serves with"
-                            + " the witness; loss of the witness: nothing but perhaps slower commits")
+                    "Unavailable until the region recovers.",
+                    "Reads and commits stall in both regions until the failed region is evicted. The surviving region then continues with the witness. Losing the witness can only slow commits.")
             .aurora(
-                    "out until the region is back",
-                    "out until an operator fails over, with the lag lost; loss of a secondary: nothing")
-            .selfManaged("as a zone; restored elsewhere only if the backups are there, else people wait for it")
-            .lww("the other regions serve on; what was not replicated is missing");
+                    "Unavailable until the region recovers.",
+                    "Primary region: unavailable until an operator fails over, and unreplicated commits are lost. Secondary region: the primary is unaffected.")
+            .selfManaged(
+                    "As for a zone outage. A restore in another region needs backups there; otherwise the database is down until the region recovers.")
+            .lww("The other regions continue. Unreplicated commits are unavailable.");
 
     static Action zone(Cursor yaml, FaultScope scope) {
         return new Outage(places(yaml, scope, true));

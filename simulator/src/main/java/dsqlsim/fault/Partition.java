@@ -17,31 +17,31 @@ import java.util.stream.Stream;
 public record Partition(List<Target> side, List<Target> other, Direction direction, boolean clients) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "partition",
-                    "links are cut: `isolate: [...]` or `between: [[...],[...]]`; `direction: both / outbound /"
-                            + " inbound`",
+                    "A network partition: `isolate: [...]` or `between: [[...],[...]]`, with `direction: both / outbound / inbound`.",
                     "partition: {isolate: [us-east-2]}",
                     Partition::parse)
             .dsql(
-                    "zones: as their outage, though the nodes run on; the region: nobody outside is served",
-                    "a region cut off is evicted and serves nothing; two regions that lose only each other: the"
-                            + " witness's vote decides; zones: as their outage, though the nodes run on")
+                    "Zone: as for a zone outage, but its nodes keep running. Region: clients outside it are not served.",
+                    "An isolated region is evicted and stops serving. If two regions lose only their link to each other, the witness's vote decides. Zone: as for a zone outage, but its nodes keep running.")
             .aurora(
-                    "zones: as their outage; the region: nobody outside is served",
-                    "lag grows, and a promotion meanwhile splits the brain; zones: as their outage")
-            .selfManaged("between zones: the standby falls behind, with a synchronous one commits wait; towards the"
-                    + " backups: none are stored; clients and people stand outside and notice nothing")
-            .lww("both sides serve on; conflicts are resolved when it heals");
+                    "Zone: as for a zone outage. Region: clients outside it are not served.",
+                    "Replication lag grows, and a promotion during the partition causes split brain. Zone: as for a zone outage.")
+            .selfManaged(
+                    "Between zones: the standby falls behind, and commits wait if it is synchronous. To the backup store: no backups are stored. Clients and operators are not affected.")
+            .lww("Both sides keep serving. Conflicts are resolved after the partition ends.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
             Sides sides = Sides.parse(fields, scope);
-            String direction = fields.optional("direction", "seen from the first side")
+            String direction = fields.optional(
+                            "direction", "Direction of the lost traffic, seen from the first side. Default: both.")
                     .or(
                             "both",
                             Shape.word(Arrays.stream(Direction.values())
                                     .map(Direction::label)
                                     .toList()));
-            boolean clients = fields.optional("clients", "whether clients are cut off from its endpoints, too")
+            boolean clients = fields.optional(
+                            "clients", "Also cuts clients off from the endpoints on the first side. Default: false.")
                     .or(false, Shape.SWITCH);
             return new Partition(
                     sides.side(), sides.other(), Direction.valueOf(direction.toUpperCase(Locale.ROOT)), clients);
@@ -100,8 +100,12 @@ public record Partition(List<Target> side, List<Target> other, Direction directi
             forms.put(
                     "isolate",
                     new Cursor.Alternative<>(
-                            "from everything else", yaml -> new Sides(Targets.parse(yaml, scope), null)));
-            forms.put("between", new Cursor.Alternative<>("two sides", yaml -> between(yaml, scope)));
+                            "Targets whose links to everything else are affected.",
+                            yaml -> new Sides(Targets.parse(yaml, scope), null)));
+            forms.put(
+                    "between",
+                    new Cursor.Alternative<>(
+                            "Two sides whose links to each other are affected.", yaml -> between(yaml, scope)));
             return fields.exactlyOne("pair of sides", forms);
         }
 

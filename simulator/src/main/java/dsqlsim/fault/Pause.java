@@ -11,15 +11,14 @@ import java.util.function.UnaryOperator;
 public record Pause(List<Target> targets) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "pause",
-                    "nodes freeze and resume with what they had (stale leaders, late timers)",
+                    "Nodes freeze, then resume with their old state: stale leaders and late timers.",
                     "pause: {role: adjudicator-leader, shard: 0}",
                     Pause::parse)
-            .dsql("as a crash for the others; an adjudicator that resumes finds itself superseded and fenced, a storage"
-                    + " replica answers late and never stale")
-            .aurora("writer: failed over, and fenced by storage when it resumes")
-            .selfManaged("primary: clients wait until it resumes or their timeouts pass")
-            .lww(
-                    "replica: its clients wait, new ones go elsewhere; its neighbours send its log on, and it resumes with what it had");
+            .dsql(
+                    "Other nodes treat it as a crash. A resumed adjudicator has been replaced and is fenced. A resumed storage replica answers late, but never with stale data.")
+            .aurora("Writer: the cluster fails over, and storage fences the old writer when it resumes.")
+            .selfManaged("Primary: clients wait until it resumes or they time out.")
+            .lww("Replica: its clients wait and new clients connect elsewhere. Its neighbours forward its log.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return new Pause(Targets.parse(yaml, scope));

@@ -21,27 +21,30 @@ import java.util.function.UnaryOperator;
 public record RollingRestart(Target target, int nodes, long downNanos, long gapNanos) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "rolling-restart",
-                    "one node of a role after the other",
+                    "The nodes of a role restart one at a time.",
                     "rolling-restart: {role: adjudicator, down: 2s, gap: 3s}",
                     RollingRestart::parse)
-            .dsql("as a crash of each, zone by zone")
-            .aurora("as a crash of each; the writer last")
-            .selfManaged("as a crash of each")
-            .lww("as a crash of each");
+            .dsql("Each node crashes and restarts, zone by zone.")
+            .aurora("Each node crashes and restarts, the writer last.")
+            .selfManaged("Each node crashes and restarts.")
+            .lww("Each node crashes and restarts.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
-            String role = fields.field("role", "of the nodes")
+            String role = fields.field("role", "Role of the nodes to restart.")
                     .value(Shape.known(scope.topology().design().roles()));
-            Target in = fields.optional("region", "only there; left out: everywhere")
+            Target in = fields.optional("region", "Restarts only the nodes of this region. Default: all regions.")
                     .or(new Target(null, null, null, -1, -1, 1), each -> Targets.place(each, scope));
             return new RollingRestart(
                     new Target(in.region(), in.zone(), role, -1, -1, 1),
-                    fields.optional("nodes", "how many in each place; left out: shards, partitions or 1")
+                    fields.optional(
+                                    "nodes",
+                                    "Number of nodes in each zone. Default: the number of shards or partitions, or 1.")
                             .or((long) usual(role, scope.topology()), Shape.integer(1, 10_000))
                             .intValue(),
-                    fields.optional("down", "how long each is down").or(2_000_000_000L, Shape.TIME_SPAN),
-                    fields.optional("gap", "from one's return to the next one's restart")
+                    fields.optional("down", "Downtime of each node. Default: 2s.")
+                            .or(2_000_000_000L, Shape.TIME_SPAN),
+                    fields.optional("gap", "Delay from one node's return to the next restart. Default: 3s.")
                             .or(3_000_000_000L, Shape.TIME_SPAN));
         });
     }

@@ -12,20 +12,19 @@ import java.util.function.UnaryOperator;
 public record Slow(List<Target> targets, double factor) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "slow",
-                    "service times times `factor`",
+                    "Service times of nodes are multiplied by `factor`.",
                     "slow: {role: storage, zone: us-east-1a, factor: x10}",
                     Slow::parse)
-            .dsql("adjudicator: decisions, hence commits of its shard; storage replica: reads there, which other"
-                    + " replicas take over after the read timeout; query processor: statements; crossbar and journal:"
-                    + " visibility and quorums")
-            .aurora("writer: every statement; storage copies: quorums go to the faster ones")
-            .selfManaged("primary: every statement")
-            .lww("replica: what is asked of it; quorums go to the faster ones");
+            .dsql(
+                    "Adjudicator: commits of its shard slow down. Storage replica: reads slow down, and move to other replicas after the read timeout. Query processor: statements slow down. Crossbar or journal: visibility and quorums are delayed.")
+            .aurora("Writer: every statement slows down. Storage copy: the faster copies form the quorums.")
+            .selfManaged("Primary: every statement slows down.")
+            .lww("Replica: its requests slow down, and the faster replicas form the quorums.");
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new Slow(
                 Targets.among(fields, scope),
-                fields.field("factor", "what service times are multiplied with").value(Shape.FACTOR)));
+                fields.field("factor", "Multiplier for service times.").value(Shape.FACTOR)));
     }
 
     @Override

@@ -337,12 +337,12 @@ final class Digraph {
         private String words(String a, String b, int kind, String key) {
             return switch (kind) {
                 case EventGraph.WW -> a + " wrote " + key + " before " + b + " did";
-                case EventGraph.WR -> b + " read " + key + " as " + a + " had written it";
-                case EventGraph.RW -> a + " read " + key + " without what " + b + " wrote";
+                case EventGraph.WR -> b + " read the version of " + key + " that " + a + " wrote";
+                case EventGraph.RW -> a + " read " + key + " without seeing the write of " + b;
                 case EventGraph.SESSION -> a + " ended before " + b + " began, in the same session";
                 default ->
                     model == Model.ANSI_SI
-                            ? a + " began before " + b + " ended, so it can't have seen it"
+                            ? a + " began before " + b + " ended, so it cannot have seen its writes"
                             : a + " ended before " + b + " began";
             };
         }

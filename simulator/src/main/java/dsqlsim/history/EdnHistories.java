@@ -36,7 +36,7 @@ final class EdnHistories {
         if (histories.txns.isEmpty()) {
             throw new MalformedHistoryException(
                     "1:1",
-                    "no transaction in it: expected operations with a :value such as [[:append 3 1] [:r 4 nil]]");
+                    "the file contains no transaction: expected operations with a :value such as [[:append 3 1] [:r 4 nil]]");
         }
         return List.of(new History(name, Map.of(), histories.txns));
     }
@@ -45,6 +45,10 @@ final class EdnHistories {
         String process = process(event);
         boolean transaction = event.fields.get("value") instanceof List<?> ops
                 && ops.stream().allMatch(each -> each instanceof List<?>);
+        boolean needsValue = "ok".equals(event.fields.get("type")) || "invoke".equals(event.fields.get("type"));
+        if (needsValue && "txn".equals(event.fields.get("f")) && !event.fields.containsKey("value")) {
+            throw new MalformedHistoryException(event.where, "expected :value, the operations of the transaction");
+        }
         if (!transaction || "nemesis".equals(process)) {
             return;
         }
@@ -208,7 +212,7 @@ final class EdnHistories {
 
         private Object value() throws MalformedHistoryException {
             if (depth >= DEEPEST) {
-                throw wrong("nested deeper than " + DEEPEST);
+                throw wrong("expected at most " + DEEPEST + " levels of nesting");
             }
             depth++;
             if (!more()) {
@@ -241,7 +245,10 @@ final class EdnHistories {
                     return value();
                 default:
                     String token = token();
-                    return token.equals("nil") ? null : token.startsWith(":") ? token.substring(1) : token;
+                    if (token.startsWith(":")) {
+                        return token.substring(1);
+                    }
+                    return token.equals("nil") ? null : HistoryValues.canonical(token);
             }
         }
 
@@ -271,7 +278,7 @@ final class EdnHistories {
         private Map<String, Object> map() throws MalformedHistoryException {
             List<Object> items = until('}');
             if (items.size() % 2 != 0) {
-                throw wrong("a map that ends here has a key without a value");
+                throw wrong("the map that ends here has a key without a value");
             }
             Map<String, Object> map = new LinkedHashMap<>();
             for (int i = 0; i < items.size(); i += 2) {
@@ -295,7 +302,7 @@ final class EdnHistories {
                 }
                 string.append(c);
             }
-            throw wrong("a string has no end");
+            throw wrong("a string is not closed before the end of the file");
         }
 
         private String token() throws MalformedHistoryException {

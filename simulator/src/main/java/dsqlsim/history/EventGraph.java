@@ -21,6 +21,8 @@ final class EventGraph {
     static final int INNER = 32;
     static final int EVERYTHING = 63;
 
+    private static final int DIRECT_EDGES_MAX = 10_000;
+
     private final List<Txn> txns;
     private final Model model;
     private final boolean likely;
@@ -93,6 +95,7 @@ final class EventGraph {
             }
             last = likely ? each : last;
         }
+        List<Integer> lastReaders = new ArrayList<>();
         for (Versions.VersionRead each : versions.readings()) {
             if (!part[each.txn()]) {
                 continue;
@@ -103,7 +106,41 @@ final class EventGraph {
             if (each.position() < writers.size()) {
                 misses(each.txn(), writers.get(each.position()), key);
             } else {
-                after.forEach(other -> misses(each.txn(), other, key));
+                lastReaders.add(each.txn());
+            }
+        }
+        missAll(lastReaders, after, key);
+    }
+
+    /**
+     * Each reader missed each writer. Where that would take too many edges, the writers hang on two chains of points, so that a
+     * reader reaches all of them but itself by two edges.
+     */
+    private void missAll(List<Integer> readers, List<Integer> writers, String key) {
+        if ((long) readers.size() * writers.size() <= DIRECT_EDGES_MAX) {
+            readers.forEach(reader -> writers.forEach(writer -> misses(reader, writer, key)));
+            return;
+        }
+        int forwards = nodes;
+        int backwards = nodes + writers.size();
+        nodes += 2 * writers.size();
+        Map<Integer, Integer> turns = new LinkedHashMap<>();
+        for (int i = 0; i < writers.size(); i++) {
+            turns.put(writers.get(i), i);
+            graph.add(forwards + i, end(writers.get(i)), RW, key);
+            graph.add(backwards + i, end(writers.get(i)), RW, key);
+            if (i > 0) {
+                graph.add(forwards + i - 1, forwards + i, INNER, null);
+                graph.add(backwards + i, backwards + i - 1, INNER, null);
+            }
+        }
+        for (int reader : readers) {
+            int own = turns.getOrDefault(reader, -1);
+            if (own + 1 < writers.size()) {
+                graph.add(begin(reader), forwards + own + 1, INNER, null);
+            }
+            if (own > 0) {
+                graph.add(begin(reader), backwards + own - 1, INNER, null);
             }
         }
     }

@@ -18,13 +18,15 @@ import java.util.TreeMap;
 final class ExactTimestamps {
     private static final int TRIED_MAX = 5_000;
 
-    private record Written(Txn txn, String value, List<String> list) {}
+    /** A version. For a list, {@code length} is the number of elements appended up to it. */
+    private record Written(Txn txn, String value, int length) {}
 
     private final History history;
     private final boolean lists;
     private final List<Txn> committed = new ArrayList<>();
     private final List<Txn> open = new ArrayList<>();
     private final Map<String, TreeMap<Double, Written>> versions = new LinkedHashMap<>();
+    private final Map<String, List<String>> appended = new LinkedHashMap<>();
     private int tried;
 
     private ExactTimestamps(History history) {
@@ -42,7 +44,7 @@ final class ExactTimestamps {
         ExactTimestamps exact = new ExactTimestamps(history);
         Judgement judgement = exact.settled(0);
         return judgement.verdict() == Judgement.HistoryVerdict.VIOLATED && exact.tried > TRIED_MAX
-                ? Judgement.unknown("there are too many times at which those of unknown outcome may have committed")
+                ? Judgement.unknown("transactions with unknown outcome have too many possible commit times to search")
                 : judgement;
     }
 
@@ -103,6 +105,7 @@ final class ExactTimestamps {
 
     private Judgement judged() {
         versions.clear();
+        appended.clear();
         List<Txn> inTurn = new ArrayList<>(committed);
         inTurn.sort(Comparator.comparingDouble(Txn::committedAt));
         for (Txn txn : inTurn) {
@@ -121,7 +124,13 @@ final class ExactTimestamps {
     }
 
     private Judgement commit(Txn txn) {
-        for (String key : txn.written().keySet()) {
+        for (Op op : txn.ops()) {
+            if (lists && op.writes()) {
+                appended.computeIfAbsent(op.key(), missing -> new ArrayList<>()).add(op.value());
+            }
+        }
+        Map<String, String> written = txn.written();
+        for (String key : written.keySet()) {
             TreeMap<Double, Written> row = versions.computeIfAbsent(key, missing -> new TreeMap<>());
             Map.Entry<Double, Written> newest = row.lastEntry();
             if (newest != null && newest.getKey() >= txn.snapshotAt()) {
@@ -129,12 +138,11 @@ final class ExactTimestamps {
                 return Judgement.violated(
                         "first-committer-wins",
                         other + " committed " + key + " after " + txn.id() + " had begun",
-                        txn.id() + " committed " + key + " all the same");
+                        txn.id() + " also committed " + key);
             }
-            List<String> list = new ArrayList<>(
-                    newest == null ? List.of() : newest.getValue().list());
-            txn.ops().stream().filter(op -> op.writes() && op.key().equals(key)).forEach(op -> list.add(op.value()));
-            row.put(txn.committedAt(), new Written(txn, txn.written().get(key), lists ? list : List.of()));
+            row.put(
+                    txn.committedAt(),
+                    new Written(txn, written.get(key), lists ? appended.get(key).size() : 0));
         }
         return null;
     }
@@ -144,7 +152,10 @@ final class ExactTimestamps {
             Map.Entry<Double, Written> seen =
                     versions.getOrDefault(read.key(), new TreeMap<>()).lowerEntry(txn.snapshotAt());
             Object expected = lists
-                    ? (seen == null ? List.of() : seen.getValue().list())
+                    ? (seen == null
+                            ? List.of()
+                            : appended.get(read.key())
+                                    .subList(0, seen.getValue().length()))
                     : seen == null
                             ? history.init().get(read.key())
                             : seen.getValue().value();
@@ -154,7 +165,7 @@ final class ExactTimestamps {
                         "wrong-snapshot",
                         txn.id() + " read " + read.key() + " = " + actual + ", but "
                                 + (seen == null
-                                        ? "nobody had committed it before, and it was " + expected
+                                        ? "no transaction had committed it, and its initial value was " + expected
                                         : seen.getValue().txn().id() + " had committed " + expected + " before"));
             }
         }

@@ -1,5 +1,6 @@
 package dsqlsim.history;
 
+import dsqlsim.yaml.UserText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -174,7 +175,7 @@ public record History(String name, Map<String, String> init, List<Txn> txns) {
 
         /** Something is wrong somewhere, such as at {@code 3:14}, line and column, or in {@code txns[2].ops[0]}. */
         MalformedHistoryException(String where, String message) {
-            super(where.isEmpty() ? message : where + ": " + message);
+            super(UserText.printable(where.isEmpty() ? message : where + ": " + message));
         }
     }
 }

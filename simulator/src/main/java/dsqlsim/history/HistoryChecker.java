@@ -3,6 +3,7 @@ package dsqlsim.history;
 import dsqlsim.history.Digraph.Cycles;
 import dsqlsim.history.EventGraph.Versions;
 import dsqlsim.history.History.Txn;
+import dsqlsim.yaml.UserText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class HistoryChecker {
     /** Checks one history against one model. */
     public static Judgement check(History whole, Model model) {
         if (model.needsTime && !whole.timed()) {
-            return Judgement.unknown(model.label() + " needs the time when each transaction began and ended");
+            return Judgement.unknown(model.label() + " needs the start and end time of every committed transaction");
         }
         History history = whole.withoutUnseen();
         List<Txn> txns = history.txns();
@@ -56,11 +57,11 @@ public final class HistoryChecker {
                 .toList();
         if (open.size() > OrderSearch.TXNS_MAX) {
             return Judgement.unknown(
-                    "the order of the commit times does not explain it, and there are too many others");
+                    "the commit-time order violates the model, and there are too many other version orders to search");
         }
         Boolean exists = new OrderSearch(history, open, model).exists();
         if (exists == null) {
-            return Judgement.unknown("there are too many orders to try them all");
+            return Judgement.unknown("there are too many version orders to search");
         }
         return exists ? Judgement.FINE : cyclic;
     }
@@ -79,11 +80,13 @@ public final class HistoryChecker {
                 continue;
             }
             boolean onlyTheLast = surely && !each.certain();
+            int marked = 0;
             for (Versions.VersionRead reading : each.readings()) {
-                int first = onlyTheLast ? Math.max(0, reading.position() - 1) : 0;
+                int first = onlyTheLast ? Math.max(0, reading.position() - 1) : marked;
                 for (int i = first; i < reading.position(); i++) {
                     part[each.writers().get(i)] = true;
                 }
+                marked = Math.max(marked, reading.position());
             }
         }
         return part;
@@ -108,8 +111,8 @@ public final class HistoryChecker {
                     String b = txns.get(reading.txn()).id();
                     return Judgement.violated(
                             "lost-update",
-                            a + " read " + each.key() + " without what " + b + " wrote",
-                            b + " read " + each.key() + " without what " + a + " wrote");
+                            a + " read " + each.key() + " without seeing the write of " + b,
+                            b + " read " + each.key() + " without seeing the write of " + a);
                 }
                 first[reading.position()] = reading.txn() + 1;
             }
@@ -134,7 +137,7 @@ public final class HistoryChecker {
         static final Judgement FINE = new Judgement(HistoryVerdict.OK, null, List.of());
 
         public Judgement {
-            cycle = List.copyOf(cycle);
+            cycle = cycle.stream().map(UserText::printable).toList();
         }
 
         static Judgement violated(String anomaly, String... why) {

@@ -5,10 +5,13 @@ import dsqlsim.history.History.Op;
 import dsqlsim.history.History.Txn;
 import dsqlsim.history.HistoryChecker.Judgement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The versions of keys that hold lists: the longest list that was read tells the order of the appends. */
 final class ListVersions {
@@ -106,7 +109,7 @@ final class ListVersions {
         for (int i = 0; i < order.size(); i++) {
             Integer writer = owners.get(order.get(i));
             if (writer == null || txns.get(writer).status() == Txn.TransactionStatus.ABORTED) {
-                fail("G1a", "somebody read " + key + " with " + order.get(i) + ", which was never committed");
+                fail("G1a", "a read of " + key + " contains " + order.get(i) + ", which was never committed");
                 return versions;
             }
             if (!versions.writers().isEmpty()
@@ -119,11 +122,10 @@ final class ListVersions {
         }
         whole(key, order, owners);
         readers.forEach((t, list) -> place(versions, order, ends, t, list));
+        Set<Integer> placed = new HashSet<>(versions.writers()); // Looked up, never iterated.
         owners.forEach((value, writer) -> {
             boolean aborted = txns.get(writer).status() == Txn.TransactionStatus.ABORTED;
-            if (!aborted
-                    && !versions.writers().contains(writer)
-                    && !versions.late().contains(writer)) {
+            if (!aborted && placed.add(writer)) {
                 versions.late().add(writer);
             }
         });
@@ -144,7 +146,7 @@ final class ListVersions {
                 boolean part = values.size() < all.size();
                 fail(
                         part ? "G1b" : "incompatible-order",
-                        "somebody read " + key + " with " + values + " of " + id(t) + ", which appended " + all);
+                        "a read of " + key + " contains " + values + " from " + id(t) + ", which appended " + all);
             }
         });
     }
@@ -152,12 +154,14 @@ final class ListVersions {
     private void place(Versions versions, List<String> order, List<Integer> ends, int t, List<String> list) {
         String key = versions.key();
         if (list.size() > order.size() || !order.subList(0, list.size()).equals(list)) {
-            fail("incompatible-order", id(t) + " read " + key + " = " + list + ", another " + order);
+            fail(
+                    "incompatible-order",
+                    id(t) + " read " + key + " = " + list + ", but another transaction read " + order);
             return;
         }
-        int position = list.isEmpty() ? 0 : ends.indexOf(list.size()) + 1;
+        int position = list.isEmpty() ? 0 : Math.max(0, Collections.binarySearch(ends, list.size()) + 1);
         if (!list.isEmpty() && position == 0) {
-            fail("G1b", id(t) + " read " + key + " = " + list + ", which its writer went on to append to");
+            fail("G1b", id(t) + " read " + key + " = " + list + ", an intermediate state of its writer");
             return;
         }
         versions.readings().add(new Versions.VersionRead(t, position));

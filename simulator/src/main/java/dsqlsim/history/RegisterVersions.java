@@ -20,6 +20,15 @@ import java.util.Set;
  * of the commit times, and in doubt.
  */
 final class RegisterVersions {
+    private static final int LARGE = 16;
+
+    private record KeyValue(String key, String value) {}
+
+    /** The indexes, in a key's order of versions, of the writers of each value. */
+    private final Map<KeyValue, List<Integer>> positions = new LinkedHashMap<>();
+
+    private final Map<Integer, Map<String, String>> largeWrites = new LinkedHashMap<>();
+    private final Map<Integer, Map<String, Op>> largeReads = new LinkedHashMap<>();
     private final History history;
     private final List<Txn> txns;
     private final Map<String, List<Integer>> writers = new LinkedHashMap<>();
@@ -44,7 +53,7 @@ final class RegisterVersions {
         Map<String, Versions> all = new LinkedHashMap<>();
         for (int t : order) {
             if (txns.get(t).status() != Txn.TransactionStatus.ABORTED) {
-                for (String key : txns.get(t).written().keySet()) {
+                for (String key : written(t).keySet()) {
                     writers.computeIfAbsent(key, missing -> new ArrayList<>()).add(t);
                 }
             }
@@ -53,11 +62,12 @@ final class RegisterVersions {
             Versions versions = Versions.of(key);
             versions.writers().addAll(told(key, list) ? chained(key, list) : list);
             all.put(key, versions);
+            index(versions);
         });
         for (int t = 0; t < txns.size(); t++) {
             if (txns.get(t).status() == Txn.TransactionStatus.COMMITTED) {
                 internal(txns.get(t));
-                for (Op read : txns.get(t).externalReads().values()) {
+                for (Op read : externalReads(t).values()) {
                     place(all.computeIfAbsent(read.key(), Versions::of), t, read);
                 }
             }
@@ -77,31 +87,74 @@ final class RegisterVersions {
             if (!op.writes() && before != null && !Objects.equals(before.value(), op.value())) {
                 anomalies.add(Judgement.violated(
                         "internal",
-                        txn.id() + " read " + op.key() + " = " + op.value() + " where it knew " + before.value()));
+                        txn.id() + " read " + op.key() + " = " + op.value() + ", but its own previous operation had "
+                                + before.value()));
             }
         }
     }
 
+    /** Finds the version that a read saw. Only the first anomaly is reported, so later ones are not explained. */
     private void place(Versions versions, int t, Op read) {
-        List<Integer> order = versions.writers();
-        int found = -1;
-        for (int i = 0; i < order.size(); i++) {
-            boolean wrote = Objects.equals(txns.get(order.get(i)).written().get(read.key()), read.value());
-            if (wrote
-                    && order.get(i) != t
-                    && (found < 0
-                            || endOf(txns.get(order.get(i))) <= txns.get(t).start())) {
-                found = i + 1;
-            }
-        }
+        int found = positionOf(versions, t, read.value());
         if (found < 0 && Objects.equals(history.init().get(read.key()), read.value())) {
             found = 0;
         }
-        if (found < 0) {
-            anomalies.add(unwritten(txns.get(t), read));
-        } else {
+        if (found >= 0) {
             versions.readings().add(new Versions.VersionRead(t, found));
+        } else if (anomalies.isEmpty()) {
+            anomalies.add(unwritten(txns.get(t), read));
         }
+    }
+
+    /**
+     * The number of writers up to the one that wrote a value: the last that ended before the reader began, or else the first. Returns
+     * -1 if no other transaction wrote it. Writers of equal values are in the order of their commit times.
+     */
+    private int positionOf(Versions versions, int reader, String value) {
+        List<Integer> order = versions.writers();
+        List<Integer> candidates = positions.getOrDefault(new KeyValue(versions.key(), value), List.of());
+        int low = 0;
+        int high = candidates.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            boolean before = endOf(txns.get(order.get(candidates.get(middle))))
+                    <= txns.get(reader).start();
+            low = before ? middle + 1 : low;
+            high = before ? high : middle;
+        }
+        for (int i = low - 1; i >= 0; i--) {
+            if (order.get(candidates.get(i)) != reader) {
+                return candidates.get(i) + 1;
+            }
+        }
+        for (int candidate : candidates) {
+            if (order.get(candidate) != reader) {
+                return candidate + 1;
+            }
+        }
+        return -1;
+    }
+
+    private void index(Versions versions) {
+        for (int i = 0; i < versions.writers().size(); i++) {
+            String value = written(versions.writers().get(i)).get(versions.key());
+            positions
+                    .computeIfAbsent(new KeyValue(versions.key(), value), missing -> new ArrayList<>(1))
+                    .add(i);
+        }
+    }
+
+    /** The writes of a transaction. Those of a large one are kept, because each of its keys asks for them again. */
+    private Map<String, String> written(int t) {
+        Txn txn = txns.get(t);
+        return txn.ops().size() < LARGE ? txn.written() : largeWrites.computeIfAbsent(t, missing -> txn.written());
+    }
+
+    private Map<String, Op> externalReads(int t) {
+        Txn txn = txns.get(t);
+        return txn.ops().size() < LARGE
+                ? txn.externalReads()
+                : largeReads.computeIfAbsent(t, missing -> txn.externalReads());
     }
 
     private Judgement unwritten(Txn reader, Op read) {
@@ -113,20 +166,21 @@ final class RegisterVersions {
                         && Objects.equals(op.value(), read.value())) {
                     String what = reader.id() + " read " + read.key() + " = " + read.value();
                     return txn.status() == Txn.TransactionStatus.ABORTED
-                            ? Judgement.violated("G1a", what + ", which " + txn.id() + " wrote and aborted")
-                            : Judgement.violated("G1b", what + ", which " + txn.id() + " overwrote itself");
+                            ? Judgement.violated("G1a", what + ", a write of the aborted transaction " + txn.id())
+                            : Judgement.violated("G1b", what + ", an intermediate write of " + txn.id());
                 }
             }
         }
         return Judgement.violated(
-                "unwritten", reader.id() + " read " + read.key() + " = " + read.value() + ", which nobody wrote");
+                "unwritten",
+                reader.id() + " read " + read.key() + " = " + read.value() + ", which no transaction wrote");
     }
 
     private Collection<Integer> chained(String key, List<Integer> byTime) {
         Map<String, Integer> next = new LinkedHashMap<>(); // By the value that was replaced.
         for (int t : byTime) {
             Op read = txns.get(t).status() == Txn.TransactionStatus.COMMITTED
-                    ? txns.get(t).externalReads().get(key)
+                    ? externalReads(t).get(key)
                     : null;
             if (read != null) {
                 next.putIfAbsent(read.value(), t);
@@ -147,7 +201,7 @@ final class RegisterVersions {
     private void follow(String key, Integer first, Map<String, Integer> next, Set<Integer> order) {
         Integer t = first;
         while (t != null && order.add(t)) {
-            t = next.get(txns.get(t).written().get(key));
+            t = next.get(written(t).get(key));
         }
     }
 
@@ -167,7 +221,7 @@ final class RegisterVersions {
         Set<String> values = new HashSet<>(); // Looked up, never iterated.
         values.add(history.init().get(key));
         for (int writer : all) {
-            if (!values.add(txns.get(writer).written().get(key))) {
+            if (!values.add(written(writer).get(key))) {
                 return false;
             }
         }

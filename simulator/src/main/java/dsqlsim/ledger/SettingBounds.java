@@ -14,9 +14,9 @@ public final class SettingBounds {
     /** The shortest period of a heartbeat, poll or retry timer. */
     public static final long PERIOD_MIN_NANOS = 100_000;
 
-    private static final Map<String, Bound> BOUNDS = new LinkedHashMap<>();
+    private static final Map<String, ValidRange> BOUNDS = new LinkedHashMap<>();
 
-    private record Bound(String expected, boolean periodic, Predicate<Object> holds) {}
+    private record ValidRange(String expected, boolean periodic, Predicate<Object> holds) {}
 
     static {
         whole(0, 15, "aurora.readers");
@@ -28,9 +28,9 @@ public final class SettingBounds {
         whole(1, 1_000_000, "query-processor.capacity", "adjudicator.capacity", "storage.capacity", "engine.capacity");
         whole(1, 1_000_000, "self-managed.backups-kept", "routing.failures");
         whole(1, 1_000_000, "route53.failure-threshold", "lifecycle.waiter-tries");
-        add(new Bound("a number from 0 to 5", false, value -> (Double) value <= 5), "network.region-spread");
+        add(new ValidRange("a number from 0 to 5", false, value -> (Double) value <= 5), "network.region-spread");
         add(
-                new Bound("a size above 0", false, value -> (Double) value > 0),
+                new ValidRange("a size above 0", false, value -> (Double) value > 0),
                 "aurora-global.bandwidth",
                 "active-active-lww.bandwidth",
                 "self-managed.restore-bandwidth");
@@ -62,9 +62,9 @@ public final class SettingBounds {
                 "lifecycle.waiter-every",
                 "monitoring.period",
                 "monitoring.evaluation-every");
-        Bound period = atLeast(PERIOD_MIN_NANOS, true);
+        ValidRange period = atLeast(PERIOD_MIN_NANOS, true);
         add(
-                new Bound("0 or " + period.expected, true, value -> nanos(value) == 0 || period.holds.test(value)),
+                new ValidRange("0 or " + period.expected, true, value -> nanos(value) == 0 || period.holds.test(value)),
                 "adjudicator.promise-interval",
                 "adjudicator.poll-interval",
                 "aurora-global.apply-interval");
@@ -81,7 +81,7 @@ public final class SettingBounds {
 
     /** The period of a setting that drives a repeating timer, in nanoseconds; 0 for any other setting. */
     public static long periodNanos(Settings.Setting setting) {
-        Bound bound = BOUNDS.get(setting.assumption().id());
+        ValidRange bound = BOUNDS.get(setting.assumption().id());
         return bound != null && bound.periodic
                 ? nanos(setting.assumption().value(setting.text()).orElseThrow())
                 : 0;
@@ -89,7 +89,7 @@ public final class SettingBounds {
 
     /** The valid range of a setting in words, if a value is outside it. */
     static Optional<String> violated(String id, Object value) {
-        Bound bound = BOUNDS.get(id);
+        ValidRange bound = BOUNDS.get(id);
         return bound == null || bound.holds.test(value) ? Optional.empty() : Optional.of(bound.expected);
     }
 
@@ -98,11 +98,11 @@ public final class SettingBounds {
             double number = (Double) value;
             return Double.isInfinite(number) || (number == Math.rint(number) && number >= least && number <= most);
         };
-        add(new Bound("a whole number from " + least + " to " + most, false, holds), ids);
+        add(new ValidRange("a whole number from " + least + " to " + most, false, holds), ids);
     }
 
-    private static Bound atLeast(long least, boolean periodic) {
-        return new Bound(
+    private static ValidRange atLeast(long least, boolean periodic) {
+        return new ValidRange(
                 "a duration of at least " + Durations.format((double) least), periodic, value -> nanos(value) >= least);
     }
 
@@ -111,7 +111,7 @@ public final class SettingBounds {
         return value instanceof long[] range ? range[0] : (Long) value;
     }
 
-    private static void add(Bound bound, String... ids) {
+    private static void add(ValidRange bound, String... ids) {
         for (String id : ids) {
             BOUNDS.put(id, bound);
         }

@@ -19,7 +19,7 @@ final class Reading extends Cursor {
     /** Top-level keys with this prefix are ignored. They hold anchors for merge keys. */
     private static final String EXTENSION = "x-";
 
-    private final Findings findings;
+    private final ReadingPass pass;
     /** Null at the root. */
     private final Reading parent;
 
@@ -32,12 +32,12 @@ final class Reading extends Cursor {
     /** True if this value, or one inside it, could not be read. */
     private boolean refused;
 
-    Reading(Findings findings, Optional<Node> root) {
-        this(findings, null, "", root);
+    Reading(ReadingPass pass, Optional<Node> root) {
+        this(pass, null, "", root);
     }
 
-    private Reading(Findings findings, Reading parent, String name, Optional<Node> node) {
-        this.findings = findings;
+    private Reading(ReadingPass pass, Reading parent, String name, Optional<Node> node) {
+        this.pass = pass;
         this.parent = parent;
         this.name = name;
         this.node = node;
@@ -117,7 +117,7 @@ final class Reading extends Cursor {
         }
         List<T> values = new ArrayList<>();
         for (NodeTuple entry : entries()) {
-            values.add(parser.apply(at(name, entry.getKeyNode()), at(findings.key(entry), entry.getValueNode())));
+            values.add(parser.apply(at(name, entry.getKeyNode()), at(pass.key(entry), entry.getValueNode())));
         }
         return values;
     }
@@ -165,7 +165,7 @@ final class Reading extends Cursor {
     @Override
     public void reject(String problem) {
         boolean inRecord = parent != null && parent.parent != null && !parent.asked.isEmpty();
-        if (!refused && !(inRecord && parent.refused) && !findings.isIncomplete()) {
+        if (!refused && !(inRecord && parent.refused) && !pass.isIncomplete()) {
             report(problem);
         }
     }
@@ -173,7 +173,7 @@ final class Reading extends Cursor {
     @Override
     public void rejectAt(int offset, String problem) {
         if (node.isPresent()) {
-            findings.addAt(node.get(), offset, withSubject(problem));
+            pass.addAt(node.get(), offset, withSubject(problem));
         }
         markRefused();
     }
@@ -186,7 +186,7 @@ final class Reading extends Cursor {
 
     @Override
     public void refuseReference(String problem) {
-        if (!refused && !findings.isIncomplete()) {
+        if (!refused && !pass.isIncomplete()) {
             report(problem);
         }
         markRefused();
@@ -199,7 +199,7 @@ final class Reading extends Cursor {
 
     @Override
     public void markIncomplete() {
-        findings.markIncomplete();
+        pass.markIncomplete();
     }
 
     @Override
@@ -209,7 +209,7 @@ final class Reading extends Cursor {
 
     /** Nothing is reported where the file has nothing: the absence itself was reported, or is allowed. */
     private void report(String problem) {
-        node.ifPresent(each -> findings.add(each, withSubject(problem)));
+        node.ifPresent(each -> pass.add(each, withSubject(problem)));
     }
 
     private String withSubject(String problem) {
@@ -223,12 +223,12 @@ final class Reading extends Cursor {
     }
 
     private boolean isUnknown(NodeTuple entry) {
-        String key = findings.key(entry);
+        String key = pass.key(entry);
         return !asked.contains(key) && !(parent == null && key.startsWith(EXTENSION));
     }
 
     private void refuseKey(NodeTuple entry) {
-        String key = findings.key(entry);
+        String key = pass.key(entry);
         Optional<String> near = Suggestion.nearest(key, asked);
         String hint = Suggestion.of(key, near.stream().toList());
         if (key.matches("[^:= ]+[:=].+")) {
@@ -236,7 +236,7 @@ final class Reading extends Cursor {
         } else if (hint.isEmpty() && !missing.isEmpty()) {
             hint = "; expected one of " + missing;
         }
-        findings.addUnknownKey(
+        pass.addUnknownKey(
                 entry.getKeyNode(),
                 "unknown " + unknownNoun + " " + UserText.quoted(key) + hint,
                 near.filter(field -> !find(field).present()));
@@ -261,7 +261,7 @@ final class Reading extends Cursor {
     private Reading find(String field) {
         asked.add(field);
         for (NodeTuple entry : entries()) {
-            if (findings.key(entry).equals(field)) {
+            if (pass.key(entry).equals(field)) {
                 return at(field, entry.getValueNode());
             }
         }
@@ -269,11 +269,11 @@ final class Reading extends Cursor {
     }
 
     private Reading at(String child, Node childNode) {
-        return new Reading(findings, this, child, Optional.of(childNode));
+        return new Reading(pass, this, child, Optional.of(childNode));
     }
 
     private Reading nothing(String child) {
-        return new Reading(findings, this, child, Optional.empty());
+        return new Reading(pass, this, child, Optional.empty());
     }
 
     private List<NodeTuple> entries() {

@@ -136,7 +136,7 @@ class ReferenceCommandsTest {
                 .startsWith("Region failures\n  region-loss  ")
                 .contains("\n\nArchitecture comparisons\n");
         assertThat(run("faults", "region-outage")).isZero();
-        assertThat(out.toString()).contains("dsql-single-region  out until the region is back\n");
+        assertThat(out.toString()).contains("dsql-single-region  Unavailable until the region recovers.\n");
     }
 
     private int run(String... arguments) {

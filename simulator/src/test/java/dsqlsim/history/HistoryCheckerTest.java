@@ -168,7 +168,7 @@ final class HistoryCheckerTest {
         assertThatThrownBy(() -> Histories.read("h.edn", "{:a\n 1 :b}")).hasMessageStartingWith("2:");
         assertThatThrownBy(() -> Histories.read("h.edn", "; nothing\n")).hasMessageContaining("no transaction");
         assertThatThrownBy(() -> Histories.read("h.json", "{\"txns\":[{\"ops\":[[\"r\",\"x\"],[1]]}]}"))
-                .hasMessageStartingWith("txns[0].ops[1]: expected");
+                .hasMessageStartingWith("1:10: txns[0].ops[1]: expected");
     }
 
     @Test

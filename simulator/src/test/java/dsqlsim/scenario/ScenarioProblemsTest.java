@@ -85,7 +85,7 @@ class ScenarioProblemsTest {
         assertThat(withFault("{at: 5s, load: {workload: v, factor: x3}}")).contains("expected one of w, not 'v'");
         assertThat(withFault("{at: 5s, load: {workload: w, factor: 3}}")).contains("expected a factor");
         assertThat(withFault("{at: 5s, clock: {role: storage, lie: 10}}")).contains("expected a duration");
-        assertThat(withFault("{at: 5s, random: {kinds: [region-outage]}}")).contains("can't survive");
+        assertThat(withFault("{at: 5s, random: {kinds: [region-outage]}}")).contains("cannot survive");
     }
 
     @Test

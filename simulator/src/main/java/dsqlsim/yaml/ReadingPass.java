@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** The state that all cursors of one pass over a document share: its problems and its misspelled keys. */
-final class Findings {
+final class ReadingPass {
     private final String file;
     private final List<Problem> problems = new ArrayList<>();
     private final Set<Problem> unknownKeys = new TreeSet<>();
@@ -21,11 +21,11 @@ final class Findings {
     private final Map<Node, String> corrections;
     private boolean incomplete;
 
-    Findings(String file) {
+    ReadingPass(String file) {
         this(file, new LinkedHashMap<>());
     }
 
-    private Findings(String file, Map<Node, String> corrections) {
+    private ReadingPass(String file, Map<Node, String> corrections) {
         this.file = file;
         this.corrections = corrections;
     }
@@ -72,12 +72,12 @@ final class Findings {
     }
 
     /** The state for a second pass that reads each misspelled key as its suggestion. */
-    Findings withCorrectedKeys() {
-        return new Findings(file, suggested);
+    ReadingPass withCorrectedKeys() {
+        return new ReadingPass(file, suggested);
     }
 
     /** Keeps the unknown keys, and the problems that the second pass found too. */
-    void keepConfirmedBy(Findings second) {
+    void keepConfirmedBy(ReadingPass second) {
         Set<Problem> confirmed = new TreeSet<>(second.problems);
         confirmed.addAll(unknownKeys);
         problems.retainAll(confirmed);
