@@ -106,9 +106,7 @@ public final class Reproduction {
         if (PLAIN.matcher(word).matches() || word.equals(STANDARD_INPUT)) {
             return word;
         }
-        return word.codePoints().anyMatch(Reproduction::isUnprintable)
-                ? "\"$(" + printf(word) + ")\""
-                : singleQuoted(word);
+        return hasUnprintable(word) ? "\"$(" + printf(word) + ")\"" : singleQuoted(word);
     }
 
     private static String singleQuoted(String word) {
@@ -122,16 +120,27 @@ public final class Reproduction {
             if (c == '\n' || c == '\\') {
                 escaped.append(c == '\n' ? "\\n" : "\\\\");
             } else if (isUnprintable(c)) {
-                for (byte each : new String(Character.toChars(c)).getBytes(StandardCharsets.UTF_8)) {
-                    // The added bit pads the octal number to three digits.
+                for (byte each :
+                        new StringBuilder().appendCodePoint(c).toString().getBytes(StandardCharsets.UTF_8)) {
                     escaped.append("\\0")
-                            .append(Integer.toOctalString(512 | (each & 255)).substring(1));
+                            .append((each >> 6) & 3)
+                            .append((each >> 3) & 7)
+                            .append(each & 7); // Octal.
                 }
             } else {
                 escaped.appendCodePoint(c);
             }
         });
         return "printf %b " + singleQuoted(escaped.toString());
+    }
+
+    private static boolean hasUnprintable(String text) {
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (isUnprintable(text.codePointAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** True for the characters that reports replace before printing. */
