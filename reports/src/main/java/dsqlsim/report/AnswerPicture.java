@@ -84,7 +84,7 @@ final class AnswerPicture {
             double seconds =
                     result.timeline().from() + (coarse.end() - result.timeline().from()) * tick / 4;
             String label = coarse.end() < LONG_SECONDS ? Figures.moment(seconds) : Figures.duration(seconds);
-            double back = FontOutlines.REGULAR.width(label, 14) * tick / 4;
+            double back = FontOutlines.REGULAR.width(label, 14) * (tick == 0 ? 0 : tick == 4 ? 1 : 0.5);
             poster.text(FontOutlines.REGULAR, "soft", label, x(coarse, seconds, left) - back, bottom + 20, 14);
         }
     }

@@ -25,7 +25,8 @@ public final class DiffReport {
     /** The report of a difference. */
     public static ComposedReport of(Diff diff) {
         DiffReport report = new DiffReport(diff);
-        String subject = diff.a().label() + " and " + diff.b().label();
+        String subject =
+                "Differences between " + diff.a().label() + " and " + diff.b().label();
         return new ComposedReport(
                 new ReportHead("", Tone.PLAIN, "", subject, "", ""),
                 List.of(
@@ -144,12 +145,14 @@ public final class DiffReport {
     }
 
     private static String fate(TransactionChanges.Fate fate) {
-        String time = fate.seconds() == null ? "" : " in " + Figures.duration(fate.seconds());
+        String time = fate.seconds() == null ? "" : " after " + Figures.duration(fate.seconds());
         String tries = fate.attempts() <= 1 ? "" : ", " + fate.attempts() + " attempts";
         String causes = fate.causes().isEmpty()
                 ? ""
                 : " (" + String.join(", ", fate.causes().stream().distinct().toList()) + ")";
-        return fate.outcome() + time + tries + causes;
+        String outcome =
+                fate.outcome().equals("open") ? "unfinished" : fate.outcome().replace('-', ' ');
+        return outcome + time + tries + causes;
     }
 
     private Section warnings() {

@@ -45,7 +45,7 @@ final class FigureOverRuns {
     static String of(RunResult result, FaultResult fault, RecoveryTime time) {
         Optional<Scalar> found = find(result, name(result, fault, time));
         if (found.isEmpty() || found.get().count() + found.get().never() == 0) {
-            return Story.rto(time);
+            return time.seconds() == null && WorstOutage.isUnknown(fault) ? "unknown" : Story.rto(time);
         }
         return found.get().never() > 0
                 ? "not recovered in " + found.get().never() + " of "

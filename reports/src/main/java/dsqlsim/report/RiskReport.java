@@ -77,10 +77,10 @@ public final class RiskReport {
             return "No architecture could be simulated.";
         }
         RiskOfDesign best = ranked().get(0);
-        String figures = downtime(best) + " of downtime per year (" + availability(best) + " availability)";
+        String figures = downtime(best) + " of expected downtime per year (" + availability(best) + " availability)";
         String loss = best.commitsLost().mean() == 0
-                ? "No run lost a commit."
-                : "Expected data loss: " + commits(best.commitsLost().mean()) + " commits per year.";
+                ? "It lost no commit in any run."
+                : "Its expected data loss is " + commits(best.commitsLost().mean()) + " commits per year.";
         long passing =
                 ran.stream().filter(each -> each.verdict() == Verdict.MET).count();
         if (ran.size() == 1) {
@@ -109,7 +109,16 @@ public final class RiskReport {
                 : ran.get(0).objectives().stream()
                         .map(JudgedObjective::objective)
                         .toList();
-        return stated.isEmpty() ? "Nothing was expected: no RTO or RPO objective is stated." : Story.objectives(stated);
+        String objectives = stated.isEmpty()
+                ? "Nothing was expected: no RTO or RPO objective is stated."
+                : Story.objectives(stated);
+        if (ran.isEmpty()) {
+            return objectives;
+        }
+        RiskOfDesign best = ranked().get(0);
+        return "At 95 % confidence, its downtime is at most "
+                + time(best.minutesAway().high()) + " per year ("
+                + Figures.share(best.availability().low()) + " availability). " + objectives;
     }
 
     /** An effect that no run showed is given by its upper bound. */
@@ -247,8 +256,8 @@ public final class RiskReport {
     /** Minutes as people say them. */
     static String time(Double minutes) {
         double seconds = minutes * SECONDS;
-        return seconds > 0 && seconds < 1
-                ? "under 1 s"
+        return seconds > 0 && seconds < 0.001
+                ? "under 1 ms"
                 : Figures.duration(seconds < 600 ? coarse(seconds) : SECONDS * Math.round(minutes));
     }
 

@@ -54,7 +54,7 @@ final class SmallMultiples {
     static List<LegendEntry> legend(List<RunResult> results) {
         List<LegendEntry> legend = new ArrayList<>();
         legend.add(new LegendEntry("fault", "fault active"));
-        legend.add(new LegendEntry("outage", "downtime"));
+        legend.add(new LegendEntry("outage", "longest outage"));
         legend.add(new LegendEntry("line committed", "all workloads"));
         List<WorkloadResult> workloads =
                 results.isEmpty() ? List.of() : results.get(0).workloads();

@@ -27,6 +27,7 @@ public final class SweepReport {
     public static final List<String> USUAL = List.of(
             "rto",
             "lost",
+            "availability-time",
             "availability",
             "abort-rate",
             "throughput",
@@ -117,13 +118,20 @@ public final class SweepReport {
                 .filter(each -> !isFlat(each) && mean(line.get(0), each) != null)
                 .findFirst()
                 .map(each -> "As " + ends + ", " + each + " goes from " + mean(line.get(0), each) + " to "
-                        + mean(line.get(line.size() - 1), each) + ".")
+                        + shown(line.get(line.size() - 1), each) + ".")
                 .orElse("No metric changes as " + ends + ".");
     }
 
     private String mean(Point point, String metric) {
         Scalar scalar = point.scalar(metric);
         return scalar == null || scalar.mean() == null ? null : Figures.value(scalar.mean(), unit(metric));
+    }
+
+    /** The mean, or the reason why there is none. */
+    private String shown(Point point, String metric) {
+        String mean = mean(point, metric);
+        Scalar scalar = point.scalar(metric);
+        return mean != null ? mean : scalar != null && scalar.never() > 0 ? "not recovered" : "no value";
     }
 
     private String unit(String metric) {
@@ -175,7 +183,10 @@ public final class SweepReport {
         for (String metric : metrics) {
             boolean known = sweep.points().stream().anyMatch(each -> mean(each, metric) != null);
             if (known && !isFlat(metric)) {
-                blocks.add(new Picture(metric, pictures.legend(), () -> pictures.draw(metric, unit(metric))));
+                blocks.add(new Picture(
+                        metric.equals("availability") ? "availability (success after retries)" : metric,
+                        pictures.legend(),
+                        () -> pictures.draw(metric, unit(metric))));
             }
         }
         List<String> flat = metrics.stream().filter(this::isFlat).toList();
@@ -195,6 +206,10 @@ public final class SweepReport {
         table.name("result", SweepReport::verdict);
         ReportTable all = table.table("Results");
         List<ReportBlock> blocks = new ArrayList<>(List.of(sweep.design() == null ? all : all.atMost(DRAWN_SHOWN)));
+        if (metrics.contains("availability")) {
+            blocks.add(new ReportText(
+                    Tone.SOFT, "availability is success after retries; availability-time is availability by time."));
+        }
         int left = sweep.points().size() - POINTS_SHOWN;
         if (left > 0) {
             blocks.add(new ReportText(Figures.count(left) + " more points are in the study folder."));
@@ -247,7 +262,7 @@ public final class SweepReport {
     private String cell(Point point, String metric) {
         String mean = mean(point, metric);
         if (mean == null) {
-            return Figures.NONE;
+            return shown(point, metric);
         }
         Scalar scalar = point.scalar(metric);
         int runs = point.runs();

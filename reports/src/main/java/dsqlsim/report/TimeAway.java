@@ -19,7 +19,8 @@ record TimeAway(double from, double to, String label) {
                 .filter(time -> time.seconds() == null)
                 .flatMap(time -> begun(fault, time).stream())
                 .min(Comparator.naturalOrder());
-        return never.map(from -> new TimeAway(from, Math.max(from, end), "not recovered"))
+        return never.map(from -> new TimeAway(
+                        from, Math.max(from, end), WorstOutage.isUnknown(fault) ? "RTO unknown" : "not recovered"))
                 .or(() -> fault.rto().stream()
                         .filter(time -> time.seconds() != null && time.seconds() > 0)
                         .max(Comparator.comparing(RecoveryTime::seconds))

@@ -149,7 +149,7 @@
       var style = {color: ink('--bad'), type: 'solid', width: 1.2, opacity: 0.9};
       lines.push({xAxis: fault.outage[0], name: 'RTO of ' + fault.id + ': outage starts', lineStyle: style});
       lines.push({xAxis: fault.outage[1], lineStyle: style,
-        name: fault.label === 'not recovered' ? fault.id + ': not recovered' : fault.label + ' of ' + fault.id + ': service restored'});
+        name: fault.outage[1] >= end ? fault.id + ': ' + fault.label : fault.label + ' of ' + fault.id + ': service restored'});
     });
     return lines;
   }
