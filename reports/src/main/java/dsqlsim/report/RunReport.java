@@ -62,6 +62,7 @@ public final class RunReport {
                         report.answer(requirements),
                         report.errors(),
                         report.faults(),
+                        ContentionReport.of(result),
                         report.events(),
                         report.availability(),
                         new WorkloadReport(result).section(),

@@ -22,6 +22,7 @@ import java.util.Map;
  * @param hotKeys the keys with most aborts, hottest first, at most 20
  * @param failoverGaps every change of a leader, in the order of time
  * @param twin how it differs from the run with a fault that was left out; null (and left out) in other runs
+ * @param contention aborts by transaction, table, row and winner; null (and left out) in files of older versions
  * @param cost null (and left out) when nothing can be said of it
  */
 @JsonPropertyOrder({
@@ -35,6 +36,7 @@ import java.util.Map;
     "waits",
     "incidents",
     "hot-keys",
+    "contention",
     "phases",
     "faults",
     "failover-gaps",
@@ -72,7 +74,8 @@ public record RunResult(
         @JsonProperty(required = true) List<AssumptionUse> assumptions,
         @JsonProperty(required = true) Replications replications,
         @JsonInclude(JsonInclude.Include.NON_NULL) Diff twin,
-        @JsonProperty(required = true) List<String> warnings) {
+        @JsonProperty(required = true) List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Contention contention) {
     /** The version of the result file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -91,6 +94,56 @@ public record RunResult(
         expectations = Frozen.list(expectations);
         assumptions = Frozen.list(assumptions);
         warnings = Frozen.list(warnings);
+    }
+
+    /** A result without a contention report. */
+    public RunResult(
+            int format,
+            ScenarioSource scenario,
+            RunSummary run,
+            RunVerdict verdict,
+            Map<String, Double> metrics,
+            List<WorkloadResult> workloads,
+            List<RegionResult> regions,
+            Map<String, LatencyStats> waits,
+            Map<String, Long> incidents,
+            List<HotKey> hotKeys,
+            List<PhaseResult> phases,
+            List<FaultResult> faults,
+            List<FailoverGap> failoverGaps,
+            List<SystemEvent> events,
+            List<SafetyResult> safety,
+            List<ExpectationResult> expectations,
+            Timeline timeline,
+            CostEstimate cost,
+            List<AssumptionUse> assumptions,
+            Replications replications,
+            Diff twin,
+            List<String> warnings) {
+        this(
+                format,
+                scenario,
+                run,
+                verdict,
+                metrics,
+                workloads,
+                regions,
+                waits,
+                incidents,
+                hotKeys,
+                phases,
+                faults,
+                failoverGaps,
+                events,
+                safety,
+                expectations,
+                timeline,
+                cost,
+                assumptions,
+                replications,
+                twin,
+                warnings,
+                null);
     }
 
     /** The same run, with these parts in place of its own. */
@@ -117,7 +170,8 @@ public record RunResult(
                 assumptions,
                 replications,
                 twin,
-                warnings);
+                warnings,
+                contention);
     }
 
     /** The metrics of each replication whose values are listed. */
@@ -175,7 +229,8 @@ public record RunResult(
                 assumptions,
                 replications,
                 twin,
-                warnings);
+                warnings,
+                contention);
     }
 
     /** The same run with its twin beside it. */
@@ -202,7 +257,8 @@ public record RunResult(
                 assumptions,
                 replications,
                 other,
-                warnings);
+                warnings,
+                contention);
     }
 
     /** The verdict on a whole run. */

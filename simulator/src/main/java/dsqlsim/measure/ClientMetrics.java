@@ -28,8 +28,19 @@ final class ClientMetrics {
                                 part -> part.recorder.clients.availabilityByTime(part.clients(), part.phase))
                         .by(Argument.REGION_OR_WORKLOAD)
                         .better(Better.HIGHER),
-                of("abort-rate", Unit.SHARE, "aborted attempts / (committed + aborted attempts)", Tally::abortRate)
+                Metric.of(
+                                "abort-rate",
+                                Unit.SHARE,
+                                "aborted attempts / (committed + aborted attempts); also of one transaction, as abort-rate(shop/payment)",
+                                ClientMetrics::abortRate)
+                        .by(Argument.REGION_OR_WORKLOAD)
                         .compared("abort rate", Topic.CONFLICTS),
+                Metric.of(
+                                "aborts-on",
+                                Unit.COUNT,
+                                "conflict and deadlock aborts blamed on the rows of a table and its indexes",
+                                ClientMetrics::abortsOn)
+                        .by(Argument.TABLE),
                 of(
                                 "aborted.occ",
                                 Unit.COUNT,
@@ -71,6 +82,18 @@ final class ClientMetrics {
         compare(all, "latency.transaction.p50", "transaction p50", Topic.TRANSACTIONS);
         compare(all, "latency.transaction.p99", "transaction p99", Topic.TRANSACTIONS);
         return all;
+    }
+
+    private static Double abortRate(RunPart part) {
+        String subject = part.argument(0);
+        return subject != null && subject.contains("/")
+                ? part.recorder.contention.abortRate(subject, part.phase)
+                : part.tally().abortRate();
+    }
+
+    private static Double abortsOn(RunPart part) {
+        String table = part.argument(0);
+        return table == null ? null : (Double) (double) part.recorder.contention.abortsOn(table, part.phase);
     }
 
     private static Metric of(String name, Unit unit, String description, Function<Tally, Double> value) {

@@ -49,6 +49,11 @@ public final class Measures {
                 .orElse("unknown");
     }
 
+    /** The transactions or tables for which a metric is listed without being asked for. */
+    List<String> contentionArguments(Metric metric) {
+        return recorder.contention == null ? List.of() : recorder.contention.argumentsOf(metric);
+    }
+
     List<SafetyResult> safety() {
         return safety;
     }

@@ -70,7 +70,7 @@ public final class Metric {
         return description;
     }
 
-    /** The kinds of argument it takes, in order; all may be left out, except a check and an event. */
+    /** The kinds of argument it takes, in order; all may be left out, except a check, an event and a table. */
     public List<Argument> arguments() {
         return arguments;
     }
@@ -99,7 +99,7 @@ public final class Metric {
 
     /** True if it means nothing without its first argument. */
     public boolean needsArgument() {
-        return takes(Argument.CHECK) || takes(Argument.EVENT);
+        return takes(Argument.CHECK) || takes(Argument.EVENT) || takes(Argument.TABLE);
     }
 
     /** How it is written with all its arguments, such as {@code rto(region, operation)}. */
@@ -126,7 +126,9 @@ public final class Metric {
         /** The id of a safety check. */
         CHECK,
         /** A type of event. */
-        EVENT
+        EVENT,
+        /** A table. */
+        TABLE
     }
 
     /** The phases that a metric can be restricted to. */

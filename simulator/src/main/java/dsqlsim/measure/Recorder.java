@@ -38,6 +38,9 @@ public final class Recorder implements Observer {
     final RecoveryTimes recoveries;
     final DurabilityAudit audit;
     final FaultWindows windows;
+    /** Null until {@link #blameOn} is called. */
+    ContentionCounts contention;
+
     private long endNanos;
 
     public Recorder(MeasurePlan plan, Survivors survivors) {
@@ -63,6 +66,11 @@ public final class Recorder implements Observer {
     /** Sets the source of the widest bound of a region's clocks just now, in seconds. */
     public void clocks(IntToDoubleFunction bound) {
         timeline.system().clocks(bound);
+    }
+
+    /** Sets the transactions and tables on which aborts are blamed. */
+    public void blameOn(ContentionSubjects subjects) {
+        contention = new ContentionCounts(subjects, plan, phases);
     }
 
     /** Sets the source of each node's region. */
@@ -94,8 +102,11 @@ public final class Recorder implements Observer {
 
     @Override
     public void ended(Attempt attempt) {
-        if (attempt.startedAt >= plan.warmupNanos()) {
+        if (attempt.endedAt >= plan.warmupNanos()) {
             hotKeys.ended(attempt);
+        }
+        if (contention != null) {
+            contention.ended(attempt);
         }
         clients.ended(attempt);
         unserved.ended(attempt);
@@ -107,12 +118,18 @@ public final class Recorder implements Observer {
     @Override
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         clients.finished(transaction, last, succeeded, attempts);
+        if (contention != null && !succeeded) {
+            contention.gaveUp(last.plan, last.endedAt);
+        }
     }
 
     @Override
     public void finishedWithoutAttempt(
             long transaction, int workload, int region, Plan wanted, long offeredAt, long now) {
         clients.finishedWithoutAttempt(transaction, workload, region, wanted, offeredAt, now);
+        if (contention != null) {
+            contention.gaveUp(wanted, now);
+        }
     }
 
     @Override
@@ -203,6 +220,9 @@ public final class Recorder implements Observer {
         waits.clear(phases.after());
         cacheReads.clear(phases.after());
         incidents.clear(phases.after());
+        if (contention != null) {
+            contention.clear(phases.after());
+        }
         windows.injected(fault, now);
         marks.injected(fault, now);
         recoveries.injected();

@@ -4,6 +4,7 @@ import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
 import dsqlsim.measure.NotedEvents.Mark;
 import dsqlsim.measure.RecoveryTimes.Recovery;
 import dsqlsim.measure.Tally.Scope;
+import dsqlsim.report.Contention;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.FaultResult.ObjectiveResult;
@@ -66,6 +67,11 @@ public final class ResultBuilder {
     /** The counts of incidents that nobody was told of, by name. */
     public Map<String, Long> incidents() {
         return recorder.incidents.all();
+    }
+
+    /** Null if the recorder was not told the transactions and tables. */
+    public Contention contention() {
+        return recorder.contention == null ? null : recorder.contention.result(recorder.hotKeys);
     }
 
     public List<HotKey> hotKeys() {

@@ -7,9 +7,10 @@ import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
-/** Commits and conflicts per written row, for so many rows at most: rows that are hot are met early. */
+/** Commits and blamed aborts per row. Commits are counted for a limited number of rows, because hot rows appear early. */
 final class RowConflicts {
     private static final int SHOWN = 20;
     /** Eight neighbouring rows count as one. */
@@ -25,19 +26,37 @@ final class RowConflicts {
     private final int[] uncounted = new int[64];
 
     private int size;
+    private List<long[]> hottest;
     /** Keeps the compiler from leaving that out. */
     long prefetched;
 
     void ended(Attempt attempt) {
         if (attempt.outcome == Outcome.COMMITTED) {
-            count(attempt, 0);
-        } else if (attempt.outcome == Outcome.ABORTED_OCC_DATA) {
-            count(attempt, 1);
+            for (int i = attempt.plan.reads; i < attempt.plan.newFrom; i++) {
+                add(attempt.plan.rows[i]);
+            }
+        } else if (ContentionCounts.blamedRow(attempt) >= 0) {
+            add(~ContentionCounts.blamedRow(attempt));
         }
     }
 
     /** The rows with most aborts, then most commits. */
     List<HotKey> hottest(IntFunction<String> names) {
+        return hottest().stream()
+                .map(row -> new HotKey(names.apply((int) row[0]), row[1], row[2]))
+                .toList();
+    }
+
+    /** Passes each of the hottest rows that has aborts, with their number. */
+    void forEachBlamed(BiConsumer<Integer, Long> action) {
+        hottest().stream().filter(row -> row[2] > 0).forEach(row -> action.accept((int) row[0], row[2]));
+    }
+
+    /** Row, commits and aborts of the hottest rows, once the run is over. */
+    private List<long[]> hottest() {
+        if (hottest != null) {
+            return hottest;
+        }
         countAll();
         PriorityQueue<long[]> top = new PriorityQueue<>((a, b) -> compare(a, b));
         long[] counted = new long[3];
@@ -54,21 +73,17 @@ final class RowConflicts {
                 top.remove();
             }
         }
-        List<HotKey> keys = new ArrayList<>();
+        hottest = new ArrayList<>();
         while (!top.isEmpty()) {
-            long[] row = top.remove();
-            keys.add(0, new HotKey(names.apply((int) row[0]), row[1], row[2]));
+            hottest.add(0, top.remove());
         }
-        return keys;
+        return hottest;
     }
 
-    private void count(Attempt attempt, int conflicts) {
-        int[] rows = attempt.plan.rows;
-        for (int i = attempt.plan.reads; i < rows.length; i++) {
-            uncounted[size++] = conflicts == 0 ? rows[i] : ~rows[i];
-            if (size == uncounted.length) {
-                countAll();
-            }
+    private void add(int rowOrComplement) {
+        uncounted[size++] = rowOrComplement;
+        if (size == uncounted.length) {
+            countAll();
         }
     }
 
@@ -78,7 +93,7 @@ final class RowConflicts {
         }
         for (int i = 0; i < size; i++) {
             int row = Math.max(uncounted[i], ~uncounted[i]);
-            if (isCounted(row)) {
+            if (uncounted[i] < 0 || isCounted(row)) {
                 int place = counts.reach(row);
                 counts.set(place, counts.at(place) + 1);
                 counts.set(place, 1, counts.at(place, 1) + (uncounted[i] < 0 ? 1 : 0));

@@ -39,6 +39,7 @@ public final class Scalars {
             return;
         }
         put(metric, List.of(), WHOLE);
+        measures.contentionArguments(metric).forEach(each -> put(metric, List.of(each), WHOLE));
         if (metric.takes(Argument.OPERATION)) {
             operations(metric, WHOLE);
         } else if (metric.topic() == Topic.AVAILABILITY) {

@@ -106,6 +106,7 @@ public final class Experiment {
         places = new PlaceStates(world);
         faults.schedule(simulation, observer, places::note);
         if (listeners.recorder != null) {
+            listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients));
             listeners.recorder.clocks(places::clockBound);
             listeners.recorder.places(node -> world.node(node).region);
         }

@@ -99,7 +99,8 @@ final class ResultOfRun {
                         AssumptionsUsed.of(scenario, of.architecture),
                         Replications.ONE,
                         null,
-                        warnings()));
+                        warnings(),
+                        builder.contention()));
     }
 
     private static Expected expected(Expectation each) {

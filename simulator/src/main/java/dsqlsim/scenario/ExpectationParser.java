@@ -39,10 +39,12 @@ final class ExpectationParser {
 
     private final List<String> regions;
     private final List<String> workloads;
+    private final List<WorkloadSpec> specs;
     private final List<String> phases = new ArrayList<>(List.of("before", "after", Expectation.WHOLE));
 
     ExpectationParser(Topology topology, List<WorkloadSpec> workloads, List<Fault> faults) {
         this.regions = topology.places().fullRegionNames();
+        this.specs = workloads;
         this.workloads = workloads.stream().map(WorkloadSpec::name).toList();
         for (Fault fault : faults) {
             phases.add(fault.id());
@@ -119,7 +121,10 @@ final class ExpectationParser {
             yaml.refuse("expected " + metric.usage());
         }
         for (int i = 0; i < arguments.size(); i++) {
-            List<String> known = known(metric.arguments().get(i));
+            List<String> known = new ArrayList<>(known(metric.arguments().get(i)));
+            if (metric.name().equals("abort-rate")) {
+                known.addAll(WorkloadRules.transactionNames(specs));
+            }
             arguments.set(i, spelled(arguments.get(i), known));
             if (!known.contains(arguments.get(i))) {
                 String kind = metric.arguments()
@@ -143,6 +148,7 @@ final class ExpectationParser {
             case OPERATION -> MetricCatalog.OPERATIONS;
             case CHECK -> Checkers.ids();
             case EVENT -> MetricCatalog.EVENTS;
+            case TABLE -> WorkloadRules.tableNames(specs);
         };
     }
 

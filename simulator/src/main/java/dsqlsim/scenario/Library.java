@@ -54,6 +54,7 @@ public final class Library {
                             "query-processor-crash",
                             "rolling-maintenance")),
             new Group("Load", List.of("hot-key", "retry-storm", "connection-storm")),
+            new Group("Tables and contention", List.of("tpc-b", "tpc-c")),
             new Group("Clocks", List.of("clock-sync-loss", "clock-lie")),
             new Group(
                     "DNS, monitoring, operations and caches",

@@ -33,6 +33,30 @@ final class WorkloadRules {
         return new ArrayList<>(warnings);
     }
 
+    /** The names {@code workload/transaction} that expectations can use. */
+    static Set<String> transactionNames(List<WorkloadSpec> workloads) {
+        Set<String> names = new LinkedHashSet<>();
+        for (WorkloadSpec workload : workloads) {
+            workload.transactions().forEach(each -> names.add(workload.name() + "/" + each.name()));
+        }
+        return names;
+    }
+
+    /** The tables that expectations can name. An index counts under its table. */
+    static List<String> tableNames(List<WorkloadSpec> workloads) {
+        Set<String> names = new LinkedHashSet<>();
+        for (WorkloadSpec workload : workloads) {
+            workload.tables().forEach(each -> names.add(each.name()));
+            if (workload.usesKeys()) {
+                names.add(workload.keys().table());
+            }
+            workload.tables().stream()
+                    .filter(each -> each.indexOf() != null)
+                    .forEach(each -> names.remove(each.name()));
+        }
+        return new ArrayList<>(names);
+    }
+
     /** Checks the size of all tables and the table of each {@code hot-keys} fault. */
     static void check(Scenario scenario, Cursor yaml) {
         checkSize(scenario.workloads(), yaml.optional("workload", ""));

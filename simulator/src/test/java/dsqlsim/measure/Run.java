@@ -58,6 +58,9 @@ final class Run {
         attempt.commitSentAt = fromMs * MS;
         attempt.endedAt = toMs * MS;
         attempt.outcome = outcome;
+        if (outcome == Outcome.ABORTED_OCC_DATA) {
+            attempt.lostOn(rows[0], -1);
+        }
         attempt.commit = outcome == Outcome.COMMITTED ? toMs * MS : -1;
         attempt.journal = 0;
         attempt.sequence = id;

@@ -1,0 +1,214 @@
+package dsqlsim.report;
+
+import static dsqlsim.report.ComposedReport.Importance.DETAIL;
+import static dsqlsim.report.ComposedReport.Importance.FIRST;
+import static dsqlsim.report.ComposedReport.Importance.FULL;
+
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Contention.PairAborts;
+import dsqlsim.report.Contention.RowAborts;
+import dsqlsim.report.Contention.TableAborts;
+import dsqlsim.report.Contention.TransactionAborts;
+import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.ReportTable.TableOf;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The section of a run's report that says which transaction aborts, on which row, and because of which other. */
+final class ContentionReport {
+    private static final int WINNERS_SHOWN = 5;
+    private static final int LOSERS_SHOWN = 6;
+    private static final int ROWS_SHOWN = 3;
+    private static final int ROWS_ON_PAGE = 10;
+    private static final int LINES_MAX = 50;
+    private static final int BAR_WIDTH = 120;
+
+    /** Without declared tables, the terminal shows contention from this share of attempts on. */
+    private static final double NOTABLE = 0.01;
+
+    private final RunResult result;
+    private final Contention contention;
+    private final long aborts;
+
+    private ContentionReport(RunResult result) {
+        this.result = result;
+        this.contention = result.contention();
+        this.aborts = contention.transactions().stream()
+                .mapToLong(TransactionAborts::abortedTotal)
+                .sum();
+    }
+
+    /** The section; it is empty if no abort is blamed on a row. */
+    static Section of(RunResult result) {
+        boolean none =
+                result.contention() == null || result.contention().pairs().isEmpty();
+        return none ? new Section("contention", "", List.of()) : new ContentionReport(result).section();
+    }
+
+    private Section section() {
+        String title = "Contention" + FigureOverRuns.firstRun(result);
+        boolean prominent = isProminent();
+        Importance importance = prominent ? FIRST : DETAIL;
+        List<ReportBlock> blocks = new ArrayList<>();
+        if (!prominent) {
+            blocks.add(new ReportText(worstPair()).only(DETAIL));
+        }
+        blocks.add(new ReportText(
+                        Tone.SOFT,
+                        "Each row is a transaction that aborts. Each \"lost to\" column counts its aborts caused by"
+                                + " one winner.")
+                .only(DETAIL));
+        blocks.add(matrix().only(contention.transactions().size() > 1 ? importance : DETAIL));
+        if (contention.injected() > 0) {
+            blocks.add(new ReportText("Injected faults caused another "
+                            + Figures.counted(contention.injected(), "conflict abort") + ".")
+                    .only(importance));
+        }
+        blocks.add(new Section("hottest-rows", "Hottest rows", List.of(rows().only(importance))));
+        blocks.add(new Section(
+                "tables-and-steps",
+                "Tables and steps",
+                List.of(tables().only(contention.tables().size() > 1 ? DETAIL : FULL), pairs().only(FULL))));
+        return prominent
+                ? new Section("contention", title, worstPair(), blocks)
+                : new Section("contention", title, blocks);
+    }
+
+    private boolean isProminent() {
+        long attempts = contention.transactions().stream()
+                .mapToLong(TransactionAborts::attempts)
+                .sum();
+        long blamed = contention.pairs().stream().mapToLong(PairAborts::aborts).sum();
+        boolean declaredTables =
+                result.hotKeys().stream().anyMatch(each -> each.key().endsWith(")"));
+        return declaredTables || blamed >= NOTABLE * attempts;
+    }
+
+    /** The loser, winner and table with the most aborts, over all steps. */
+    private String worstPair() {
+        Map<List<String>, Long> sums = sums(pair -> List.of(pair.loser(), pair.winner(), pair.table()));
+        List<String> worst = descending(sums).get(0);
+        return name(worst.get(0)) + " loses to " + name(worst.get(1)) + " on " + worst.get(2) + ": "
+                + Figures.share(share(sums.get(worst))) + " of aborts";
+    }
+
+    private ReportTable matrix() {
+        Map<List<String>, Long> cells = sums(pair -> List.of(pair.loser(), pair.winner()));
+        List<String> worst = descending(cells).get(0);
+        List<String> winners = descending(sums(PairAborts::winner));
+        List<TransactionAborts> losers = new ArrayList<>(contention.transactions());
+        losers.sort((a, b) -> Long.compare(b.abortedTotal(), a.abortedTotal()));
+        TableOf<TransactionAborts> table = new TableOf<>(first(losers, LINES_MAX))
+                .name("transaction", each -> name(fullName(each)))
+                .count("attempts", TransactionAborts::attempts)
+                .only(DETAIL)
+                .count("gave up", TransactionAborts::gaveUp)
+                .only(DETAIL)
+                .share("aborted", TransactionAborts::abortRate);
+        List<String> shown = first(winners, winners.size() == WINNERS_SHOWN ? WINNERS_SHOWN : WINNERS_SHOWN - 1);
+        for (String winner : shown) {
+            table.column(CellKind.FIGURE, "lost to " + name(winner), each -> {
+                List<String> cell = List.of(fullName(each), winner);
+                return cell(cells.getOrDefault(cell, 0L), cell.equals(worst));
+            });
+        }
+        if (shown.size() < winners.size()) {
+            List<String> others = winners.subList(shown.size(), winners.size());
+            table.column(CellKind.FIGURE, "lost to others", each -> {
+                long sum = others.stream()
+                        .mapToLong(winner -> cells.getOrDefault(List.of(fullName(each), winner), 0L))
+                        .sum();
+                return cell(sum, false);
+            });
+        }
+        return table.table("Aborts by loser and winner").atMost(LOSERS_SHOWN);
+    }
+
+    private static ReportText cell(long count, boolean worst) {
+        return new ReportText(worst ? Tone.STRONG : count == 0 ? Tone.SOFT : Tone.PLAIN, Figures.count(count));
+    }
+
+    private ReportTable rows() {
+        return withShare(
+                        new TableOf<>(first(contention.rows(), ROWS_ON_PAGE)).code("hot row", ContentionReport::label),
+                        RowAborts::aborts)
+                .table("Hottest rows")
+                .atMost(ROWS_SHOWN);
+    }
+
+    private ReportTable tables() {
+        return withShare(
+                        new TableOf<>(first(contention.tables(), LINES_MAX))
+                                .code("table", TableAborts::table)
+                                .count("rows written", TableAborts::writes),
+                        TableAborts::aborts)
+                .table("Aborts by table");
+    }
+
+    private ReportTable pairs() {
+        int all = contention.pairs().size();
+        return withShare(
+                        new TableOf<>(first(contention.pairs(), LINES_MAX))
+                                .name("loser", each -> name(each.loser()))
+                                .count("step", PairAborts::step)
+                                .name("winner", each -> name(each.winner()))
+                                .code("table", PairAborts::table),
+                        PairAborts::aborts)
+                .table(all > LINES_MAX ? "Aborts by step, first " + LINES_MAX + " of " + all : "Aborts by step");
+    }
+
+    private <T> TableOf<T> withShare(TableOf<T> table, Function<T, Long> count) {
+        return table.count("aborts", count::apply)
+                .share("share", each -> share(count.apply(each)))
+                .drawn("of all aborts", each -> "", each -> bar(share(count.apply(each))))
+                .only(FULL);
+    }
+
+    private static String bar(double share) {
+        return "<svg width=\"" + BAR_WIDTH + "\" height=\"10\" aria-hidden=\"true\" fill=\"currentColor\">"
+                + "<rect width=\"" + BAR_WIDTH + "\" height=\"10\" rx=\"2\" opacity=\"0.1\"/>"
+                + "<rect width=\"" + (long) Math.ceil(share * BAR_WIDTH)
+                + "\" height=\"10\" rx=\"2\" opacity=\"0.7\"/></svg>";
+    }
+
+    private double share(long count) {
+        return (double) count / Math.max(1, aborts);
+    }
+
+    /** Drops the workload from a name if there is only one workload. */
+    private String name(String fullName) {
+        return result.workloads().size() == 1 ? fullName.substring(fullName.indexOf('/') + 1) : fullName;
+    }
+
+    private static String fullName(TransactionAborts transaction) {
+        return transaction.workload() + "/" + transaction.name();
+    }
+
+    private static String label(RowAborts row) {
+        List<String> parts = row.key().stream().map(String::valueOf).toList();
+        return row.table() + "(" + String.join(", ", parts) + ")";
+    }
+
+    private <K> Map<K, Long> sums(Function<PairAborts, K> key) {
+        Map<K, Long> sums = new LinkedHashMap<>();
+        contention.pairs().forEach(each -> sums.merge(key.apply(each), each.aborts(), Long::sum));
+        return sums;
+    }
+
+    private static <K> List<K> descending(Map<K, Long> sums) {
+        List<K> keys = new ArrayList<>(sums.keySet());
+        keys.sort((a, b) -> Long.compare(sums.get(b), sums.get(a)));
+        return keys;
+    }
+
+    private static <T> List<T> first(List<T> all, int most) {
+        return all.subList(0, Math.min(most, all.size()));
+    }
+}

@@ -1,0 +1,29 @@
+package dsqlsim.measure;
+
+import java.util.List;
+
+/** The transactions, tables and rows of a run, on which its aborts are blamed. */
+public interface ContentionSubjects {
+    /** The names of the transactions in a workload's mix, by kind. Several may share a name. */
+    List<String> transactions(int workload);
+
+    /** The workload that an attempt belongs to. */
+    int workloadOf(long attempt);
+
+    /** The kind of transaction that an attempt belongs to. */
+    int kindOf(long attempt);
+
+    /** The names of all tables and indexes. */
+    List<String> tables();
+
+    /** The position in {@link #tables} of the table that an index belongs to; for a table, its own position. */
+    int ownerOf(int table);
+
+    /** The position in {@link #tables} of the table or index that holds a row. */
+    int tableOf(int row);
+
+    List<Long> keyOf(int row);
+
+    /** True if a workload is a mix of transactions with steps, so that each deserves metrics of its own. */
+    boolean hasMixOfSteps(int workload);
+}
