@@ -13,6 +13,7 @@ const calls = {
     on.step(path, text, overrides, breakpoint, event, transaction, !!every, progress),
   breakpoints: on => on.breakpoints(),
   pull: (on, {text, fault, nanos}) => on.pull(text, fault, nanos),
+  model: on => on.model(),
   schema: on => on.schema(),
   regions: on => on.regions(),
 };

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /** The errors of a run by cause and SQLSTATE, over all workloads. */
-final class ErrorTable {
+public final class ErrorTable {
     private ErrorTable() {}
 
     /** The causes that occurred: first those that failed the most transactions, then by attempts. */
-    static List<ErrorCount> errors(RunResult result) {
+    public static List<ErrorCount> errors(RunResult result) {
         Map<String, ErrorCount> byCause = new LinkedHashMap<>();
         for (WorkloadResult workload : result.workloads()) {
             workload.errors()
@@ -38,7 +38,8 @@ final class ErrorTable {
                 .table("Errors by cause");
     }
 
-    static String label(ErrorCount error) {
+    /** The cause in words. */
+    public static String label(ErrorCount error) {
         return switch (error.cause()) {
             case "occ-data" -> "write conflict";
             case "occ-catalog" -> "schema change conflict";
@@ -52,7 +53,7 @@ final class ErrorTable {
     }
 
     /** The code that the client receives: {@code 40001 (OC000)}; a dash if the database sends none. */
-    static String sqlState(ErrorCount error) {
+    public static String sqlState(ErrorCount error) {
         return error.sqlstate() == null
                 ? Figures.NONE
                 : error.sqlstate() + (error.code() == null ? "" : " (" + error.code() + ")");

@@ -147,7 +147,7 @@ public final class ClientMessages {
             subject.called(what.name().toLowerCase(Locale.ROOT))
                     .says(
                             switch (what) {
-                                case BEGIN -> "begins";
+                                case BEGIN -> "sends BEGIN";
                                 case STATEMENT ->
                                     "sends statement " + (statement + 1) + " of " + attempt.plan.statements;
                                 case COMMIT -> "sends COMMIT";
@@ -248,11 +248,11 @@ public final class ClientMessages {
                             })
                     .says(
                             switch (what) {
-                                case BEGAN -> "has begun, with a start timestamp";
+                                case BEGAN -> "confirms BEGIN with a start timestamp";
                                 case ANSWERED -> "answers statement " + (statement + 1);
                                 case COMMITTED -> "acknowledges the commit";
-                                case REJECTED -> "rejects: " + outcome.label();
-                                default -> "can't tell the outcome";
+                                case REJECTED -> "returns the error " + subject.error(outcome);
+                                default -> "reports an unknown outcome";
                             });
         }
 

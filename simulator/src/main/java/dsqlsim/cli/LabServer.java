@@ -193,6 +193,7 @@ final class LabServer implements AutoCloseable {
                         text,
                         question.path("fault").asText(),
                         question.path("nanos").asDouble());
+            case "model" -> LabEngine.model();
             case "schema" -> LabEngine.schema();
             case "regions" -> LabEngine.regions();
             default -> throw new IllegalArgumentException("unknown API route " + name);

@@ -14,17 +14,22 @@ import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.ComparisonSummary;
+import dsqlsim.report.ErrorTable;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
 import dsqlsim.report.HtmlReport;
+import dsqlsim.report.OutageParts;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportPage;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.Story;
+import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
 import dsqlsim.run.Repetition.Kept;
@@ -101,8 +106,8 @@ public final class LabEngine {
     }
 
     /**
-     * Runs a scenario with all its replications, one after the other: {@code {name, question, architecture, seed, fingerprint, verdict,
-     * answer, figures: [{label, value, note, tone}], sure, recoveries, metrics, shown, warnings, assumptions, again, report}}. The report is the
+     * Runs a scenario with all its replications, one after the other: {@code {name, question, architecture, seed, fingerprint, model, verdict,
+     * status: {label, tone}, failures, tally, answer, figures: [{label, value, note, tone, objective, status}], sure, recoveries, metrics, shown, warnings, assumptions, again, report}}. The report is the
      * page that {@code run --html} writes; {@code answer} is its first sentence or two, {@code sure} says what it rests on, {@code recoveries} what
      * each recovery time was spent on, and {@code shown} has the metrics as people read them.
      *
@@ -138,14 +143,17 @@ public final class LabEngine {
                 new DesignComparison(scenario, fits, scenario.seed(), scenario.repeat(), false, Options.STANDARD);
         Comparison comparison = contest.run(by, progress, null);
         ComparisonSummary summary = new ComparisonSummary(comparison, true);
-        JsonObject told = new JsonObject().with("answer", summary.headline()).with("title", summary.title());
+        JsonObject told = new JsonObject()
+                .with("answer", summary.headline())
+                .with("title", summary.title())
+                .with("status", status(PassStatus.of(comparison)));
         comparison.worst().forEach(each -> told.array("designs").add(each.architecture()));
         for (ComparisonSummary.Row each : summary.rows()) {
             told.array("rows").addObject().with("title", each.title()).with("cells", new JsonArray(each.cells()));
         }
         JsonArray changes = told.array("changes");
         for (Fit each : fits) {
-            String change = each.fits() ? String.join("; ", each.changes()) : "does not fit: " + each.reason();
+            String change = each.fits() ? String.join("; ", each.changes()) : "not compared: " + each.reason();
             if (!change.isEmpty()) {
                 changes.addObject().with("design", each.architecture().name()).with("text", change);
             }
@@ -163,6 +171,11 @@ public final class LabEngine {
                 .with("seed", result.run().seed())
                 .with("fingerprint", result.run().fingerprint())
                 .with("verdict", result.verdict().name().toLowerCase(Locale.ROOT))
+                .with("model", ModelId.current())
+                .with("status", status(PassStatus.of(result)))
+                .with("failures", new JsonArray(Story.failures(result)))
+                .with("replications", scenario.repeat())
+                .with("tally", Story.verdict(result))
                 .with("answer", Gist.of(result));
         for (Headline figure : Headline.of(result)) {
             told.array("figures")
@@ -170,8 +183,13 @@ public final class LabEngine {
                     .with("label", figure.label())
                     .with("value", figure.value())
                     .with("note", figure.note())
-                    .with("tone", figure.tone().style());
+                    .with("tone", figure.tone().style())
+                    .with("objective", figure.objective())
+                    .with(
+                            "status",
+                            figure.status() == null ? "" : figure.status().label());
         }
+        errors(result, told.array("errors"));
         told.with("sure", Story.certainty(result).orElse(""));
         JsonArray recoveries = told.array("recoveries"); // Also where there was no fault.
         result.faults().forEach(each -> recoveries(each, recoveries));
@@ -187,14 +205,37 @@ public final class LabEngine {
                 .toString();
     }
 
-    /** What each recovery time was spent on, in words and in seconds. */
+    /** The errors of the first replication by cause. */
+    private static void errors(RunResult result, JsonArray to) {
+        for (ErrorCount each : ErrorTable.errors(result)) {
+            to.addObject()
+                    .with("cause", ErrorTable.label(each))
+                    .with("sqlstate", ErrorTable.sqlState(each))
+                    .with("attempts", Figures.count(each.attempts()))
+                    .with("transactions", Figures.count(each.transactions()));
+        }
+    }
+
+    private static JsonObject status(PassStatus status) {
+        return new JsonObject()
+                .with("label", status.label())
+                .with("tone", status.tone().style());
+    }
+
+    /** The phases of each recovery time, in words and in seconds, and the timers that ended them. */
     private static void recoveries(FaultResult fault, JsonArray to) {
         for (RecoveryTime each : fault.rto()) {
             JsonObject told = to.addObject()
                     .with("what", each.operation() + " in " + each.region() + ", " + fault.id())
                     .with("time", Figures.duration(each.seconds()));
             told.object("parts").putAll(each.parts());
-            each.parts().forEach((part, seconds) -> told.object("shown").with(part, Figures.duration(seconds)));
+            each.parts().forEach((part, seconds) -> {
+                told.object("shown").with(part, Figures.duration(seconds));
+                told.object("labels").with(part, OutageParts.label(part));
+            });
+            if (each.downtime() != null) {
+                told.object("timers").putAll(each.downtime().timers());
+            }
         }
     }
 
@@ -283,6 +324,11 @@ public final class LabEngine {
         return new JsonObject()
                 .with("text", AddedFault.to(text, fault, (long) nanos))
                 .toString();
+    }
+
+    /** The identifier of the simulation model, which links carry: {@code {model}}. */
+    public static String model() {
+        return new JsonObject().with("model", ModelId.current()).toString();
     }
 
     /** The JSON Schema of scenarios, with a sentence for each field. */

@@ -2,6 +2,7 @@ package dsqlsim.lab;
 
 import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import java.io.ByteArrayOutputStream;
@@ -11,8 +12,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A link that opens a scenario in the laboratory. All of it stands after the {@code #}, which no server is sent: the name of a bundled scenario, or
- * {@code ~} and the text with its overrides, deflated.
+ * A link that opens a scenario in the web UI. The URL fragment holds the name of a bundled scenario, or {@code ~} and the deflated text with its
+ * overrides. Both forms carry the model identifier.
  */
 public final class LabLink {
     /** Where {@code dsqlsim lab} is unless it is told otherwise. */
@@ -33,13 +34,13 @@ public final class LabLink {
             overrides.add("seed=" + seed);
         }
         if (name != null && overrides.isEmpty()) {
-            return address + "#" + name;
+            return address + "#" + name + "?model=" + ModelId.current();
         }
         JsonObject experiment = new JsonObject().with("name", name != null ? name : scenario.name());
         if (name == null) {
             experiment.with("text", scenario.source().text());
         }
-        experiment.with("overrides", new JsonArray(overrides));
+        experiment.with("overrides", new JsonArray(overrides)).with("model", ModelId.current());
         byte[] stored = stored(experiment.toString().getBytes(StandardCharsets.UTF_8));
         return address + "#~" + Base64.getUrlEncoder().withoutPadding().encodeToString(stored);
     }

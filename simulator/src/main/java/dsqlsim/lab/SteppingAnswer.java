@@ -46,6 +46,7 @@ final class SteppingAnswer {
                     : SteppedRun.along(scenario, architecture, at.transaction(), progress);
             told.with("transaction", String.valueOf(at.transaction()))
                     .with("title", run.title())
+                    .with("outcome", every ? "" : run.outcome())
                     .with("every", every)
                     .with("at", position(run.views(), at.event() - (before ? 1 : 0)));
             nodes(run, told);

@@ -22,14 +22,17 @@ public record Plug(String what, String label, String fault) {
         for (String region : regions) {
             all.add(new Plug("Region", region + " loses power", "region-outage: " + region));
             if (regions.size() > 1) {
-                all.add(new Plug("Region", region + " is cut off", "partition: {isolate: [" + region + "]}"));
+                all.add(new Plug(
+                        "Region",
+                        region + " is partitioned from all regions",
+                        "partition: {isolate: [" + region + "]}"));
             }
         }
         for (int i = 0; i < regions.size(); i++) {
             for (String other : regions.subList(i + 1, regions.size())) {
                 all.add(new Plug(
                         "Link",
-                        regions.get(i) + " and " + other + " lose each other",
+                        regions.get(i) + " is partitioned from " + other,
                         "partition: {between: [[" + regions.get(i) + "], [" + other + "]]}"));
             }
         }

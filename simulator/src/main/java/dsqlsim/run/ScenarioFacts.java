@@ -82,6 +82,7 @@ final class ScenarioFacts {
         List<String> workloads =
                 scenario.workloads().stream().map(WorkloadSpec::name).toList();
         List<String> faults = scenario.faults().stream().map(Fault::id).toList();
-        return new Labels(workloads, faults, keyspace::label);
+        return new Labels(
+                workloads, faults, keyspace::label, scenario.topology().design().family() == Family.DSQL);
     }
 }

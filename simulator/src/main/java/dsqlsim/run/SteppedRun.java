@@ -148,6 +148,11 @@ public final class SteppedRun {
         return followed.title();
     }
 
+    /** How the transaction ended, for its client and in the database. */
+    public String outcome() {
+        return followed.outcome();
+    }
+
     /** The nodes that the views speak of, in the order in which the transaction came to them. */
     public List<PlacedNode> nodes() {
         List<PlacedNode> all = new ArrayList<>();
@@ -191,7 +196,7 @@ public final class SteppedRun {
         Map<Integer, String> states = new LinkedHashMap<>();
         for (int id : involved) {
             Node node = experiment.world.node(id);
-            String state = !node.up() ? "down" : node.paused() ? "stands still" : plays(node);
+            String state = !node.up() ? "down" : node.paused() ? "paused" : plays(node);
             if (!state.isEmpty()) {
                 states.put(id, state);
             }
@@ -234,7 +239,7 @@ public final class SteppedRun {
         }
         boolean known = widest < UNBOUNDED_NANOS;
         all.add(new Belief(
-                "clocks know the time", place, known ? "to \u00b1 " + Figures.duration(widest / 1e9) : "no more"));
+                "clock error bound", place, known ? "\u00b1 " + Figures.duration(widest / 1e9) : "unbounded"));
     }
 
     /** Of designs that say nothing of themselves: where the roles are that may move. */

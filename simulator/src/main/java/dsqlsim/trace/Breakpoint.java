@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /** Something in a run at which one wants to stop, in words. */
 public enum Breakpoint {
-    WRITE("a transaction that writes", false),
+    WRITE("a write transaction starts", false),
     FAULT("a fault begins", false),
-    LOST_MESSAGE("a message does not get through", false),
+    LOST_MESSAGE("a message is blocked or lost", false),
     WAIT("a transaction has waited for a second", false),
     ABORT("a transaction is aborted", false),
     FAILURE("a client gives up", false),
-    EVICTION("before a region is voted out", true),
-    LEADER("somebody else leads a shard", false),
-    HEALED("a fault is over", false);
+    EVICTION("a region is about to be evicted", true),
+    LEADER("a new leader is elected", false),
+    HEALED("a fault ends", false);
 
     private final String words;
     private final boolean before;

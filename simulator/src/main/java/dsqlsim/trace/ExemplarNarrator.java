@@ -66,7 +66,7 @@ final class ExemplarNarrator {
         long at = seen.attempt.endedAt;
         items.add(new Sentence(
                 at,
-                "For the client it is over: " + outcome + ".",
+                "Outcome at the client: " + outcome + ".",
                 step -> marks.add(new Exemplar.NodeMark(lane, since(at), outcome, step))));
     }
 
@@ -91,7 +91,7 @@ final class ExemplarNarrator {
         for (int i = 0; i < items.size(); i++) {
             Sentence item = items.get(i);
             if (leaveOut > 0 && i == FIRST_ITEMS) {
-                steps.add(new Exemplar.Step(since(item.at()), leaveOut + " more of the kind are left out here."));
+                steps.add(new Exemplar.Step(since(item.at()), leaveOut + " similar steps are omitted."));
             }
             if (leaveOut == 0 || i < FIRST_ITEMS || i >= FIRST_ITEMS + leaveOut) {
                 item.place().accept(steps.size());
@@ -123,7 +123,7 @@ final class ExemplarNarrator {
         int to = lane(hop.to);
         Double arrives = hop.arrived() ? (Double) since(hop.arrivedAt) : null;
         Double lost = hop.lost() ? (Double) since(hop.lostAt) : null;
-        String whose = other ? "The other transaction: " : "";
+        String whose = other ? "Conflicting transaction: " : "";
         String text = whose + hop.from.name + " to " + hop.to.name + ": " + hop.words() + ". " + way(hop);
         items.add(new Sentence(
                 hop.departAt,
@@ -135,12 +135,12 @@ final class ExemplarNarrator {
     private static String way(TracedMessage hop) {
         String taken = hop.arrived() ? Figures.duration((hop.arrivedAt - hop.departAt) / 1e9) : "";
         if (hop.heldAt >= 0 && hop.arrived()) {
-            return "It has to wait on its way, and arrives after " + taken + ".";
+            return "Blocked in transit, and delivered after " + taken + ".";
         }
         if (hop.lost()) {
-            return "It never arrives.";
+            return "The message is lost.";
         }
-        return hop.arrived() ? "Under way for " + taken + "." : "It was still under way when the run ended.";
+        return hop.arrived() ? "Delivered after " + taken + "." : "Still in flight at the end of the run.";
     }
 
     private void recorded(TracedAttempt.Recorded entry, boolean other) {
@@ -150,18 +150,17 @@ final class ExemplarNarrator {
                 entry.earliest(),
                 entry.latest(),
                 entry.timestamp(),
-                (other ? "the other's " : "") + "commit timestamp");
+                (other ? "conflicting transaction's " : "") + "commit timestamp");
     }
 
     private void clock(Node node, long at, long earliest, long latest, long timestamp, String what) {
         int lane = lane(node);
         String ahead = timestamp > latest
-                ? ", " + Figures.duration((timestamp - latest) / 1e9)
-                        + " ahead of it, for the entry will be durable by then"
+                ? " " + Figures.duration((timestamp - latest) / 1e9) + " ahead of it, to cover the replication time"
                 : "";
-        String text = "The clock of " + node.name + " says that true time is in an interval of "
-                + Figures.duration((latest - earliest) / 1e9) + "; the " + what + " is chosen"
-                + (timestamp == latest ? " at its upper edge." : timestamp > latest ? ahead + "." : " within it.");
+        String text = "The clock of " + node.name + " has an uncertainty interval of "
+                + Figures.duration((latest - earliest) / 1e9) + ". The " + what + " is"
+                + (timestamp == latest ? " its upper bound." : timestamp > latest ? ahead + "." : " within it.");
         items.add(new Sentence(
                 at,
                 text,
@@ -191,8 +190,8 @@ final class ExemplarNarrator {
         for (Node node : world.nodes()) {
             if (node.role.equals("crossbar") && node.zone == 0 && node.region * PLACES == shown.place()) {
                 int lane = lane(node);
-                String text =
-                        "Storage in " + world.geography().regionName(node.region) + " may show the commit from now on.";
+                String text = "The commit is released to storage in "
+                        + world.geography().regionName(node.region) + ".";
                 items.add(new Sentence(
                         shown.at(),
                         text,
@@ -240,7 +239,7 @@ final class ExemplarNarrator {
                 if (moment.arrival()) {
                     NodeMoment next = next(moments, i);
                     if (next != null && !next.arrival() && !waiting(moment.node(), next.at())) {
-                        spans.add(new TracedAttempt.Waited(moment.node(), moment.at(), next.at(), "works on it"));
+                        spans.add(new TracedAttempt.Waited(moment.node(), moment.at(), next.at(), "processing"));
                     }
                 }
             }

@@ -6,6 +6,7 @@ import dsqlsim.trace.TracedAttempt.TracedMessage;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
+import dsqlsim.txn.SqlStates;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
@@ -43,6 +44,9 @@ public final class FollowedTransaction extends MessageFollower {
     private Plan plan;
     private String title = "";
     private long finishedAt = -1;
+    /** The sentence about the last unsuccessful attempt, with a leading space. */
+    private String lastError = "";
+
     private boolean everything;
     /** The row of the open try that another transaction has committed meanwhile. */
     private String rival = A_ROW;
@@ -136,10 +140,7 @@ public final class FollowedTransaction extends MessageFollower {
             if (!(ranges && seen.has(hop))) {
                 seen.hops.add(hop);
                 follow(message, hop);
-                note(
-                        hop.from.name + " " + hop.words() + ": on its way to " + hop.to.name + ".",
-                        hop.from.id,
-                        hop.to.id);
+                note("Sent: " + describe(hop.from, hop.to, hop.words()) + ".", hop.from.id, hop.to.id);
             }
         });
     }
@@ -152,29 +153,27 @@ public final class FollowedTransaction extends MessageFollower {
             String words = subject.words() == null
                     ? "sends " + TracedMessage.spoken(message.getClass().getSimpleName())
                     : subject.words();
-            String text = arrived
-                    ? message.receiver().name + " hears from " + message.sender().name + ", which " + words + "."
-                    : "Lost on its way to " + message.receiver().name + ": " + message.sender().name + " " + words
-                            + ".";
+            String text =
+                    (arrived ? "Delivered: " : "Lost: ") + describe(message.sender(), message.receiver(), words) + ".";
             note(text, message.sender().id, message.receiver().id);
         }
     }
 
     @Override
     void changed(TracedMessage hop) {
-        String way = hop.from.name + " " + hop.words();
+        String way = describe(hop.from, hop.to, hop.words());
         if (hop.arrived()) {
             String taken = Figures.duration((hop.arrivedAt - hop.sentAt) / 1e9);
-            note(
-                    hop.to.name + " hears from " + hop.from.name + ", which " + hop.words() + " (" + taken
-                            + " on its way).",
-                    hop.from.id,
-                    hop.to.id);
+            note("Delivered after " + taken + ": " + way + ".", hop.from.id, hop.to.id);
         } else if (hop.lost()) {
-            note("Lost on its way to " + hop.to.name + ": " + way + ".", hop.from.id, hop.to.id);
+            note("Lost: " + way + ".", hop.from.id, hop.to.id);
         } else {
-            note("It can't get through to " + hop.to.name + ": " + way + ".", hop.from.id, hop.to.id);
+            note("Blocked: " + way + ".", hop.from.id, hop.to.id);
         }
+    }
+
+    private static String describe(Node from, Node to, String words) {
+        return from.name + " " + words + " (to " + to.name + ")";
     }
 
     // ---- the transaction
@@ -183,15 +182,15 @@ public final class FollowedTransaction extends MessageFollower {
     public void offered(int workload, int region, long id, Plan offered, long now) {
         if (id == wanted) {
             plan = offered;
-            title = "A transaction of " + labels.workloads().get(workload) + ", from "
-                    + world.geography().regionName(region) + ", that reads " + rows(offered.reads) + " and writes "
+            title = "A transaction of workload " + labels.workloads().get(workload) + " in "
+                    + world.geography().regionName(region) + " reads " + rows(offered.reads) + " and writes "
                     + rows(offered.writes());
-            note(title + ", is wanted.", -1, -1);
+            note("The transaction arrives at its client.", -1, -1);
         }
     }
 
     private static String rows(int count) {
-        return count == 0 ? "none" : count == 1 ? "1 row" : count + " rows";
+        return count == 0 ? "no rows" : count == 1 ? "1 row" : count + " rows";
     }
 
     @Override
@@ -199,21 +198,8 @@ public final class FollowedTransaction extends MessageFollower {
         if (begun() && attempt.plan == plan) {
             tries.add(open.open(attempt));
             rival = A_ROW;
-            note(
-                    attempt.number == 1
-                            ? "Its client begins."
-                            : "Its client tries for the " + ordinal(attempt.number) + " time.",
-                    -1,
-                    -1);
+            note("The client starts attempt " + attempt.number + ".", -1, -1);
         }
-    }
-
-    private static String ordinal(int number) {
-        return switch (number) {
-            case 2 -> "second";
-            case 3 -> "third";
-            default -> number + "th";
-        };
     }
 
     @Override
@@ -222,7 +208,8 @@ public final class FollowedTransaction extends MessageFollower {
         if (seen != null) {
             open.recorded(seen, new TracedAttempt.Recorded(shard, epoch, sequence, timestamp, now, -1, 0, 0));
             note(
-                    "Its commit becomes entry " + Figures.count(sequence) + " of the journal of shard " + shard + ".",
+                    "The commit is appended as entry " + Figures.count(sequence) + " to the journal of shard " + shard
+                            + ".",
                     -1,
                     -1);
         } else if (begun() && finishedAt < 0 && !tries.isEmpty()) {
@@ -245,31 +232,61 @@ public final class FollowedTransaction extends MessageFollower {
                 seen != null && seen.shown.stream().noneMatch(each -> each.place() / ExemplarNarrator.PLACES == region);
         if (first) {
             seen.shown.add(new TracedAttempt.Shown(place, now));
-            note("Storage in " + world.geography().regionName(region) + " may show its commit from now on.", -1, -1);
+            note("The commit is released to storage in " + world.geography().regionName(region) + ".", -1, -1);
         }
     }
 
     @Override
     public void ended(Attempt attempt) {
         if (begun() && attempt.plan == plan) {
-            note("For its client this try is over: " + ending(attempt.outcome) + ".", -1, -1);
+            String text = "Attempt " + attempt.number + " " + ending(attempt.outcome) + ".";
+            lastError = attempt.outcome == Outcome.COMMITTED ? lastError : " " + text;
+            note(text, -1, -1);
         }
     }
 
     private String ending(Outcome outcome) {
-        return switch (outcome) {
-            case COMMITTED -> "it is committed";
-            case ABORTED_OCC_DATA ->
-                "it is aborted, for it changes " + rival + ", and another transaction has done so since it began";
-            case ABORTED_OCC_CATALOG -> "it is aborted, for somebody has changed the tables since it began";
-            case ABORTED_DEADLOCK -> "it is aborted, for it and others were waiting for each other";
-            case ABORTED_LIMIT -> "it is aborted, for it is larger or older than is allowed";
-            case ABORTED_SNAPSHOT_TOO_OLD -> "it is aborted, for what it read is too old to be compared";
-            case FAILED_UNAVAILABLE -> "the database has answered that it can't serve";
-            case FAILED_CONNECTION -> "it has no connection";
-            case FAILED_TIMEOUT -> "it has waited for as long as it wanted to";
-            case UNKNOWN -> "it can't know whether it is committed";
+        String reason = switch (outcome) {
+            case COMMITTED -> "committed";
+            case ABORTED_OCC_DATA -> "aborted because another transaction committed " + rival + " first";
+            case ABORTED_OCC_CATALOG -> "aborted because the schema changed";
+            case ABORTED_DEADLOCK -> "aborted because of a deadlock";
+            case ABORTED_LIMIT -> "aborted because it exceeded a size or age limit";
+            case ABORTED_SNAPSHOT_TOO_OLD -> "aborted because its snapshot was too old";
+            case FAILED_UNAVAILABLE -> "failed because the database was unavailable";
+            case FAILED_CONNECTION -> "failed because it had no connection";
+            case FAILED_TIMEOUT -> "timed out before COMMIT";
+            case UNKNOWN -> "got no response to COMMIT, so the client does not know the outcome";
         };
+        boolean hasCode = SqlStates.of(outcome, labels.dsql()) != null;
+        return hasCode ? reason + " [" + SqlStates.describe(outcome, labels.dsql()) + "]" : reason;
+    }
+
+    /** Summarizes how the transaction ended for its client, and whether it committed without the client's knowledge. */
+    public String outcome() {
+        if (finishedAt < 0) {
+            return begun() ? "Outcome: the transaction is still open at the last step shown." : "";
+        }
+        if (tries.isEmpty()) {
+            return "Outcome: the client gave up without getting a connection.";
+        }
+        Attempt last = tries.get(tries.size() - 1).attempt;
+        String attempts = tries.size() == 1 ? "1 attempt" : tries.size() + " attempts";
+        String client = last.outcome == Outcome.COMMITTED
+                ? "Outcome: committed after " + attempts + "."
+                : "Outcome: the client gave up after " + attempts + ".";
+        return client + lastError + unacknowledgedCommit();
+    }
+
+    private String unacknowledgedCommit() {
+        for (TracedAttempt each : tries) {
+            if (each.attempt.outcome == Outcome.UNKNOWN && !each.shown.isEmpty()) {
+                return " Attempt " + each.attempt.number + " did commit in the database.";
+            }
+        }
+        boolean appended =
+                tries.stream().anyMatch(each -> each.attempt.outcome == Outcome.UNKNOWN && !each.entries.isEmpty());
+        return appended ? " Its commit was appended to the journal and may still take effect." : "";
     }
 
     @Override
@@ -277,7 +294,7 @@ public final class FollowedTransaction extends MessageFollower {
         if (id == wanted) {
             finishedAt = world.now();
             if (!succeeded) {
-                note("Its client gives up.", -1, -1);
+                note("The client gives up.", -1, -1);
             }
         }
     }
@@ -286,7 +303,7 @@ public final class FollowedTransaction extends MessageFollower {
     public void finishedWithoutAttempt(long id, int workload, int region, Plan offered, long offeredAt, long now) {
         if (id == wanted) {
             finishedAt = now;
-            note("Its client gives up: it had no connection.", -1, -1);
+            note("The client gives up without getting a connection.", -1, -1);
         }
     }
 
@@ -299,21 +316,21 @@ public final class FollowedTransaction extends MessageFollower {
 
     @Override
     public void healed(int fault, long now) {
-        noteOfAll("The fault " + labels.faults().get(fault) + " is over.");
+        noteOfAll("The fault " + labels.faults().get(fault) + " ends.");
     }
 
     @Override
     public void leads(int shard, int node, long epoch, long now) {
-        noteOfAll(world.node(node).name + " leads shard " + shard + " from now on, in epoch " + epoch + ".");
+        noteOfAll(world.node(node).name + " becomes the leader of shard " + shard + " in epoch " + epoch + ".");
     }
 
     @Override
     public void members(long epoch, int evicted, long servesUntil, long now) {
         noteOfAll(
                 evicted < 0
-                        ? "Every region is a member again."
+                        ? "All regions are members again."
                         : world.geography().regionName(evicted)
-                                + " is voted out: what its journal replicas say counts no more.");
+                                + " is evicted. Its journal replicas no longer count towards a quorum.");
     }
 
     // ---- why it waits
@@ -323,17 +340,17 @@ public final class FollowedTransaction extends MessageFollower {
      */
     public List<String> waits(BiFunction<Node, Attempt, Optional<String>> design) {
         if (!begun() || finishedAt >= 0) {
-            return begun() ? List.of("It is over for its client.") : List.of();
+            return begun() ? List.of("The client is no longer waiting.") : List.of();
         }
         if (tries.isEmpty()) {
-            return List.of("Its client waits for a connection.");
+            return List.of("The client waits for a connection.");
         }
         TracedAttempt last = tries.get(tries.size() - 1);
         if (last.attempt.endedAt >= 0) {
-            return List.of("Its client pauses before it tries again.");
+            return List.of("The client backs off before its next attempt.");
         }
         if (last.hops.isEmpty()) {
-            return List.of("Its client waits for a connection.");
+            return List.of("The client waits for a connection.");
         }
         List<String> chain = new ArrayList<>();
         explain(last, last.hops.get(0).from, design, chain, new ArrayList<>());
@@ -349,7 +366,7 @@ public final class FollowedTransaction extends MessageFollower {
         asked.add(node);
         Optional<String> until = node.outside() ? Optional.empty() : design.apply(node, seen.attempt);
         if (!node.up() || node.paused()) {
-            chain.add(node.name + (node.up() ? " stands still." : " is down."));
+            chain.add(node.name + (node.up() ? " is paused." : " is down."));
             return;
         }
         if (until.isPresent()) {
@@ -363,7 +380,7 @@ public final class FollowedTransaction extends MessageFollower {
             }
         }
         if (chain.size() == before) {
-            chain.add(node.name + (node.outside() ? " goes on." : " works on it."));
+            chain.add(node.name + (node.outside() ? " continues." : " is processing the request."));
         }
     }
 
@@ -376,22 +393,22 @@ public final class FollowedTransaction extends MessageFollower {
         double since = (world.now() - hop.sentAt) / 1e9;
         String waits = hop.from.name + " waits for " + hop.to.name;
         if (hop.lost()) {
-            chain.add(waits + ", which will never answer: the message was lost. Nobody told it; only time will.");
+            chain.add(waits + ", but the request was lost. Only a timeout ends this wait.");
         } else if (!hop.arrived()) {
             boolean cut = hop.heldAt >= 0 || world.isCut(hop.from, hop.to);
             String way = since == 0
-                    ? ": its message has just left"
-                    : ": its message has been on its way for " + Figures.duration(since);
-            chain.add(waits + way + (cut ? ", and can't get through." : "."));
+                    ? ": the request was just sent"
+                    : ": the request has been in flight for " + Figures.duration(since);
+            chain.add(waits + way + (cut ? " and is blocked." : "."));
         } else {
             TracedMessage answer = answer(seen, hop);
             if (answer == null) {
-                chain.add(waits + ", for " + Figures.duration(since) + ".");
+                chain.add(waits + " (" + Figures.duration(since) + " so far).");
                 explain(seen, hop.to, design, chain, asked);
             } else if (answer.lost()) {
-                chain.add(waits + ", whose answer was lost.");
+                chain.add(waits + ", whose response was lost.");
             } else if (!answer.arrived()) {
-                chain.add(waits + ", whose answer is on its way.");
+                chain.add(waits + ", whose response is in flight.");
             }
         }
     }

@@ -8,6 +8,7 @@ import dsqlsim.trace.TracedAttempt.TracedMessage;
 import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
+import dsqlsim.txn.SqlStates;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
 import dsqlsim.world.World;
@@ -111,15 +112,15 @@ public final class Lens extends MessageFollower {
     @Override
     public void readWaited(int region, long nanos, long now) {
         beginWaits(now);
-        waited(now - nanos, now, "until it is complete at the start timestamp");
+        waited(now - nanos, now, "for all commits up to the start timestamp");
     }
 
     @Override
     public void commitWaited(int shard, long quorumNanos, long clockNanos, long now) {
         beginWaits(now);
         long durable = now - clockNanos;
-        waited(durable - quorumNanos, durable, "until a quorum of journal replicas has it on disk");
-        waited(durable, now, "until its clock says that the commit timestamp is past");
+        waited(durable - quorumNanos, durable, "for a quorum of journal replicas to persist the commit");
+        waited(durable, now, "for the commit timestamp to pass (commit wait)");
     }
 
     @Override
@@ -182,33 +183,35 @@ public final class Lens extends MessageFollower {
         private String title(Chosen chosen) {
             return switch (chosen.kind()) {
                 case ExemplarChoice.NORMAL -> "A normal commit";
-                case ExemplarChoice.SEVERAL_SHARDS -> "A commit on several shards";
+                case ExemplarChoice.SEVERAL_SHARDS -> "A multi-shard commit";
                 case ExemplarChoice.CONFLICT -> "A conflict";
-                case ExemplarChoice.FAILOVER -> "The first commit over a change of leader";
+                case ExemplarChoice.FAILOVER -> "The first commit across a leader change";
                 case ExemplarChoice.SLOWEST -> "The slowest commit";
-                default -> "The first that " + labels.faults().get(chosen.fault()) + " affected";
+                default ->
+                    "The first transaction affected by " + labels.faults().get(chosen.fault());
             };
         }
 
         private String summary(Chosen chosen) {
             Attempt attempt = chosen.seen().attempt;
-            String text = "A transaction of " + labels.workloads().get(attempt.plan.workload) + ", from "
-                    + world.geography().regionName(attempt.region) + ", begun at "
+            String text = "A transaction of workload " + labels.workloads().get(attempt.plan.workload) + " in "
+                    + world.geography().regionName(attempt.region) + ", started at "
                     + Figures.moment(attempt.startedAt / 1e9) + ": " + counted(attempt.plan.reads, "row") + " read, "
                     + counted(attempt.plan.writes(), "row") + " written. "
-                    + (attempt.number > 1 ? "This is try " + attempt.number + ". " : "");
+                    + (attempt.number > 1 ? "This is attempt " + attempt.number + ". " : "");
             return text + ending(attempt) + " after " + Figures.duration((attempt.endedAt - attempt.startedAt) / 1e9)
                     + ".";
         }
 
-        private static String ending(Attempt attempt) {
+        private String ending(Attempt attempt) {
             if (attempt.outcome == Outcome.COMMITTED) {
                 return "It committed";
             }
             if (attempt.outcome == Outcome.UNKNOWN) {
-                return "Its client never learned whether it committed, and was told so";
+                return "The client got an unknown outcome [" + SqlStates.describe(attempt.outcome, labels.dsql()) + "]";
             }
-            return (attempt.outcome.aborted() ? "It was aborted (" : "It failed (") + attempt.outcome.label() + ")";
+            return (attempt.outcome.aborted() ? "It aborted [" : "It failed [")
+                    + SqlStates.describe(attempt.outcome, labels.dsql()) + "]";
         }
 
         private static String counted(int count, String noun) {
@@ -229,11 +232,10 @@ public final class Lens extends MessageFollower {
                 return null;
             }
             int row = RecentCommits.sharedRow(chosen.seen().attempt.plan, chosen.other().attempt.plan);
-            return "Another transaction (drawn thinner) committed "
+            return "Another transaction (thin lines) committed "
                     + labels.rows().apply(row) + " at "
                     + Figures.moment(chosen.other().attempt.commit / 1e9)
-                    + ", within the conflict window of this one: the first committer wins, this one has to be tried"
-                    + " again.";
+                    + ", within this transaction's conflict window. The first committer wins, so this transaction must retry.";
         }
     }
 

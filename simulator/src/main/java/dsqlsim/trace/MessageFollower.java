@@ -20,6 +20,7 @@ abstract class MessageFollower implements Tracer {
     public final void attach(World to, Labels called) {
         world = to;
         labels = called;
+        subject.useDsqlCodes(called.dsql());
     }
 
     final void follow(Message<?> message, TracedMessage hop) {

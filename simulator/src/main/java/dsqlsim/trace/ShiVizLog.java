@@ -62,8 +62,9 @@ public final class ShiVizLog {
                 .append(name)
                 .append("\":")
                 .append(count));
-        String what =
-                moment.arrival() ? "gets " + hop.name() + " of " + hop.from.name : hop.words() + " -> " + hop.to.name;
+        String what = moment.arrival()
+                ? "receives " + hop.name() + " from " + hop.from.name
+                : hop.words() + " -> " + hop.to.name;
         return node.name + " {" + text + "}\n" + Figures.moment(moment.at() / 1e9) + " " + what + "\n";
     }
 }

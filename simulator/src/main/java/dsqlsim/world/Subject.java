@@ -1,5 +1,7 @@
 package dsqlsim.world;
 
+import dsqlsim.txn.Outcome;
+import dsqlsim.txn.SqlStates;
 import java.util.Arrays;
 
 /**
@@ -14,6 +16,7 @@ public final class Subject {
     private long last;
     private String name;
     private String words;
+    private boolean dsqlCodes;
 
     /** Takes in what a message says of itself. */
     public void read(Message<?> message) {
@@ -53,6 +56,16 @@ public final class Subject {
     public Subject says(String what) {
         words = what;
         return this;
+    }
+
+    /** Describes an error with the codes that the client receives. */
+    public String error(Outcome outcome) {
+        return SqlStates.describe(outcome, dsqlCodes);
+    }
+
+    /** Selects the error codes of Aurora DSQL instead of those of PostgreSQL. */
+    public void useDsqlCodes(boolean dsql) {
+        dsqlCodes = dsql;
     }
 
     // ---- what was said

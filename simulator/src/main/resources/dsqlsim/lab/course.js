@@ -1,4 +1,4 @@
-// A course for people who have never seen a quorum: six experiments, each with a question, a prediction to make, and a run that answers.
+// An introductory course. Each of its six steps asks for a prediction and checks it with a run.
 
 const shop = (name, faults) => `dsqlsim: 1
 name: ${name}
@@ -26,9 +26,9 @@ faults:
 ${faults}`;
 
 const QUESTIONS = {
-  'one-of-three': 'A shop writes each order to three machines; one of them crashes for ten seconds. What do its customers notice?',
-  'two-of-three': 'Now two of the three machines crash for ten seconds. Does the last one go on alone?',
-  'leader-gone': 'One machine decides which order comes first. It crashes for ten seconds; who decides now, and how soon?',
+  'one-of-three': 'A shop writes each order to three journal replicas. One replica crashes for ten seconds. What do customers notice?',
+  'two-of-three': 'Now two of the three replicas crash for ten seconds. Does the last one continue alone?',
+  'leader-gone': 'A leader decides the order of commits. It crashes for ten seconds. When do commits resume?',
 };
 
 const dark = (id, zone) => `  - id: ${id}
@@ -43,71 +43,71 @@ const dark = (id, zone) => `  - id: ${id}
  */
 const STEPS = [
   {
-    title: 'A quorum',
+    title: 'Quorum',
     text: shop('one-of-three', dark('first-dark', 'us-east-1c')),
     choices: [
       {says: 'Some orders are lost', when: m => m.lost > 0},
-      {says: 'Orders wait until it is back', when: m => m.rto >= 5},
+      {says: 'Orders wait until the replica recovers', when: m => m.rto >= 5},
       {says: 'Nothing', when: () => true},
     ],
-    then: 'An order counts as soon as two of the three have it on disk. That is a quorum: a majority, and any two majorities share a machine that knows.',
+    then: 'An order is committed when two of the three replicas have it on disk. This majority is a quorum. Any two quorums share a replica, so a later quorum always finds the order.',
   },
   {
-    title: 'No quorum',
+    title: 'Quorum loss',
     text: shop('two-of-three', dark('first-dark', 'us-east-1b') + dark('second-dark', 'us-east-1c')),
     choices: [
       {says: 'Some orders are lost', when: m => m.lost > 0},
-      {says: 'Orders wait until one is back, and none is lost', when: m => m.rto >= 5},
-      {says: 'Yes, it goes on alone', when: () => true},
+      {says: 'Orders wait until a replica recovers, and none is lost', when: m => m.rto >= 5},
+      {says: 'Yes, it continues alone', when: () => true},
     ],
-    then: 'One of three is no majority: the other two might be alive elsewhere and decide otherwise. So it rather waits than promises what it can’t keep.',
+    then: 'One replica is not a quorum. It cannot tell whether the other two have crashed or are committing behind a network partition, so writes stop until a quorum is available.',
   },
   {
-    title: 'A leader',
+    title: 'Leader election',
     text: shop('leader-gone', `  - id: leader-gone
     at: 15s
     for: 10s
     crash: {role: adjudicator-leader, shard: 0}
 `),
     choices: [
-      {says: 'Nobody, until it is back', when: m => m.rto >= 5},
-      {says: 'Another, after some seconds', when: m => m.rto >= 1},
-      {says: 'Another, in less than a second', when: () => true},
+      {says: 'When the leader recovers', when: m => m.rto >= 5},
+      {says: 'After a few seconds, with a new leader', when: m => m.rto >= 1},
+      {says: 'In less than a second, with a new leader', when: () => true},
     ],
-    then: 'The others miss its messages, and a quorum of the machines that keep the orders grants one of them the next epoch. Whoever led before is refused from then on, should it come back. Go through it step by step, and stop when somebody else leads.',
+    then: 'The standbys stop receiving keepalives and start an election. A quorum of journal replicas grants one of them the next epoch and rejects the old leader from then on. To watch this, choose Step by step and stop when a new leader is elected.',
   },
   {
-    title: 'A region',
+    title: 'Region outage',
     scenario: 'region-loss',
-    question: 'A database lives in Virginia and Ohio, with a witness in Oregon. Ohio loses power for good. When can Virginia write again?',
+    question: 'A cluster spans Virginia and Ohio, with a witness in Oregon. Ohio fails permanently. When do writes resume in Virginia?',
     choices: [
-      {says: 'Not before somebody decides it', when: m => m.rto === null || m.rto >= 30},
-      {says: 'After some seconds', when: m => m.rto >= 1},
-      {says: 'At once', when: () => true},
+      {says: 'After an operator starts a failover', when: m => m.rto === null || m.rto >= 30},
+      {says: 'After a few seconds', when: m => m.rto >= 1},
+      {says: 'Immediately', when: () => true},
     ],
-    then: 'Virginia can’t know whether Ohio is gone or only silent, so it first waits, and then asks the witness: two of three regions vote the third one out. Most of the time is that wait. Move its slider and see.',
+    then: 'Virginia cannot distinguish a failed region from a slow one, so it waits for a timeout. Then Virginia and the witness vote to evict Ohio. The timeout is most of the RTO: move the detection time slider to see its effect.',
   },
   {
-    title: 'A conflict',
+    title: 'Conflicts',
     scenario: 'hot-key',
-    question: 'Suddenly half of all orders change one and the same row. What happens to two that do so at the same time?',
+    question: 'Half of all orders suddenly update the same row. What happens when two of them run concurrently?',
     choices: [
-      {says: 'The first to commit wins, the other has to try again', when: m => m['aborted.occ'] > 0},
-      {says: 'One waits until the other is done', when: m => m['latency.commit.p99'] > 1},
+      {says: 'The first to commit wins, and the other aborts and retries', when: m => m['aborted.occ'] > 0},
+      {says: 'One waits for the other to finish', when: m => m['latency.commit.p99'] > 1},
       {says: 'Both succeed', when: () => true},
     ],
-    then: 'Nobody locks anything. Each order works on what it saw when it began, and at COMMIT it is looked whether somebody was faster. So nobody waits for a slow client, and a row that everybody wants is tried for again and again.',
+    then: 'DSQL uses optimistic concurrency control and takes no locks. Each transaction reads a snapshot, and COMMIT fails with SQLSTATE 40001 if another transaction has since changed a row that it writes. A slow client blocks no other, but a hot row causes many retries.',
   },
   {
-    title: 'Without a quorum',
+    title: 'Last writer wins',
     scenario: 'lww-lost-updates',
-    question: 'Another design lets both regions write without asking each other, also while the link between them is cut. What does that cost?',
+    question: 'An active-active architecture lets both regions write without coordination, even during a network partition. What is the cost?',
     choices: [
-      {says: 'Updates that were confirmed are gone, and nobody is told', when: m => m['lost-updates'] > 0},
-      {says: 'Customers wait while the link is cut', when: m => m.rto >= 1},
+      {says: 'Acknowledged updates are silently lost', when: m => m['lost-updates'] > 0},
+      {says: 'Customers wait during the partition', when: m => m.rto >= 1},
       {says: 'Nothing', when: () => true},
     ],
-    then: 'Nobody ever waits, and the later write of a row replaces the other one unseen. A quorum is what you pay for not losing them. Compare the designs, and choose.',
+    then: 'Clients never wait, but the later write to a row silently overwrites the concurrent one. Preventing these lost updates requires a quorum, which adds commit latency. Choose Compare architectures to see the trade-off.',
   },
 ];
 
@@ -130,6 +130,6 @@ export const course = gallery => STEPS.map((step, i) => {
 /** What a run says to a prediction, the number of a choice or -1. */
 export function judged({choices, then}, metrics, predicted) {
   const found = choices.findIndex(each => each.when(metrics));
-  const verdict = predicted < 0 ? '' : predicted === found ? 'As you expected. ' : 'Not what you expected. ';
-  return `${verdict}${choices[found].says}. ${then}`;
+  const verdict = predicted < 0 ? '' : predicted === found ? 'Correct. ' : 'Incorrect. ';
+  return `${verdict}Answer: ${choices[found].says}. ${then}`;
 }

@@ -21,7 +21,7 @@ export async function ask(name, body = {}, progress = () => {}, signal = undefin
   signal?.addEventListener('abort', cancel);
   const seconds = RUNS.has(name) ? RUN_MAX_MINUTES * 60 : name === 'check' ? CHECK_MAX_SECONDS : 0;
   const timer = seconds && setTimeout(() => end.abort(new Error(name === 'check'
-    ? 'This text takes too long to be read.' : `Ended after ${RUN_MAX_MINUTES} minutes. The command line has no such limit.`)), seconds * 1000);
+    ? 'Validating the scenario took too long.' : `Stopped after ${RUN_MAX_MINUTES} minutes. Use the command line for longer runs.`)), seconds * 1000);
   try {
     return await (served ? overHttp : inWorker)(name, body, progress, end.signal);
   } finally {
@@ -36,7 +36,7 @@ async function overHttp(name, body, progress, signal) {
   try {
     response = await fetch('api/' + name, {method: 'POST', body: JSON.stringify(body), signal});
   } catch (e) {
-    throw signal.aborted ? signal.reason : new Error('The program behind this page has ended. Start it again: dsqlsim lab');
+    throw signal.aborted ? signal.reason : new Error('The server is not running. Start it again with: dsqlsim lab');
   }
   if (!response.ok) throw new Error(await response.text());
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
@@ -45,7 +45,7 @@ async function overHttp(name, body, progress, signal) {
     const {done, value} = await reader.read().catch(e => {
       throw signal.aborted ? signal.reason : e;
     });
-    if (done) throw new Error('The program behind this page has ended in the middle of its answer.');
+    if (done) throw new Error('The server closed the connection before the result was complete.');
     const lines = (rest + value).split('\n');
     rest = lines.pop();
     for (const line of lines) {

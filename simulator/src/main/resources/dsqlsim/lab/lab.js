@@ -1,46 +1,39 @@
-// The laboratory: choose a question, run it, change it, and compare. The simulator is behind engine.js; this is the page.
+// The web UI: opens a scenario, edits it and runs it. The simulator is behind engine.js.
 import {ask, place, prepare} from './engine.js';
 import {course, judged} from './course.js';
-import {own} from './own.js';
+import {$, make, unbroken} from './dom.js';
 import {Editor} from './editor.js';
-import {pack, unpack} from './link.js';
-import {ranked, slider} from './sliders.js';
+import {showGallery} from './gallery.js';
+import {modelNotice, named, pack, unpack} from './link.js';
+import {own} from './own.js';
+import {clearResults, markStale, showComparison, showRun} from './results.js';
+import {Sliders} from './sliders.js';
 import {Steps} from './steps.js';
 
-const SLIDERS = 3;
 const CHECK_AFTER_MS = 250;
-/** A link runs by itself, and may hold what takes for ever. */
+/** Time limit for a run that a link starts, because a link can contain any scenario. */
 const UNASKED_MAX_MS = 60_000;
 
-/** What is not DSQL, for those who look for it by name. */
-const DESIGNS = {
-  'aurora-global': 'Aurora Global Database',
-  'aurora-multi-az': 'Aurora in one region',
-  'self-managed': 'A database of one\'s own',
-  'active-active-lww': 'Both write, the last one wins',
-};
-
-const $ = id => document.getElementById(id);
-const make = (name, text = '', className = '') => Object.assign(document.createElement(name), {textContent: text, className});
-
-/** What is on the bench: a bundled scenario, its text as it may have been changed, and overrides such as those of --set. */
+/** The open scenario. Its edited text is in the editor; overrides are as for --set. */
 let bundled = null;
 const overrides = new Map();
 const editor = new Editor($('editor'), () => {
   clearTimeout(checking);
+  showStaleness();
   checking = setTimeout(onChange, CHECK_AFTER_MS);
 }, async () => {
   const [schema, {regions}] = await Promise.all([ask('schema'), ask('regions')]);
   return {schema, places: regions};
 });
 let checking;
-/** What is asked of the simulator at the moment, and the run whose answer is shown. */
+/** The request in progress, the run that is displayed, and the request of the displayed comparison. */
 let running = null;
 let shown = null;
+let compared = null;
 
 $('place').textContent = place;
 prepare();
-const gallery = await ask('gallery').catch(e => {
+const [gallery, {model}] = await Promise.all([ask('gallery'), ask('model')]).catch(e => {
   $('main').replaceChildren(make('p', e.message));
   throw e;
 });
@@ -51,19 +44,9 @@ for (const each of gallery) {
 
 const known = [...gallery, ...course(gallery), own];
 
-// ---- the gallery
+showGallery(gallery, model);
 
-for (const title of new Set(gallery.map(each => each.group))) {
-  const group = $('groups').appendChild(make('section'));
-  group.append(make('h2', title));
-  const list = group.appendChild(make('ul'));
-  for (const each of gallery.filter(one => one.group === title)) {
-    const link = list.appendChild(make('li')).appendChild(make('a', each.question));
-    const other = DESIGNS[/^ *architecture: ([\w-]+)/m.exec(each.text)?.[1]];
-    if (other) link.append(make('span', other, 'design'));
-    link.href = '#' + each.name;
-  }
-}
+// ---- opening a scenario
 
 /** The question that a text asks, if it has one on a line of its own. */
 const questionOf = text => /^question: ?(.{1,400})/m.exec(text)?.[1].trim().replace(/^(["'])(.*)\1$/, '$2');
@@ -71,7 +54,7 @@ const questionOf = text => /^question: ?(.{1,400})/m.exec(text)?.[1].trim().repl
 /** An experiment that is not of the gallery. */
 const foreign = ({name, text}) => ({name, group: 'From a link', question: questionOf(text) ?? name, path: `${name}.yaml`, text, file: text});
 
-/** Shows the experiment that the address names, and runs it; or else the gallery, and an experiment to begin one's own with. `begin` stands for the run. */
+/** Opens the scenario in the address and calls `begin` to run it. Without one, shows the start page and the example scenario. */
 async function onAddress(begin = () => run(true)) {
   const skipped = location.hash === '#main'; // The link to the content names no experiment.
   const part = skipped ? '' : location.hash.slice(1);
@@ -91,17 +74,19 @@ async function onAddress(begin = () => run(true)) {
   overrides.clear();
   for (const each of of ? experiment.overrides : []) overrides.set(each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1));
   editor.text = of && experiment.text || bundled.text;
-  shown = null;
+  shown = compared = null;
   steps.close();
-  $('answered').hidden = $('changes').hidden = $('designs').hidden = true;
-  $('waiting').hidden = false;
-  document.querySelector('.top').className = 'top';
+  clearResults();
+  sliders.clear();
+  const introductory = (bundled === own || bundled.step) && !part.startsWith('~');
+  $('model').textContent = of && !introductory ? modelNotice(experiment.model, model) : '';
+  $('model').hidden = !$('model').textContent;
   $('state').textContent = '';
   predict(bundled);
   scrollTo(0, 0);
   if (!of) {
     await check();
-    document.title = 'dsqlsim laboratory';
+    document.title = 'dsqlsim web UI';
   } else if (experiment.look) {
     await steps.go(experiment.look);
   } else if (of.step) {
@@ -126,7 +111,7 @@ function predict({step, next}) {
     label.append(Object.assign(make('input'), {type: 'radio', name: 'prediction', value: i}), each.says);
     return label;
   }));
-  $('next').textContent = next ? 'Next step' : 'All questions';
+  $('next').textContent = next ? 'Next step' : 'All scenarios';
   $('next').href = '#' + (next ?? '');
 }
 
@@ -156,9 +141,11 @@ async function onChange() {
 let checks = 0;
 async function check() {
   const own = ++checks;
-  $('group').textContent = isEdited() ? bundled.group + ', edited' : bundled.group;
+  const title = bundled.step || bundled === own ? bundled.group : `${bundled.group}: ${bundled.name}`;
+  $('group').textContent = isEdited() ? title + ' (edited)' : title;
+  showStaleness();
   $('reset').hidden = !isEdited() && !overrides.size;
-  $('settings').textContent = overrides.size ? `Set otherwise: ${[...overrides].map(each => each.join(' = ')).join(', ')}.` : '';
+  $('settings').textContent = overrides.size ? `Overrides: ${[...overrides].map(each => each.join(' = ')).join(', ')}.` : '';
   document.title = isEdited() ? questionOf(editor.text) ?? bundled.question : bundled.question;
   $('question').replaceChildren(...unbroken(document.title));
   const {problems} = await ask('check', asked());
@@ -190,8 +177,8 @@ function cancel() {
 }
 
 /**
- * Asks what takes a while, with progress and a way to cancel it; nothing comes of it if something else was asked meanwhile, or if it fails.
- * What nobody has asked for by hand ends soon.
+ * Sends a long request, with a progress bar and a Cancel button. Returns undefined if it fails or another request replaces it.
+ * A request that a link started (`unasked`) has a time limit.
  */
 async function work(name, body, unasked = false) {
   const what = JSON.stringify([name, body]);
@@ -203,7 +190,7 @@ async function work(name, body, unasked = false) {
   cancel();
   const own = running = Object.assign(new AbortController(), {what, unasked, text: editor.text});
   if (unasked && (isEdited() || overrides.size)) {
-    const why = new Error('This takes long, and began by itself: so it was ended. Press Run if you want to wait for it.');
+    const why = new Error('Stopped after one minute, because a link started this run. Press Run to run it to the end.');
     own.end = setTimeout(() => own.abort(why), UNASKED_MAX_MS);
   }
   $('state').textContent = '';
@@ -212,12 +199,12 @@ async function work(name, body, unasked = false) {
   let answer;
   try {
     if (!$('gallery').hidden) {
-      history.pushState(null, '', '#' + bundled.name); // There is a way back to the gallery.
+      history.pushState(null, '', '#' + named(bundled.name, model)); // The Back button returns to the start page.
       atGallery(false);
       scrollTo(0, 0);
     }
     address();
-    if (!await check()) throw new Error('This can’t be run yet: see what is marked in the text.');
+    if (!await check()) throw new Error('The scenario has errors. They are listed below the editor.');
     if (own !== running) return;
     answer = await ask(name, body, share => $('progress').value = share, own.signal);
     if (own !== running) return;
@@ -244,8 +231,12 @@ $('ranges').onclick = async () => {
 };
 
 $('compare').onclick = async () => {
-  const found = await work('compare', asked());
-  if (found) showDesigns(found);
+  const request = asked();
+  const found = await work('compare', request);
+  if (!found) return;
+  compared = request;
+  showComparison(found);
+  showStaleness();
 };
 
 const steps = new Steps({
@@ -260,7 +251,7 @@ const steps = new Steps({
 $('step').onclick = () => steps.open();
 $('walk').onclick = async event => {
   event.preventDefault();
-  history.pushState(null, '', $('walk').hash);
+  history.pushState(null, '', '#' + named($('walk').hash.slice(1), model));
   await onAddress(() => steps.start('write'));
 };
 
@@ -273,163 +264,30 @@ addEventListener('keydown', event => {
   if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && !$('bench').hidden) run();
 });
 
-// ---- the answer
+// ---- results
+
+const sliders = new Sliders({
+  overrides,
+  problem: async (id, value) => {
+    const body = asked();
+    const others = body.overrides.filter(one => !one.startsWith(id + '='));
+    return (await ask('check', {...body, overrides: [...others, `${id}=${value}`]})).problems[0]?.message;
+  },
+  changed: () => run(),
+});
 
 function show(result) {
-  const before = result.ranged ? null : shown;
+  showRun(result, result.ranged ? null : shown);
   shown = result;
-  $('waiting').hidden = true;
-  $('answered').hidden = false;
-  document.querySelector('.top').className = 'top ' + toneOf(result);
-  $('gist').replaceChildren(...unbroken(result.answer));
-  $('identity').replaceChildren(make('span', result.architecture), make('span', `seed ${result.seed}, fingerprint ${result.fingerprint}`));
-  $('figures').replaceChildren(...result.figures.map(each => {
-    const card = make('li', '', 'card ' + each.tone);
-    card.append(make('span', each.label, 'label'), make('span', each.value, 'value'), make('span', each.note, 'note'));
-    const other = before?.figures.find(one => one.label === each.label);
-    if (other && other.value !== each.value) card.append(make('span', 'before: ' + other.value, 'before'));
-    return card;
-  }));
-  $('sure').hidden = !result.sure;
-  $('sure').replaceChildren(make('span', 'How sure?', 'strong'), ' ' + result.sure);
-  $('ranges').hidden = !!result.ranged || !result.sure;
-  $('warnings').replaceChildren(...result.warnings.map(each => make('li', each)));
-  compare(before, result);
   judge(result);
-  showSliders(result);
-  showReport(result);
+  sliders.show(result);
+  showStaleness();
 }
 
-/** A text whose names of regions stay in one piece. */
-const unbroken = text => text.split(/(\w+(?:-\w+)+)/).map((each, i) => i % 2 ? make('span', each, 'whole-name') : each);
-
-const toneOf = result => ['bad', 'unsure', 'good'].find(tone => result.figures.some(each => each.tone === tone)) ?? 'plain';
-
-/** A table that may be wider than the page: keys scroll it, too. */
-function scrolled(table, name) {
-  const around = make('div', '', 'scroll');
-  around.tabIndex = 0;
-  around.role = 'region';
-  around.ariaLabel = name;
-  around.append(table);
-  return around;
-}
-
-function table(title, rows) {
-  const all = make('table');
-  const head = all.createTHead().insertRow();
-  for (const each of [title, 'before', 'now']) {
-    head.append(Object.assign(make('th', each, each === title ? '' : 'n'), {scope: 'col'}));
-  }
-  const body = all.createTBody();
-  for (const [name, ...values] of rows) {
-    const row = body.insertRow();
-    row.append(Object.assign(make('th', name), {scope: 'row'}), ...values.map(each => make('td', each, 'n')));
-  }
-  return scrolled(all, title);
-}
-
-/** What was set otherwise, and what came of it. */
-function compare(before, now) {
-  $('compared').hidden = !before;
-  if (!before) return;
-  const set = result => new Map(result.assumptions.map(each => [each.id, each.value]));
-  const [old, own] = [set(before), set(now)];
-  const settings = [...new Set([...old.keys(), ...own.keys()])].filter(id => old.get(id) !== own.get(id))
-    .map(id => [id, old.get(id) ?? 'not used', own.get(id) ?? 'not used']);
-  const metrics = [...new Set([...Object.keys(before.shown), ...Object.keys(now.shown)])]
-    .filter(name => before.shown[name] !== now.shown[name])
-    .map(name => [name, before.shown[name] ?? '-', now.shown[name] ?? '-']);
-  const told = [];
-  if (before.wanted.text !== now.wanted.text) told.push(make('p', 'The text was changed.'));
-  if (settings.length) told.push(table('set otherwise', settings));
-  const why = reasons(before, now);
-  if (why.length) told.push(make('p', why.join(' '), 'strong'));
-  if (before.fingerprint === now.fingerprint) {
-    told.push(make('p', 'Both runs are the same, event by event.'));
-  } else if (metrics.length) {
-    const main = metrics.filter(([name]) => /^(rpo|lost|rto|availability|abort-rate|throughput|violations)\b/.test(name) && !name.includes('-time'));
-    if (main.length) told.push(table('what came of it', main.slice(0, 12)));
-    const all = make('details');
-    all.append(make('summary', `All ${metrics.length} metrics that changed`), table('metric', metrics));
-    told.push(all);
-  }
-  $('differences').replaceChildren(...told);
-}
-
-/** Each recovery time that changed, and what it is spent on now that it was not before. */
-function reasons(before, now) {
-  return now.recoveries.flatMap(each => {
-    const old = before.recoveries.find(one => one.what === each.what);
-    if (!old || old.time === each.time) return [];
-    const parts = [...new Set([...Object.keys(old.parts), ...Object.keys(each.parts)])]
-      .map(part => ({part, by: Math.abs((each.parts[part] ?? 0) - (old.parts[part] ?? 0))}))
-      .sort((a, b) => b.by - a.by).slice(0, 2).filter(one => one.by > 0.02)
-      .map(({part}) => `${part} ${each.shown?.[part] ?? '0 s'} instead of ${old.shown?.[part] ?? '0 s'}`);
-    return [`Away for ${each.time} instead of ${old.time}: ${each.what}${parts.length ? ` (${parts.join(', ')})` : ''}.`];
-  }).slice(0, 3);
-}
-
-// ---- designs side by side
-
-function showDesigns(found) {
-  $('designs').hidden = false;
-  $('designs-answer').textContent = found.answer;
-  const all = make('table', '', 'stacks');
-  const head = all.createTHead().insertRow();
-  for (const each of [found.title, ...found.designs]) head.append(Object.assign(make('th', each), {scope: 'col'}));
-  const body = all.createTBody();
-  for (const {title, cells} of found.rows) {
-    const row = body.insertRow();
-    row.append(Object.assign(make('th', title), {scope: 'row'}), ...cells.map((each, i) => {
-      const cell = make('td', each);
-      cell.dataset.column = found.designs[i];
-      return cell;
-    }));
-  }
-  $('designs-table').replaceChildren(scrolled(all, 'Designs side by side'));
-  $('designs-changes').replaceChildren(...found.changes.map(each => make('li', `${each.design}: ${each.text}`)));
-  $('designs-report').replaceChildren(framed(found.report, 'The full comparison'));
-  $('designs').scrollIntoView({block: 'start'});
-}
-
-function showSliders(result) {
-  const all = ranked(result.assumptions, result.recoveries, result.metrics).map(each => slider(each, overrides.get(each.id), async value => {
-    const body = asked();
-    const others = body.overrides.filter(one => !one.startsWith(each.id + '='));
-    return (await ask('check', {...body, overrides: [...others, `${each.id}=${value}`]})).ok;
-  }, value => {
-    if (value === null) overrides.delete(each.id);
-    else overrides.set(each.id, value);
-    run();
-  }));
-  $('changes').hidden = !all.length;
-  const focused = document.activeElement?.id;
-  $('sliders').replaceChildren(...all.slice(0, SLIDERS));
-  $('others').replaceChildren(...all.slice(SLIDERS));
-  $('more').hidden = all.length <= SLIDERS;
-  if (focused?.startsWith('set-')) $(focused)?.focus({preventScroll: true});
-}
-
-/** A report in a frame that may do nothing but show it. */
-function framed(report, title) {
-  const frame = make('iframe');
-  frame.title = title;
-  frame.setAttribute('sandbox', 'allow-scripts');
-  frame.addEventListener('load', () => frame.contentWindow.postMessage(report, '*'), {once: true});
-  frame.src = 'frame.html';
-  return frame;
-}
-
-/** Reports lead to a laboratory on the reader's own machine, unless this page is told its own address. */
-const addressed = report => document.documentElement.dataset.address
-  ? report.replaceAll('http://127.0.0.1:8137/#', document.documentElement.dataset.address + '#') : report;
-
-function showReport(result) {
-  $('report').replaceChildren(framed(result.report, 'The full report'));
-  URL.revokeObjectURL($('save').href);
-  $('save').href = URL.createObjectURL(new Blob([addressed(result.report)], {type: 'text/html'}));
-  $('save').download = result.name + '.html';
+function showStaleness() {
+  const key = ({text, overrides}) => JSON.stringify([text, overrides]);
+  const differs = request => !!request && key(request) !== key(asked());
+  markStale(differs(shown?.wanted), differs(compared));
 }
 
 // ---- the link
@@ -445,6 +303,7 @@ async function address() {
     text: isEdited() || !known.includes(bundled) ? editor.text : undefined,
     overrides: asked().overrides,
     look: steps.look,
+    model,
   });
   written = part;
   history.replaceState(null, '', '#' + part);
@@ -453,7 +312,7 @@ async function address() {
 $('share').onclick = async () => {
   await address();
   const copied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
-  $('share').textContent = copied ? 'Copied' : 'It is in the address';
+  $('share').textContent = copied ? 'Copied' : 'Copy the address bar';
   setTimeout(() => $('share').textContent = 'Copy link', 2000);
 };
 

@@ -7,9 +7,25 @@ const LENGTH_MAX = 2 << 20;
 /** A browser stands still for a minute over a text of a million lines. */
 const LINES_MAX = 10_000;
 
-/** The part of an address for {name, text, overrides, look}; `text` is left out where it is the bundled one, `look` where nothing is looked at. */
+const MODEL = '?model=';
+
+/** The URL fragment of an unmodified bundled scenario. */
+export const named = (name, model) => model ? name + MODEL + model : name;
+
+/** A warning for a link that was created with another model than `current`, or with an unknown one. Empty if the models match. */
+export function modelNotice(linked, current) {
+  if (linked === current) return '';
+  return linked
+    ? `This link was created with model ${linked}, but this page uses model ${current}. Results may differ from the original.`
+    : `This link has no model identifier. It runs with the current model (${current}), so results may differ from the original.`;
+}
+
+/** Returns a valid model identifier, or undefined. */
+const identifier = text => /^\w{1,64}$/.test(text ?? '') ? String(text) : undefined;
+
+/** The URL fragment for {name, text, overrides, look, model}. `text` is omitted for a bundled scenario, and `look` outside the step view. */
 export async function pack(experiment) {
-  if (experiment.text === undefined && !experiment.overrides.length && !experiment.look) return experiment.name;
+  if (experiment.text === undefined && !experiment.overrides.length && !experiment.look) return named(experiment.name, experiment.model);
   const deflated = new Blob([JSON.stringify(experiment)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   let bytes = '';
   for (const byte of new Uint8Array(await new Response(deflated).arrayBuffer())) bytes += String.fromCharCode(byte);
@@ -18,7 +34,10 @@ export async function pack(experiment) {
 
 /** The experiment of such a part; throws where it is none. */
 export async function unpack(part) {
-  if (!part.startsWith(PACKED)) return {name: decodeURIComponent(part), overrides: []};
+  if (!part.startsWith(PACKED)) {
+    const [name, model] = decodeURIComponent(part).split(MODEL);
+    return {name, overrides: [], model: identifier(model)};
+  }
   const bytes = Uint8Array.from(atob(part.slice(1).replace(/-/g, '+').replace(/_/g, '/')), each => each.charCodeAt(0));
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'))
     .pipeThrough(new TextDecoderStream()).getReader();
@@ -27,10 +46,11 @@ export async function unpack(part) {
     json += read.value;
     if (json.length > LENGTH_MAX) throw new Error('too long');
   }
-  const {name, text, overrides, look} = JSON.parse(json);
+  const {name, text, overrides, look, model} = JSON.parse(json);
   if (String(text).split('\n').length > LINES_MAX) throw new Error('too long');
   return {
     name: String(name),
+    model: identifier(model),
     text: text === undefined ? undefined : String(text),
     overrides: (Array.isArray(overrides) ? overrides : []).map(String).filter(each => /^[\w.-]+=/.test(each)).slice(0, 100),
     look: look && {event: Number(look.event) || 0, transaction: String(look.transaction), every: !!look.every},

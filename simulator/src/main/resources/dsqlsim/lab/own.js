@@ -1,8 +1,8 @@
-// An experiment to begin one's own with: short to read, and short to run.
+// A short example scenario for users to edit.
 
 const text = `dsqlsim: 1
 name: own
-question: Ohio is cut off for ten seconds. Who can't write, and for how long?
+question: Ohio is partitioned for ten seconds. Which clients cannot write, and for how long?
 duration: 40s
 warmup: 5s
 
@@ -34,8 +34,11 @@ faults:
     at: 15s
     for: 10s
     partition: {isolate: [us-east-2]}
+
+objectives:
+  region: {rto: 30s, rpo: 0s}
 `;
 
 export const own = {
-  name: 'own', group: 'Your own question', question: /^question: (.*)$/m.exec(text)[1], path: 'own.yaml', text, file: text,
+  name: 'own', group: 'Your own scenario', question: /^question: (.*)$/m.exec(text)[1], path: 'own.yaml', text, file: text,
 };

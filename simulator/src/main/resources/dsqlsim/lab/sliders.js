@@ -1,35 +1,40 @@
-// Sliders for assumptions: what the ledger says may plausibly be set, and by how much.
+// Sliders for model parameters, within the plausible range of each.
+import {$, make} from './dom.js';
 
 const SECONDS = {ns: 1e-9, us: 1e-6, ms: 1e-3, s: 1, m: 60, h: 3600, d: 86400};
 const BYTES = {B: 1, KiB: 1024, MiB: 1 << 20, GiB: 1 << 30};
 const STEPS = 60;
 const CONFIDENCE = ['inferred', 'measured', 'engineer', 'documented'];
-/** What a constant is to somebody who has never met it. */
+const MAIN_SLIDERS = 3;
 const TITLES = {
-  'membership.detect': 'How long until a silent region is missed',
-  'membership.vote-time': 'How long it takes to vote a region out',
-  'membership.stable-time': 'How long a region must be back before it counts again',
-  'adjudicator.lease': 'How long a leader may lead without asking again',
-  'adjudicator.election-timeout': 'How long until a silent leader is missed',
-  'aurora.failover-detect': 'How long until a silent writer is missed',
-  'aurora-global.failover-time': 'How long the service works on a failover',
+  'membership.detect': 'Region failure detection time',
+  'membership.vote-time': 'Region eviction vote time',
+  'membership.stable-time': 'Stable time before a region is readmitted',
+  'adjudicator.lease': 'Leader lease duration',
+  'adjudicator.election-timeout': 'Leader election timeout',
+  'adjudicator.takeover-timeout': 'Cross-region takeover timeout',
+  'aurora.failover-detect': 'Writer failure detection time',
+  'aurora-global.failover-time': 'Global Database failover time',
 };
-/** The times that every transaction takes, whatever happens. Other constants matter only where a recovery time was spent on what they set. */
+/** Parameters that affect every transaction. Others get a slider only if they affect a recovery in the run. */
 const ALWAYS = {
-  'network.zone': 'From zone to zone',
-  'network.region': 'From region to region',
-  'query-processor.statement-time': 'Work on a statement',
-  'query-processor.write-time': 'More work on one that writes',
-  'engine.statement-time': 'Work on a statement',
-  'engine.write-time': 'More work on one that writes',
-  'adjudicator.check-time': 'Deciding whether a commit conflicts',
-  'journal.persist': 'Writing to disk',
-  'aurora.persist': 'Writing to disk',
-  'self-managed.persist': 'Writing to disk',
-  'storage.read-time': 'Reading a row',
+  'network.zone': 'Latency between zones',
+  'network.region': 'Latency between regions',
+  'query-processor.statement-time': 'Statement processing time',
+  'query-processor.write-time': 'Additional time for a write statement',
+  'engine.statement-time': 'Statement processing time',
+  'engine.write-time': 'Additional time for a write statement',
+  'adjudicator.check-time': 'Conflict check time',
+  'journal.persist': 'Disk write latency',
+  'aurora.persist': 'Disk write latency',
+  'self-managed.persist': 'Disk write latency',
+  'storage.read-time': 'Row read time',
 };
-/** Less of an outage is not worth a slider. */
+/** Timers that race each other. The shorter one limits the effect of the other, so both are offered together. */
+const RIVALS = {'membership.detect': 'adjudicator.takeover-timeout', 'adjudicator.takeover-timeout': 'membership.detect'};
+/** A recovery phase below this share of its outage gets no slider. */
 const WORTH = 0.01;
+const CONFIDENCE_LABELS = {inferred: 'Assumed', measured: 'Measured', engineer: 'Stated by an AWS engineer', documented: 'Documented'};
 
 /** A quantity of the language, {numbers, unit}: 3s, x1.5, 100/s, 2%, or a range such as 30ms..60ms; nothing if it is none. */
 function parsed(text) {
@@ -92,63 +97,140 @@ function scaleOf(assumption) {
   return {texts, at};
 }
 
-/**
- * The assumptions with a slider, those that matter most first: what most of the longest outage was spent on, those first that nobody has
- * published, and then the times that every transaction takes. What can't matter in this run has none.
- */
-export function ranked(assumptions, recoveries, metrics) {
+/** The recovery phases that matter in a run, with the longest time spent in each, and the phase that each timer ended. */
+function phasesOf({recoveries, metrics}) {
   const spent = {};
-  for (const {parts} of recoveries) {
+  const fired = new Map();
+  for (const {parts = {}, timers = {}, labels} of recoveries) {
     const whole = Object.values(parts).reduce((sum, each) => sum + each, 0);
-    for (const [part, seconds] of Object.entries(parts)) {
-      if (seconds > WORTH * whole) spent[part] = Math.max(spent[part] ?? 0, seconds);
+    for (const [part, seconds] of Object.entries(parts).filter(([, each]) => each > WORTH * whole)) {
+      spent[part] = Math.max(spent[part] ?? 0, seconds);
+      if (timers[part] && seconds > (fired.get(timers[part])?.seconds ?? 0)) fired.set(timers[part], {seconds, phase: labels[part]});
     }
   }
-  // A change of leader is worth a slider, too, where nobody was away for long enough to be counted.
+  // A leader change that was too short to count as an outage still gets sliders.
   if (!Object.keys(spent).length) spent.elect = metrics['failover-gap'] ?? 0;
-  const rank = each => [spent[each.part] ?? 0, -CONFIDENCE.indexOf(each.confidence)];
-  return assumptions.filter(each => (spent[each.part] || each.id in ALWAYS) && each.low && scaleOf(each))
-    .sort((a, b) => rank(b)[0] - rank(a)[0] || rank(b)[1] - rank(a)[1]);
+  return {spent, fired};
 }
 
-/**
- * A slider; `changed` is called with the new text, or null for the one that it began with. Where `allowed` refuses a text, for another setting
- * forbids it, the slider stops before it.
- */
-export function slider(assumption, override, allowed, changed) {
-  const {texts, at} = scaleOf(assumption);
-  const found = texts.indexOf(override);
-  const one = document.createElement('div');
-  one.className = 'slider';
-  const name = one.appendChild(document.createElement('label'));
-  const value = one.appendChild(document.createElement('output'));
-  const input = one.appendChild(document.createElement('input'));
-  const note = one.appendChild(document.createElement('p'));
-  name.textContent = TITLES[assumption.id] ?? ALWAYS[assumption.id] ?? assumption.id;
-  name.htmlFor = input.id = 'set-' + assumption.id;
-  note.id = 'about-' + assumption.id;
-  note.className = 'hint';
-  note.textContent = [
-    assumption.id + '.',
-    assumption.note && assumption.note[0].toUpperCase() + assumption.note.slice(1) + '.',
-    `Plausible: ${assumption.low} to ${assumption.high}.`,
-    `${assumption.confidence[0].toUpperCase()}${assumption.confidence.slice(1)}: ${assumption.source}.`,
-  ].filter(Boolean).join(' ');
-  Object.assign(input, {type: 'range', min: 0, max: STEPS, value: found >= 0 ? found : at});
-  input.setAttribute('aria-describedby', note.id);
-  const show = text => {
-    value.textContent = text;
-    input.setAttribute('aria-valuetext', text);
-    one.classList.toggle('moved', text !== assumption.default);
-  };
-  show(override ?? assumption.default);
-  input.addEventListener('input', () => show(texts[input.value]));
-  input.addEventListener('change', async () => {
-    let wanted = +input.value;
-    while (wanted !== at && !await allowed(texts[wanted])) wanted += Math.sign(at - wanted);
-    input.value = wanted;
-    show(texts[wanted]);
-    changed(wanted === at ? null : texts[wanted]);
-  });
-  return one;
+/** The parameters that get a slider: first the timers that fired, then by the length of their phase, then the least certain. */
+function ranked(assumptions, {spent, fired}, overrides) {
+  const timer = each => fired.get(each.id)?.seconds ?? (fired.get(RIVALS[each.id])?.seconds ?? 0) * 0.999;
+  const rank = each => [timer(each), spent[each.part] ?? 0, -CONFIDENCE.indexOf(each.confidence)];
+  return assumptions.filter(each => (timer(each) || spent[each.part] || each.id in ALWAYS || overrides.has(each.id)) && each.low && scaleOf(each))
+    .sort((a, b) => rank(b).map((each, i) => each - rank(a)[i]).find(Boolean) ?? 0);
+}
+
+/** The sliders of the open scenario. A slider keeps its place from run to run, and new ones are appended. */
+export class Sliders {
+  #page; #rows = new Map();
+
+  /** `page` has `overrides`, the map to edit; `problem(id, value)`, which promises why a value is invalid; and `changed()`. */
+  constructor(page) {
+    this.#page = page;
+  }
+
+  clear() {
+    this.#rows.clear();
+    $('sliders').replaceChildren();
+    $('others').replaceChildren();
+  }
+
+  show(result) {
+    const phases = phasesOf(result);
+    for (const {id} of ranked(result.assumptions, phases, this.#page.overrides)) {
+      const important = phases.fired.has(id) || phases.fired.has(RIVALS[id]) || this.#page.overrides.has(id) && !this.#rows.has(id);
+      if (!this.#rows.has(id)) {
+        this.#rows.set(id, new Slider(result.assumptions.find(each => each.id === id), this.#page));
+        $(important || $('sliders').children.length < MAIN_SLIDERS ? 'sliders' : 'others').append(this.#rows.get(id).element);
+      } else if (important && this.#rows.get(id).element.parentElement === $('others')) {
+        $('more').open = true;
+      }
+    }
+    for (const [id, row] of this.#rows) row.update(result.assumptions.find(each => each.id === id), phases.fired.get(id)?.phase);
+    $('changes').hidden = !this.#rows.size && $('ranges').hidden;
+    $('more').hidden = !$('others').children.length;
+  }
+}
+
+/** One parameter: a slider over its plausible range, and a text field that accepts any valid value. */
+class Slider {
+  element = make('div', '', 'slider');
+  #assumption; #page; #texts; #default; #scenarioValue = null;
+  #range = make('input'); #field = make('input'); #fired = make('span', '', 'fired'); #error = make('p', '', 'error');
+
+  constructor(assumption, page) {
+    const {id} = assumption;
+    this.#assumption = assumption;
+    this.#page = page;
+    ({texts: this.#texts, at: this.#default} = scaleOf(assumption));
+    const label = make('label', TITLES[id] ?? ALWAYS[id] ?? id);
+    label.htmlFor = this.#range.id = 'set-' + id;
+    const about = make('details', '', 'hint');
+    const summary = about.appendChild(make('summary', `${id}. ${CONFIDENCE_LABELS[assumption.confidence]}; plausible from ${assumption.low} to ${assumption.high}.`));
+    summary.id = 'about-' + id;
+    about.append(`${assumption.note} Default: ${assumption.default}. Source: ${assumption.source}.`);
+    Object.assign(this.#range, {type: 'range', min: 0, max: STEPS});
+    this.#range.setAttribute('aria-describedby', summary.id);
+    Object.assign(this.#field, {type: 'text', id: 'value-' + id, ariaLabel: `Value of ${id}`, spellcheck: false, autocomplete: 'off'});
+    this.#error.role = 'alert';
+    const title = make('div', '', 'name');
+    title.append(label, this.#fired);
+    this.element.append(title, this.#range, this.#field, this.#error, about);
+    this.#range.addEventListener('input', () => this.#display(this.#texts[this.#range.value]));
+    this.#range.addEventListener('change', () => this.#onSlide());
+    this.#field.addEventListener('change', () => this.#onType());
+  }
+
+  /** `used` is the parameter as the last run used it, if it did. `phase` names the recovery phase that its timer ended. */
+  update(used, phase) {
+    const override = this.#page.overrides.get(this.#assumption.id);
+    if (used && override === undefined) this.#scenarioValue = used.value;
+    this.#fired.textContent = phase ? `This timer ended the ${phase} phase` : '';
+    const text = override ?? this.#scenarioValue ?? this.#assumption.default;
+    const typing = document.activeElement === this.#field && this.#field.value !== text;
+    if (typing) return;
+    this.#error.textContent = '';
+    this.#display(text);
+    this.#position(text);
+  }
+
+  #display(text) {
+    this.#field.value = text;
+    this.#range.setAttribute('aria-valuetext', text);
+    this.element.classList.toggle('moved', text !== (this.#scenarioValue ?? this.#assumption.default));
+  }
+
+  #position(text) {
+    const number = parsed(text.replace(/\s/g, ''))?.numbers[0];
+    const [low, high] = [this.#assumption.low, this.#assumption.high].map(each => parsed(each).numbers[0]);
+    if (this.#texts[this.#range.value] === text) return;
+    if (text === this.#assumption.default) this.#range.value = this.#default;
+    else if (number !== undefined) this.#range.value = positionOf(low, high, number);
+  }
+
+  /** If another setting forbids the chosen value, the slider stops at the nearest valid one. */
+  async #onSlide() {
+    let step = +this.#range.value;
+    while (step !== this.#default && await this.#page.problem(this.#assumption.id, this.#texts[step])) step += Math.sign(this.#default - step);
+    this.#range.value = step;
+    this.#set(this.#texts[step]);
+  }
+
+  async #onType() {
+    const text = this.#field.value.trim();
+    const problem = text && await this.#page.problem(this.#assumption.id, text);
+    this.#error.textContent = problem || '';
+    if (problem) return;
+    this.#set(text || (this.#scenarioValue ?? this.#assumption.default));
+    this.#position(this.#field.value);
+  }
+
+  #set(text) {
+    this.#error.textContent = '';
+    this.#display(text);
+    if (text === this.#scenarioValue) this.#page.overrides.delete(this.#assumption.id);
+    else this.#page.overrides.set(this.#assumption.id, text);
+    this.#page.changed();
+  }
 }

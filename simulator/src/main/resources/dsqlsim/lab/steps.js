@@ -1,22 +1,20 @@
-// A run step by step: it is stopped where something happens, and walked forwards and backwards around one transaction. The simulator answers
-// with all steps at once, so that going back costs nothing.
+// The step view: stops a run at a breakpoint and follows one transaction. The simulator returns all steps at once, so stepping back is free.
+import {$, make} from './dom.js';
 
-const $ = id => document.getElementById(id);
-const make = (name, text = '', className = '') => Object.assign(document.createElement(name), {textContent: text, className});
 const SVG = 'http://www.w3.org/2000/svg';
 
 /** What parts of the DSQL designs do, for those who meet them for the first time. */
 const ROLES = {
   client: 'the application',
-  'query-processor': 'runs the transaction, and keeps its writes until COMMIT',
-  storage: 'answers reads',
-  adjudicator: 'decides who may commit: the first one wins',
-  journal: 'keeps commits on disk; a quorum of its replicas has to have one',
-  crossbar: 'puts the commits of all journals into one order, for storage',
+  'query-processor': 'executes the transaction and buffers its writes until COMMIT',
+  storage: 'serves reads',
+  adjudicator: 'checks commits for conflicts; the first committer wins',
+  journal: 'stores commits on disk; a commit is durable when a quorum of replicas has it',
+  crossbar: 'merges the commits of all journals in timestamp order and feeds storage',
 };
 
 /** Numbers that are always a little different from place to place. */
-const PROGRESS = /[\d,.]+ (entries|ms)|[\d.]+ (us|ms|s)$/g;
+const PROGRESS = /(under )?[\d,.]+ (entries|ms)|[\d.]+ (us|ms|s)$/g;
 
 export class Steps {
   #page; #told = null; #at = 0; #stepped = ''; #breakpoints = null;
@@ -74,7 +72,7 @@ export class Steps {
   /** The experiment may be another one now than that of the steps. */
   changed() {
     const other = this.#told && this.#stepped !== JSON.stringify(this.#page.experiment());
-    $('steps-state').textContent = other ? 'These steps are from before your last change. Go there again to see what it does.' : '';
+    $('steps-state').textContent = other ? 'These steps are out of date: the scenario has changed. Press Find next to run it again.' : '';
   }
 
   /** Goes to a place as `look` tells it. */
@@ -97,9 +95,11 @@ export class Steps {
     if (!told) return;
     if (!told.found || !told.views.length) {
       const words = this.#breakpoints.find(each => each.name === breakpoint)?.words;
-      $('steps-state').textContent = words ? `After this moment there is none: ${words}.` : 'There is no such moment in this run.';
+      $('steps-state').textContent = words ? `No further match for: ${words}.` : 'This run does not contain that step.';
       return;
     }
+    const same = this.#told?.transaction === told.transaction && this.#stepped === JSON.stringify(experiment);
+    $('outcome').textContent = told.outcome || (same ? $('outcome').textContent : '');
     this.#told = told;
     this.#stepped = JSON.stringify(experiment);
     $('steps-state').textContent = '';
@@ -113,6 +113,7 @@ export class Steps {
       return group;
     }));
     this.#places();
+    this.#list();
     this.#show(told.at);
     $('steps').scrollIntoView({block: 'start'});
   }
@@ -126,7 +127,27 @@ export class Steps {
     });
     this.#page.replace(text);
     await this.#find('', event, transaction);
-    $('steps-state').textContent = `From here on ${label}: a new fault in the experiment’s text. Go forward, or run it all.`;
+    $('steps-state').textContent = `Fault added to the scenario at this step: ${label}. Press Forward to continue, or Run for the full result.`;
+  }
+
+  /** Lists all steps. Clicking one selects it. */
+  #list() {
+    $('all-steps').replaceChildren(...this.#told.views.map((view, i) => {
+      const item = make('li');
+      item.append(make('span', `${view.seconds.toFixed(4)} s`, 'time'), make('span', textsOf(view).join(' ')));
+      item.onclick = () => this.#show(i);
+      return item;
+    }));
+  }
+
+  /** Marks the current step, and scrolls only the list to it. */
+  #select() {
+    const list = $('all-steps');
+    [...list.children].forEach((item, i) => item.ariaCurrent = i === this.#at ? 'step' : null);
+    const item = list.children[this.#at];
+    if (item.offsetTop < list.scrollTop || item.offsetTop + item.offsetHeight > list.scrollTop + list.clientHeight) {
+      list.scrollTop = item.offsetTop - list.clientHeight / 2;
+    }
   }
 
   // ---- one step
@@ -142,12 +163,12 @@ export class Steps {
     $('moment').textContent = `Step ${this.#at + 1} of ${views.length}, at ${moment}`;
     $('back').disabled = this.#at === 0;
     $('forward').disabled = this.#at === views.length - 1;
-    $('happened').replaceChildren(...(view.happened.length ? view.happened.map(each => each.text) : ['A timer, or work that is done: nothing that this transaction notices.'])
-      .map(each => make('li', each)));
+    $('happened').replaceChildren(...textsOf(view).map(each => make('li', each)));
     $('waits').replaceChildren(...view.waits.map(each => make('li', each)));
     $('waits-title').hidden = !view.waits.length;
     const others = Object.entries(view.traffic).sort((a, b) => b[1] - a[1]).map(([name, count]) => `${count} ${name}`);
-    $('traffic').textContent = others.length ? `All messages on their way now, of everybody: ${others.join(', ')}.` : '';
+    $('traffic').textContent = others.length ? `Messages in flight across the system: ${others.join(', ')}.` : '';
+    this.#select();
     this.#beliefs();
     this.#chips(view);
     this.#arrows();
@@ -209,7 +230,7 @@ export class Steps {
     for (const {id} of this.#told.nodes) {
       const chip = $('node-' + id);
       const state = view.states[id] ?? '';
-      chip.className = 'chip' + (now.has(id) ? ' now' : '') + (state === 'down' || state === 'stands still' ? ' away' : '');
+      chip.className = 'chip' + (now.has(id) ? ' now' : '') + (state === 'down' || state === 'paused' ? ' away' : '');
       chip.lastChild.textContent = state && ` ${state}`;
     }
   }
@@ -224,16 +245,18 @@ export class Steps {
     for (const each of view.flights) lines.push([each, each.held ? 'held' : 'flies']);
     for (const each of view.happened) {
       const flies = view.flights.some(one => one.from === each.from && one.to === each.to);
-      if (each.from >= 0 && !flies) lines.push([each, /^(Lost|It can)/.test(each.text) ? 'held' : 'comes']);
+      if (each.from >= 0 && !flies) lines.push([each, /^(Lost|Blocked)/.test(each.text) ? 'held' : 'comes']);
     }
     svg.setAttribute('viewBox', `0 0 ${frame.width} ${frame.height}`);
     svg.replaceChildren(...lines.flatMap(([{from, to}, kind]) => arrow($('node-' + from), $('node-' + to), frame, kind)));
   }
 }
 
+const textsOf = view => view.happened.length ? view.happened.map(each => each.text) : ['An internal event that does not affect this transaction.'];
+
 function since(seconds) {
-  if (seconds < 0) return 'before it begins';
-  return seconds < 1 ? `${(seconds * 1000).toFixed(seconds < 0.01 ? 2 : 1)} ms after its beginning` : `${seconds.toFixed(2)} s after its beginning`;
+  if (seconds < 0) return 'before the transaction starts';
+  return seconds < 1 ? `${(seconds * 1000).toFixed(seconds < 0.01 ? 2 : 1)} ms into the transaction` : `${seconds.toFixed(2)} s into the transaction`;
 }
 
 /** From the edge of one box to that of another. */

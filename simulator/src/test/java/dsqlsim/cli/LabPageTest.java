@@ -61,7 +61,7 @@ class LabPageTest {
         driver.findElement(By.partialLinkText("The leader of one shard crashes"))
                 .click();
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
-        assertThat(driver.findElement(By.id("gist")).getText()).contains("Nothing was lost");
+        assertThat(driver.findElement(By.id("gist")).getText()).contains("No data was lost");
         assertThat(driver.findElements(By.cssSelector("#figures .card"))).hasSizeGreaterThan(3);
         assertThat(driver.findElements(By.cssSelector("#sliders input"))).isNotEmpty();
         accessible();
@@ -90,14 +90,14 @@ class LabPageTest {
         button("Run").click();
         until("document.getElementById('gist').textContent");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Nothing was lost. Users of us-east-1 could not write for 4.21 s.");
+                .isEqualTo("Writes in us-east-1 were unavailable for 4.21 s. No data was lost.");
         assertThat(driver.findElement(By.cssSelector("#sliders label")).getText())
-                .isEqualTo("How long until a silent region is missed");
+                .isEqualTo("Region failure detection time");
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);
         until("!document.getElementById('compared').hidden");
         assertThat(driver.findElement(By.id("differences")).getText())
-                .contains("Away for 1.41 s instead of 4.21 s: write in us-east-1")
-                .contains("detect 860 ms instead of 2.86 s");
+                .contains("changed from 4.21 s to 1.41 s")
+                .contains("detection from 2.86 s to 860 ms");
         driver.navigate().back();
         until("!document.getElementById('gallery').hidden");
         assertThat(browser.complaints()).isEmpty();
@@ -114,16 +114,16 @@ class LabPageTest {
         assertThat(button("Cancel").isDisplayed()).isTrue();
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Nothing was lost. Users of us-east-1 could not write for 4.29 s.");
+                .isEqualTo("Writes in us-east-1 were unavailable for 4.29 s. No data was lost.");
     }
 
     @Test
     void designsAreComparedAndRangesTold() throws IOException {
         open("#own");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
-        button("How sure is that?").click();
-        until("document.getElementById('sure').textContent.includes(' may be ')");
-        button("Compare designs").click();
+        button("Estimate RTO range").click();
+        until("document.getElementById('sure').textContent.includes(' ranges from ')");
+        button("Compare architectures").click();
         until("!document.getElementById('designs').hidden");
         assertThat(driver.findElement(By.id("designs-table")).getText()).contains("dsql-multi-region", "aurora-global");
         accessible();
@@ -137,7 +137,7 @@ class LabPageTest {
         button("Step by step").click();
         until("document.getElementById('breakpoint').options.length");
         choose("a fault begins");
-        button("Go there").click();
+        button("Find next").click();
         until("document.getElementById('followed').textContent");
         accessible();
         String first = driver.findElement(By.id("moment")).getText();
@@ -146,8 +146,8 @@ class LabPageTest {
         button("Back").click();
         assertThat(driver.findElement(By.id("moment")).getText()).isEqualTo(first);
         choose("us-east-1 loses power");
-        button("Pull the plug").click();
-        until("document.getElementById('steps-state').textContent.startsWith('From here on')");
+        button("Inject fault").click();
+        until("document.getElementById('steps-state').textContent.startsWith('Fault added')");
         assertThat(driver.findElement(By.id("moment")).getText()).startsWith(first.substring(0, first.indexOf(" of")));
         assertThat(driver.findElement(By.id("scenario")).getDomProperty("value"))
                 .contains("region-outage: us-east-1");
@@ -167,7 +167,7 @@ class LabPageTest {
         until("document.querySelector('#groups a')");
         driver.findElement(By.partialLinkText("How does a commit work?")).click();
         until("document.getElementById('followed').textContent");
-        assertThat(driver.findElement(By.id("happened")).getText()).contains("Its client begins.");
+        assertThat(driver.findElement(By.id("happened")).getText()).contains("The client starts attempt 1.");
         assertThat(browser.complaints()).isEmpty();
     }
 
@@ -182,7 +182,7 @@ class LabPageTest {
                 .isEqualTo("1");
         assertThat(driver.findElement(By.id("problems")).getText())
                 .contains("Line 1: unknown field 'durration'; did you mean 'duration'?");
-        button("As it was").click();
+        button("Reset").click();
         until("!document.querySelector('.editor .wrong')");
     }
 
@@ -290,14 +290,14 @@ class LabPageTest {
     void aStepOfTheCourseAsksFirst() throws IOException {
         open("");
         until("document.querySelector('#groups a')");
-        driver.findElement(By.partialLinkText("Never seen a quorum?")).click();
+        driver.findElement(By.partialLinkText("New to quorums?")).click();
         until("document.getElementById('scenario').value && document.querySelector('[name=prediction]')");
         accessible();
         driver.findElement(By.xpath("//label[normalize-space()='Nothing']")).click();
         button("Run").click();
         until("!document.getElementById('lesson').hidden");
         assertThat(driver.findElement(By.id("lesson-answer")).getText())
-                .startsWith("As you expected. Nothing. An order counts as soon as two of the three");
+                .startsWith("Correct. Answer: Nothing. An order is committed when two of the three");
         driver.findElement(By.linkText("Next step")).click();
         until("document.getElementById('question').textContent.startsWith('Now two of the three')");
         assertThat(driver.getCurrentUrl()).endsWith("#course-2");
@@ -308,7 +308,7 @@ class LabPageTest {
         for (String damaged : List.of("#~7VbBbtNAE", "#no-such-question")) {
             open(damaged);
             until("document.querySelector('#groups a') && !document.getElementById('gallery').hidden");
-            assertThat(driver.findElement(By.id("unreadable")).getText()).startsWith("This link can’t be read");
+            assertThat(driver.findElement(By.id("unreadable")).getText()).startsWith("This link cannot be read");
         }
         open("");
         until("document.querySelector('#groups a') && !document.getElementById('gallery').hidden");

@@ -208,7 +208,7 @@ class MechanismTest {
     void aRegionThatIsLeftWithoutAllDataIsToldOf() throws Exception {
         RunResult result = run(read("alone-without-all-data", List.of()));
         assertThat(result.faults().get(1).rpo().unavailable()).isGreaterThan(50);
-        assertThat(result.warnings()).anyMatch(each -> each.startsWith("us-east-2 can't go on alone"));
+        assertThat(result.warnings()).anyMatch(each -> each.startsWith("us-east-2 cannot continue alone"));
     }
 
     @Test
@@ -220,7 +220,7 @@ class MechanismTest {
     @Test
     void aShardThatHasStoppedForGoodIsToldOf() throws Exception {
         assertThat(run(read("two-disks", List.of())).warnings())
-                .anyMatch(each -> each.startsWith("shard 0 has stopped for good: 2 of its 3"));
+                .anyMatch(each -> each.startsWith("shard 0 is permanently unavailable: 2 of its 3"));
     }
 
     @ParameterizedTest

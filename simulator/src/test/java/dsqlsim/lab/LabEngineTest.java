@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.cli.RunCommand;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
@@ -103,7 +104,7 @@ class LabEngineTest {
         JsonNode stopped = step(text.content(), "lost-message", 0, "", false);
         JsonNode at = stopped.get("views").get(stopped.get("at").asInt());
         assertThat(at.get("seconds").asDouble()).isBetween(25.0, 25.1);
-        assertThat(at.get("happened").toString()).contains("It can't get through");
+        assertThat(at.get("happened").toString()).contains("Blocked: ");
         assertThat(at.get("waits").toString()).contains("clients.us-east-1b waits for query-processor");
         assertThat(at.get("flights"))
                 .anySatisfy(each -> assertThat(each.get("held").asBoolean()).isTrue());
@@ -133,7 +134,8 @@ class LabEngineTest {
                         .get(stopped.get("at").asInt())
                         .get("happened")
                         .toString())
-                .containsPattern("it is aborted, for it changes main/\\d+, and another transaction has done so since");
+                .containsPattern("aborted because another transaction committed main/\\d+ first");
+        assertThat(stopped.get("outcome").asText()).startsWith("Outcome: ").contains("SQLSTATE 40001 (OC000)");
     }
 
     /** What has happened by then stays as it was, and what comes is another story. */
@@ -203,7 +205,7 @@ class LabEngineTest {
     void recoveryTimesHaveRanges() throws InvalidScenario, InterruptedException, JsonProcessingException {
         String text = Library.bundled("region-loss");
         JsonNode found = read(LabEngine.ranges("a.yaml", text, List.of(), Tasks.IN_TURN, share -> {}));
-        assertThat(found.get("sure").asText()).contains("may be", "membership.detect");
+        assertThat(found.get("sure").asText()).contains("ranges from", "membership.detect");
         assertThat(found.get("recoveries"))
                 .anySatisfy(
                         each -> assertThat(each.at("/parts/detect").asDouble()).isPositive());
@@ -213,7 +215,8 @@ class LabEngineTest {
     void aLinkHoldsWhatWasRun() throws InvalidScenario, DataFormatException, JsonProcessingException {
         Library.Text bundled = Library.text("hot-key");
         Scenario known = ScenarioReader.read(bundled.path(), bundled.content(), List.of());
-        assertThat(LabLink.to(LabLink.HERE, known, known.seed())).isEqualTo("http://127.0.0.1:8137/#hot-key");
+        assertThat(LabLink.to(LabLink.HERE, known, known.seed()))
+                .isEqualTo("http://127.0.0.1:8137/#hot-key?model=" + ModelId.current());
         String text = TEXT + "# " + "\u00e9\ud83d\ude80".repeat(20_000) + "\n"; // More than one block.
         Scenario own = ScenarioReader.read("my/own.yaml", text, List.of("repeat=2"));
         String link = LabLink.to("https://lab.example/", own, 7);
@@ -222,6 +225,7 @@ class LabEngineTest {
         inflater.setInput(Base64.getUrlDecoder().decode(link.substring(link.indexOf('~') + 1)));
         byte[] json = new byte[1 << 20];
         JsonNode held = read(new String(json, 0, inflater.inflate(json), StandardCharsets.UTF_8));
+        assertThat(held.get("model").asText()).isEqualTo(ModelId.current());
         assertThat(held.get("name").asText()).isEqualTo("own");
         assertThat(held.get("text").asText()).isEqualTo(text);
         assertThat(held.get("overrides").toString()).isEqualTo("[\"repeat=2\",\"seed=7\"]");

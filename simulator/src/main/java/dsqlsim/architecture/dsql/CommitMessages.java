@@ -45,10 +45,7 @@ final class CommitMessages {
         @Override
         protected void describe(Subject subject) {
             subject.attempt(attempt())
-                    .says(
-                            request.singleShard()
-                                    ? "asks whether it may commit"
-                                    : "asks for this shard's part of the commit");
+                    .says(request.singleShard() ? "requests the commit" : "requests this shard's vote");
         }
 
         @Override
@@ -109,9 +106,9 @@ final class CommitMessages {
             subject.attempt(attempt)
                     .says(
                             yes()
-                                    ? "reserves its shard's part"
+                                    ? "votes yes and reserves its rows"
                                     : busy
-                                            ? "can't reserve yet: another reservation is in the way"
+                                            ? "reports that another transaction has reserved the rows"
                                             : "votes no: " + refusal.refusal().label());
         }
 
@@ -154,7 +151,7 @@ final class CommitMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(attempt).says("tells: it is decided, keep the reservation");
+            subject.attempt(attempt).says("confirms the commit to a participating shard");
         }
 
         @Override
@@ -197,7 +194,7 @@ final class CommitMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(attempt).says("releases the reservation of this try");
+            subject.attempt(attempt).says("releases the reservation of this commit round");
         }
 
         @Override

@@ -11,7 +11,7 @@ sealed interface CommitOutcome {
     record Committed(long commit, long sequence) implements CommitOutcome {
         @Override
         public String description() {
-            return "says: committed";
+            return "confirms the commit";
         }
     }
 
@@ -28,7 +28,7 @@ sealed interface CommitOutcome {
 
         @Override
         public String description() {
-            return "refuses: " + refusal.label();
+            return "rejects the commit: " + refusal.label();
         }
     }
 
@@ -36,7 +36,7 @@ sealed interface CommitOutcome {
     record InDoubt() implements CommitOutcome {
         @Override
         public String description() {
-            return "can no longer tell the outcome";
+            return "reports an unknown outcome";
         }
     }
 
@@ -44,7 +44,7 @@ sealed interface CommitOutcome {
     record Abandoned() implements CommitOutcome {
         @Override
         public String description() {
-            return "abandons this try; another may follow";
+            return "abandons this commit round";
         }
     }
 
@@ -52,7 +52,7 @@ sealed interface CommitOutcome {
     record Redirected(Adjudicator leader) implements CommitOutcome {
         @Override
         public String description() {
-            return "does not lead, and says who may";
+            return "redirects the request to the leader";
         }
     }
 }

@@ -40,8 +40,7 @@ final class HeldAttempt {
         Crossbar feed = layout.crossbars[replica.region][replica.zone];
         return String.format(
                 Locale.ROOT,
-                "it surely has every commit from before the transaction began: it has those until %,.1f ms ago, and the journal of"
-                        + " shard %d has not said what came then",
+                "it has every commit up to the start timestamp. It lags by %,.1f ms, waiting for the journal of shard %d",
                 (now - replica.watermark()) / 1e6,
                 feed.slowest());
     }
@@ -52,7 +51,7 @@ final class HeldAttempt {
             return null; // It says so at once, and does not hold it.
         }
         if (!leader.serving()) {
-            return "a quorum has taken over its log, for it was elected just now";
+            return "a quorum has adopted its log after the election";
         }
         Entry entry = find(leader.log());
         if (entry == null) {
@@ -61,9 +60,7 @@ final class HeldAttempt {
         if (entry.sequence > leader.durable()) {
             return quorum(entry);
         }
-        return entry.timestamp >= adjudicator.clock.earliest()
-                ? "its clock is sure that the commit's time is past"
-                : null;
+        return entry.timestamp >= adjudicator.clock.earliest() ? "the commit timestamp has passed (commit wait)" : null;
     }
 
     private Entry find(Log log) {
@@ -82,7 +79,7 @@ final class HeldAttempt {
                 missing.add(each.name);
             }
         }
-        return layout.config.quorum + " of " + layout.members() + " journal replicas say that they have it on disk"
+        return layout.config.quorum + " of " + layout.members() + " journal replicas confirm that the commit is on disk"
                 + (missing.isEmpty() ? "" : "; it has not reached " + String.join(", ", missing));
     }
 }

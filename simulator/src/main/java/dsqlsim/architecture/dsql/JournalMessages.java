@@ -84,7 +84,7 @@ final class JournalMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.entries(from().shard, through, through).says("has it on disk");
+            subject.entries(from().shard, through, through).says("confirms that the entry is on disk");
         }
 
         @Override
@@ -120,7 +120,7 @@ final class JournalMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.entries(to.shard, through, through).says("has it on disk");
+            subject.entries(to.shard, through, through).says("confirms that the entry is on disk");
         }
 
         @Override

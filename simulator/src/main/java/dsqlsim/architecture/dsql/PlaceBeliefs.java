@@ -43,8 +43,8 @@ final class PlaceBeliefs {
         for (ControlPlane each : layout.controlPlanes) {
             if (each != null && layout.config.multiRegion) {
                 int evicted = each.membership.evicted();
-                String others = evicted < 0 ? "every region" : "all but " + layout.geography.regionName(evicted);
-                hold("members of the cluster", each, others);
+                String others = evicted < 0 ? "all regions" : "all except " + layout.geography.regionName(evicted);
+                hold("cluster members", each, others);
             }
         }
     }
@@ -62,7 +62,7 @@ final class PlaceBeliefs {
         }
         for (Adjudicator each : asked) {
             Adjudicator leader = each.leader() != null ? each : each.election.knownLeader();
-            hold("leader of shard " + shard, each, leader == null ? "nobody" : leader.name + ", epoch " + epoch(each));
+            hold("leader of shard " + shard, each, leader == null ? "none" : leader.name + ", epoch " + epoch(each));
         }
     }
 
@@ -86,7 +86,7 @@ final class PlaceBeliefs {
                     "journal of shard " + shard,
                     each,
                     each.learner()
-                            ? "learns it anew"
+                            ? "recovering from disk loss"
                             : String.format(
                                     Locale.ROOT,
                                     "%,d entries, epoch %d",
@@ -100,19 +100,19 @@ final class PlaceBeliefs {
             Crossbar newest = null;
             for (Crossbar each : region) {
                 if (!layout.config.multiRegion) {
-                    hold("storage shows commits", each, shown(each));
+                    hold("storage lag", each, shown(each));
                 } else if (newest == null || each.up() && each.released() > newest.released()) {
                     newest = each;
                 }
             }
             if (newest != null) {
-                hold("storage shows commits", newest, shown(newest));
+                hold("storage lag", newest, shown(newest));
             }
         }
     }
 
     private String shown(Crossbar feed) {
         double behind = Math.max(0, now - feed.released()) / 1e6;
-        return behind < 1 ? "until now" : String.format(Locale.ROOT, "until %,.0f ms ago", behind);
+        return behind < 1 ? "under 1 ms" : String.format(Locale.ROOT, "%,.0f ms", behind);
     }
 }

@@ -124,8 +124,8 @@ final class SessionMessages {
             subject.attempt(attempt)
                     .says(
                             elsewhere
-                                    ? "can't answer the read: another replica may"
-                                    : tooOld ? "no longer has so old a version" : "returns the row");
+                                    ? "redirects the read to another replica"
+                                    : tooOld ? "reports that the snapshot is too old" : "returns the row");
         }
 
         @Override

@@ -48,8 +48,9 @@ final class Standstill {
             boolean taught = Arrays.stream(layout.adjudicators[shard])
                     .anyMatch(each -> each.leader() != null && voters >= layout.inEveryQuorum(each.membership()));
             if (!taught && voters < layout.config.quorum) {
-                stopped.add("shard " + shard + " has stopped for good: " + learners + " of its " + layout.members()
-                        + " journal replicas have to learn their log anew, and the rest are too few to vouch for it");
+                stopped.add(
+                        "shard " + shard + " is permanently unavailable: " + learners + " of its " + layout.members()
+                                + " journal replicas have lost their log, and the others cannot form a quorum");
             }
         }
         for (int region = 0; region < layout.fullRegions; region++) {
@@ -61,7 +62,7 @@ final class Standstill {
             if (alone && plane.up() && layout.known.hasGap(region)) {
                 stopped.add(
                         layout.geography.regionName(region)
-                                + " can't go on alone: journals dropped commits while it was away, and only the other region has them");
+                                + " cannot continue alone: the journals discarded commits while it was unavailable, and only the other region has them");
             }
         }
         return stopped;
@@ -77,12 +78,12 @@ final class Standstill {
         for (ControlPlane each : layout.controlPlanes) {
             if (each != null && each.membership.evicted() >= 0) {
                 say(
-                        "%s (%s) holds %s for evicted since membership epoch %d%s",
+                        "%s (%s) considers %s evicted since membership epoch %d%s",
                         each.name,
                         state(each),
                         layout.geography.regionName(each.membership.evicted()),
                         each.membership.epoch(),
-                        each.membership.confirmed() ? "" : ", and waits for it to confirm that");
+                        each.membership.confirmed() ? "" : " and waits for its confirmation");
             }
         }
     }
@@ -96,7 +97,7 @@ final class Standstill {
                 if (old && runs(each) && plane.knowsSince() < now - BEHIND) {
                     lagging.add(each.name);
                     say(
-                            "%s does not know of membership epoch %d",
+                            "%s has not received membership epoch %d",
                             each.name, plane.membership().epoch());
                 }
             }
@@ -111,7 +112,7 @@ final class Standstill {
                     Stream.of(layout.hosts[region]).flatMap(Stream::of).toList()) {
                 if (runs(each) && each.refusing() && !plane.refuses() && plane.knowsSince() < now - BEHIND) {
                     lagging.add(each.name);
-                    say("%s turns clients away, and its region does not", each.name);
+                    say("%s rejects clients although its region accepts them", each.name);
                 }
             }
         }
@@ -180,14 +181,14 @@ final class Standstill {
         long waiting = leader.leader().acknowledgements().undecided().size();
         if (!leader.leader().serving()) {
             say(
-                    "shard %d: %s (%s) won epoch %d and waits until a quorum has taken over its log: %s",
+                    "shard %d: %s (%s) won epoch %d and waits until a quorum has adopted its log: %s",
                     shard, leader.name, state(leader), leader.leader().epoch(), quorum(shard, leader));
         } else if (waiting > 0 || !leader.up() || leader.paused()) {
             say(
                     "shard %d: %d commits wait at %s (%s), which leads epoch %d: %s",
                     shard, waiting, leader.name, state(leader), leader.leader().epoch(), quorum(shard, leader));
         } else if (able(shard, leader) < layout.config.quorum) {
-            say("shard %d is led by %s and can commit nothing: %s", shard, leader.name, quorum(shard, leader));
+            say("shard %d is led by %s and cannot commit: %s", shard, leader.name, quorum(shard, leader));
         }
     }
 
@@ -199,7 +200,7 @@ final class Standstill {
                     && (next < leader.log().first() || leader.log().at(next).timestamp < now - BEHIND);
             if (runs(each) && (each.learner() || behind)) {
                 lagging.add(each.name);
-                say("%s %s", each.name, each.learner() ? "has not learned its log anew" : "lacks entries of its log");
+                say("%s %s", each.name, each.learner() ? "has not recovered its log" : "is missing log entries");
             }
         }
     }
@@ -232,7 +233,7 @@ final class Standstill {
                 .count();
         possible &= voters >= needed;
         return able + " of " + layout.journals[shard].length + " replicas can answer and " + needed
-                + " are needed, so quorums " + (able >= needed ? "allow it" : "do not allow it")
+                + " are needed, so " + (able >= needed ? "a quorum is available" : "no quorum is available")
                 + (others.isEmpty() ? "" : "; " + String.join(", ", others));
     }
 
@@ -244,7 +245,7 @@ final class Standstill {
         if (!asker.membership().counts(replica.region)) {
             return "is in an evicted region";
         }
-        return replica.learner() ? "lost its disk and is still learning" : null;
+        return replica.learner() ? "is recovering from disk loss" : null;
     }
 
     // ---- merged streams
@@ -258,7 +259,7 @@ final class Standstill {
                 }
                 if (behind > 1 || !each.up()) {
                     say(
-                            "%s (%s) has released nothing of the last %.1f s: it waits for the journal of shard %d",
+                            "%s (%s) lags by %.1f s and waits for the journal of shard %d",
                             each.name, state(each), behind, each.slowest());
                 }
             }
@@ -276,7 +277,7 @@ final class Standstill {
                         lagging.add(each.name);
                     }
                     if (each.up() && each.serving() && behind > 1) {
-                        say("%s (%s) has applied nothing of the last %.1f s", each.name, state(each), behind);
+                        say("%s (%s) lags by %.1f s", each.name, state(each), behind);
                     } else if (each.up() && !each.serving()) {
                         say("%s is being replaced and serves again at %.1f s", each.name, each.servesFrom() / 1e9);
                     }
@@ -291,7 +292,7 @@ final class Standstill {
             if (behind > BEHIND) {
                 String name = "the snapshot of " + layout.geography.regionName(region);
                 lagging.add(name);
-                say("%s has nothing of the last %.1f s", name, behind / 1e9);
+                say("%s lags by %.1f s", name, behind / 1e9);
             }
         }
     }

@@ -56,7 +56,7 @@ final class StreamMessages {
             } else if (more != null && more.length > 0) {
                 subject.entries(journal.shard, more[0].sequence, more[more.length - 1].sequence);
             }
-            subject.says("reports what is on disk");
+            subject.says("reports its persisted entries");
         }
 
         @Override

@@ -77,6 +77,11 @@ public final class WorkerCalls {
     }
 
     @JSExport
+    public static String model() {
+        return LabEngine.model();
+    }
+
+    @JSExport
     public static String schema() {
         return LabEngine.schema();
     }

@@ -105,6 +105,7 @@ class SimulatorInBrowserTest {
     void everythingElseIsToldTheSame() {
         same("gallery", null, LabEngine.gallery());
         same("schema", null, LabEngine.schema());
+        same("model", null, LabEngine.model());
         same("regions", null, LabEngine.regions());
         String wrong = "dsqlsim: 1\nduration: 5\nworkload: {\n";
         same("check", Map.of("path", "a.yaml", "text", wrong), LabEngine.check("a.yaml", wrong, List.of()));
@@ -126,7 +127,7 @@ class SimulatorInBrowserTest {
         waitFor("document.getElementById('scenario')?.value");
         browser.driver.findElement(By.id("run")).click();
         waitFor("document.getElementById('gist').textContent");
-        assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("Nothing was lost.");
+        assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("No data was lost.");
     }
 
     @Test
@@ -158,7 +159,7 @@ class SimulatorInBrowserTest {
         waitFor("document.getElementById('scenario')?.value");
         browser.driver.findElement(By.id("run")).click();
         waitFor("document.getElementById('gist').textContent");
-        assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("Nothing was lost.");
+        assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("No data was lost.");
         assertThat(browser.driver.findElement(By.id("place")).getText()).isEqualTo("in this browser");
         assertThat(browser.complaints()).isEmpty();
     }
