@@ -221,7 +221,7 @@ class CompareCommandsTest {
         JsonNode written = valid("impact");
         assertThat(written.at("/metrics/0/metric").asText()).isEqualTo("rto");
         assertThat(written.path("metrics").size()).isEqualTo(3);
-        assertThat(Files.readString(markdown)).contains("### abort-rate, now");
+        assertThat(Files.readString(markdown)).contains("### abort-rate, baseline");
         assertThat(run("assumptions", "--metric", "rto")).isEqualTo(2);
     }
 

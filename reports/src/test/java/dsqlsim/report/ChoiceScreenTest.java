@@ -1,0 +1,144 @@
+package dsqlsim.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Comparison.ComparedDesign;
+import dsqlsim.report.RiskResult.BoundedFigure;
+import dsqlsim.report.RiskResult.JudgedObjective;
+import dsqlsim.report.RiskResult.NotRun;
+import dsqlsim.report.RiskResult.RiskOfDesign;
+import dsqlsim.report.RunResult.RunSummary;
+import dsqlsim.report.WorstCase.CaseDetail;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The first screens of compare, decide and risk. */
+class ChoiceScreenTest {
+    private static final StatedObjective OBJECTIVE = new StatedObjective("region", 60.0, 0.0);
+
+    private static Verdict verdict(boolean met) {
+        return met ? Verdict.MET : Verdict.MISSED;
+    }
+
+    private static WorstCase design(String name, double rto, long lost, double cost) {
+        CaseDetail detail = new CaseDetail(verdict(rto <= 60), verdict(lost == 0), 0.95, Map.of(), false, false);
+        return new WorstCase(
+                name,
+                "us-east-1",
+                verdict(rto <= 60 && lost == 0),
+                lost,
+                0L,
+                false,
+                lost * 0.001,
+                rto,
+                true,
+                Map.of(),
+                0L,
+                Map.of("us-east-1", 0.019),
+                Map.of(),
+                cost,
+                null,
+                null,
+                null,
+                detail);
+    }
+
+    private static RunResult result(WorstCase design) {
+        RunResult sample = Sample.regionIsolation();
+        RunSummary run =
+                new RunSummary(design.architecture(), false, "us-east-1", 1, "0.1.0", "0", "0", 300, 0, 0, 0, "");
+        return sample.with(run, sample.verdict(), sample.replications(), List.of());
+    }
+
+    private static Comparison comparison(WorstCase... designs) {
+        List<ComparedDesign> described = Stream.of(designs)
+                .map(each ->
+                        new ComparedDesign(each.architecture(), List.of(), List.of(), "<about> " + each.architecture()))
+                .toList();
+        return new Comparison(
+                Comparison.FORMAT,
+                Sample.regionIsolation().scenario(),
+                1,
+                3,
+                "0.1.0",
+                "0",
+                List.of(designs),
+                described,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "dsqlsim decide",
+                Stream.of(designs).map(ChoiceScreenTest::result).toList(),
+                List.of(OBJECTIVE),
+                500.0);
+    }
+
+    private static String screen(ComposedReport report) {
+        return TerminalReport.render(report, false, 300).replaceAll(" +", " ");
+    }
+
+    @Test
+    void theCheapestPassingArchitectureIsRecommendedAndListedFirst() {
+        Comparison comparison =
+                comparison(design("slow", 245, 588, 100), design("costly", 2, 0, 900), design("cheap", 4, 0, 692));
+
+        assertThat(screen(ComparisonReport.headline(comparison)))
+                .startsWith("PASS ")
+                .containsSubsequence(
+                        "Recommended: cheap (the cheapest; 2 of 3 architectures pass).",
+                        "Objectives: RTO 60 s, RPO 0 s. Load: 500 tx/s.",
+                        "in us-east-1 (worst of 3 runs)",
+                        "cheap PASS 4 s none 95 % 19 ms $692",
+                        "costly PASS",
+                        "slow FAIL RTO+RPO 245 s 588 commits (588 ms)");
+        assertThat(ReportPage.render(ComparisonReport.of(comparison), "0.1.0"))
+                .containsSubsequence("&lt;about&gt; cheap", "objective of 60 s", "class=\"limit\"", "class=\"panels\"");
+    }
+
+    @Test
+    void aComparisonFailsIfNoArchitecturePasses() {
+        assertThat(screen(ComparisonReport.of(comparison(design("slow", 245, 0, 1), design("lossy", 2, 93, 1)))))
+                .startsWith("FAIL ")
+                .contains("No architecture meets the objectives.", "slow FAIL RTO 245 s", "lossy FAIL RPO 2 s");
+    }
+
+    @Test
+    void riskShowsAvailabilityDataLossObjectivesAndWhatWasNotRun() {
+        RiskOfDesign design = new RiskOfDesign(
+                "one",
+                new BoundedFigure(52.56, 30, 525.6),
+                new BoundedFigure(32, 29, 40),
+                new BoundedFigure(0.4, 0.3, 0.5),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                40,
+                null,
+                null,
+                List.of(new JudgedObjective(OBJECTIVE, 130.0, 0.0, Verdict.MISSED, Verdict.MET)),
+                List.of(new NotRun(List.of("zone-outage a", "zone-outage b"), 0.001)),
+                true);
+        RiskResult risk = new RiskResult(
+                RiskResult.FORMAT,
+                Sample.regionIsolation().scenario(),
+                1,
+                "0.1.0",
+                List.of(),
+                List.of(design),
+                List.of(),
+                List.of(),
+                "dsqlsim risk");
+
+        assertThat(screen(RiskReport.of(risk, List.of())))
+                .startsWith("FAIL ")
+                .contains("99.99 % availability", "99.9 % availability", "32 commits per year", "not counted as lost")
+                .contains("one region 130 s 60 s FAIL 0 s 0 s PASS", "zone-outage a with zone-outage b");
+        assertThat(RiskPage.render(risk, List.of())).contains("Expected commits lost per year", "class=\"narrow\"");
+    }
+}
