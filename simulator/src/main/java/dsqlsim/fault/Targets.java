@@ -1,6 +1,7 @@
 package dsqlsim.fault;
 
 import dsqlsim.architecture.Topology;
+import dsqlsim.ledger.AwsRegion;
 import dsqlsim.world.Geography;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Keywords;
@@ -56,7 +57,11 @@ public final class Targets {
         String name = Keywords.match(given, known).orElse(given);
         Optional<Target> found = find(name, scope.topology().places());
         if (found.isEmpty()) {
-            yaml.refuseReference("unknown region or zone '" + name + "'" + Suggestion.of(name, known) + known(known));
+            String meant = AwsRegion.at(name)
+                    .map(AwsRegion::name)
+                    .filter(known::contains)
+                    .orElse(name);
+            yaml.refuseReference("unknown region or zone '" + name + "'" + Suggestion.of(meant, known) + known(known));
         }
         return found.orElse(Target.region(name));
     }
@@ -114,10 +119,8 @@ public final class Targets {
 
     /** True if a place is in the topology: if not, that has been said. */
     static boolean exists(Target place, FaultScope scope) {
-        return find(
-                        place.zone() == null ? place.region() : place.zone(),
-                        scope.topology().places())
-                .isPresent();
+        String name = place.zone() == null ? place.region() : place.zone();
+        return name != null && find(name, scope.topology().places()).isPresent();
     }
 
     static Optional<Target> find(String name, Geography places) {

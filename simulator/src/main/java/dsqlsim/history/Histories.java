@@ -5,11 +5,13 @@ import dsqlsim.yaml.UserText;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads histories in the project's JSON format or in Jepsen's EDN format. */
 public final class Histories {
     private static final Pattern JSON_START = Pattern.compile("[\\s\\[\\uFEFF]*+\\{\\s*+\"");
+    private static final Pattern FENCE = Pattern.compile("(\\s*+)```[A-Za-z]*+");
 
     private Histories() {}
 
@@ -19,13 +21,24 @@ public final class Histories {
     }
 
     /** The same, and reports each ignored key once as a located line such as {@code 3:14: ...}. */
-    public static List<History> read(String name, String text, Consumer<String> warnings)
+    public static List<History> read(String name, String given, Consumer<String> warnings)
             throws MalformedHistoryException {
+        String text = withoutFence(given);
         String lower = name.toLowerCase(Locale.ROOT);
         if (lower.endsWith(".edn")) {
             return EdnHistories.read(UserText.printable(name.substring(0, name.length() - ".edn".length())), text);
         }
         boolean json = lower.endsWith(".json") || JSON_START.matcher(text).lookingAt() || text.contains("\"txns\"");
         return json ? JsonHistories.read(text, warnings) : EdnHistories.read(UserText.printable(name), text);
+    }
+
+    /** Removes a Markdown code fence around the text. Every line keeps its number. */
+    private static String withoutFence(String text) {
+        Matcher opening = FENCE.matcher(text);
+        if (!opening.lookingAt()) {
+            return text;
+        }
+        String rest = opening.group(1) + text.substring(opening.end()).stripTrailing();
+        return rest.endsWith("```") ? rest.substring(0, rest.length() - "```".length()) : rest;
     }
 }

@@ -113,7 +113,7 @@ public enum PlantedBug {
                 return each;
             }
         }
-        throw new IllegalArgumentException("no planted bug is called '" + label + "'");
+        throw new IllegalArgumentException("unknown planted bug '" + label + "'");
     }
 
     /** The names of all, {@code none} first. */

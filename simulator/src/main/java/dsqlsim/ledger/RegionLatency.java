@@ -71,7 +71,7 @@ public record RegionLatency(String from, String to, long p50Nanos, long p99Nanos
                         table.add(new RegionLatency(
                                 regions[0], regions[1], p50.getAsLong(), p99.getAsLong(), source, measured));
                     } else {
-                        entry.reject(pair, "expected 'REGION - REGION: MEDIAN, P99', the last if it is known");
+                        entry.reject(pair, "expected 'REGION - REGION: MEDIAN, P99', where P99 is optional");
                     }
                 }
             }

@@ -164,7 +164,7 @@ public final class Settings {
     private void remember(String id) {
         if (closed) {
             throw new IllegalStateException(
-                    id + " was asked for while events fire: nodes are told of constants when they are made");
+                    id + " was read during the run; nodes must read settings when they are created");
         }
         if (asked != null) {
             asked.add(id);
@@ -180,7 +180,7 @@ public final class Settings {
     private Setting setting(String id) {
         Setting setting = settings.get(id);
         if (setting == null) {
-            throw new IllegalArgumentException("the ledger has no '" + id + "'");
+            throw new IllegalArgumentException("unknown setting '" + id + "'");
         }
         return setting;
     }

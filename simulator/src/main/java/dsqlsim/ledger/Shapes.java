@@ -3,6 +3,8 @@ package dsqlsim.ledger;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.DistributionParser;
 import dsqlsim.yaml.Shape;
+import dsqlsim.yaml.UserText;
+import java.util.List;
 import java.util.Optional;
 
 /** Values of the language that need more than {@code yaml} knows. */
@@ -12,6 +14,25 @@ public final class Shapes {
             Shape.of(Kind.DISTRIBUTION.expected(), Shapes::distribution, Distribution.ZERO);
 
     private Shapes() {}
+
+    /** One of the scenario's regions. The error for a location such as {@code Ohio} suggests its region. */
+    public static Shape<String> region(List<String> names) {
+        Shape<String> known = Shape.known(names);
+        return new Shape<>(
+                known.expected(),
+                text -> {
+                    Optional<String> name = known.read().apply(text);
+                    Optional<AwsRegion> located = name.isPresent() ? Optional.empty() : AwsRegion.at(text);
+                    if (located.isPresent() && names.contains(located.get().name())) {
+                        throw new IllegalArgumentException("unknown region " + UserText.quoted(text)
+                                + "; did you mean '" + located.get().name() + "'?");
+                    }
+                    return name;
+                },
+                known.fallback(),
+                known.schema(),
+                known.words());
+    }
 
     private static Optional<Distribution> distribution(String text) {
         try {

@@ -168,6 +168,6 @@ final class MonitorParser {
     }
 
     private String region(Cursor yaml) {
-        return yaml.value(Shape.known(topology.places().fullRegionNames()));
+        return yaml.value(Shapes.region(topology.places().fullRegionNames()));
     }
 }

@@ -3,6 +3,7 @@ package dsqlsim.scenario;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.architecture.Topology;
+import dsqlsim.ledger.Shapes;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Clusters.ClusterState;
 import dsqlsim.surroundings.Order;
@@ -77,7 +78,7 @@ final class OrderParser {
     private Order restore(Cursor yaml) {
         return yaml.record(fields -> {
             String to = fields.optional("to", "Region to restore into. Default: the database's region.")
-                    .or(null, Shape.known(regions));
+                    .or(null, Shapes.region(regions));
             return new Order("restore", to == null ? Map.of() : Map.of("to", to));
         });
     }
@@ -119,7 +120,7 @@ final class OrderParser {
     }
 
     private String region(Cursor yaml) {
-        return yaml.value(Shape.known(regions));
+        return yaml.value(Shapes.region(regions));
     }
 
     /** Reads {@code operations}: what operators do, and when. What the file alone shows to be out of order is a mistake of the file. */

@@ -27,6 +27,7 @@ public record Precision(Map<String, Double> margins, int least, int most) {
     static Precision parse(Cursor yaml) {
         Map<String, Double> margins = new LinkedHashMap<>();
         long[] bounds = {LEAST, MOST};
+        boolean[] boundRefused = {false};
         yaml.entries((key, value) -> {
             String name = key.value(Shape.TEXT);
             switch (name) {
@@ -34,13 +35,14 @@ public record Precision(Map<String, Double> margins, int least, int most) {
                 case "most" -> bounds[1] = value.value(Shape.integer(2, LIMIT));
                 default -> margins.put(name, margin(name, key, value));
             }
+            boundRefused[0] |= value.refused() && !margins.containsKey(name);
             return name;
         });
         if (margins.isEmpty()) {
             yaml.reject("expected a metric and the relative half-width of its confidence interval, such as 'rto: 5%'");
         }
-        if (bounds[0] > bounds[1]) {
-            yaml.reject("'least' (" + bounds[0] + ") must not exceed 'most' (" + bounds[1] + ")");
+        if (bounds[0] > bounds[1] && !boundRefused[0]) {
+            yaml.refuse("'least' (" + bounds[0] + ") must not exceed 'most' (" + bounds[1] + ")");
         }
         return new Precision(margins, (int) bounds[0], (int) bounds[1]);
     }

@@ -24,11 +24,16 @@ final class SweepParser {
 
     SweepSpec parse(Cursor yaml) {
         return yaml.record(fields -> {
-            int[] tried = {0};
+            List<Runnable> trials = new ArrayList<>();
             Map<String, List<String>> vary = new LinkedHashMap<>();
             fields.field("vary", "Scenario paths or parameter ids, each with a list of values.")
                     .entries((key, values) ->
-                            vary.put(key.value(Shape.TEXT), values(key.value(Shape.TEXT), values, tried)));
+                            vary.put(key.value(Shape.TEXT), values(key.value(Shape.TEXT), values, trials)));
+            if (trials.size() > ScenarioLimits.SWEEP_VALUES_MAX) {
+                fields.refuse("expected at most " + ScenarioLimits.SWEEP_VALUES_MAX + " values in a sweep");
+            } else {
+                trials.forEach(Runnable::run);
+            }
             int repeat = fields.optional("repeat", "Number of runs at each point. Default: 1.")
                     .or(1L, Shape.integer(1, REPEAT_MAX))
                     .intValue();
@@ -54,15 +59,13 @@ final class SweepParser {
         return drawn;
     }
 
-    private List<String> values(String path, Cursor yaml, int[] tried) {
+    private List<String> values(String path, Cursor yaml, List<Runnable> trials) {
         Shape<String> any = Shape.of("a value", Optional::of, "");
         List<String> values = new ArrayList<>();
         yaml.values(each -> {
             String value = each.value(any);
-            if (++tried[0] == ScenarioLimits.SWEEP_VALUES_MAX + 1) {
-                each.refuse("expected at most " + ScenarioLimits.SWEEP_VALUES_MAX + " values in a sweep");
-            } else if (tried[0] <= ScenarioLimits.SWEEP_VALUES_MAX && !each.refused()) {
-                trial.apply(path, value).ifPresent(each::refuse);
+            if (!each.refused()) {
+                trials.add(() -> trial.apply(path, value).ifPresent(each::refuse));
             }
             return values.add(value);
         });

@@ -41,6 +41,9 @@ final class TablesParser {
             yaml.reject("expected at most " + TABLES_MAX + " tables");
         }
         parser.indexOfFields.forEach(parser::checkIndex);
+        if (yaml.refused()) {
+            yaml.markIncomplete();
+        }
         return new ArrayList<>(parser.tables.values());
     }
 

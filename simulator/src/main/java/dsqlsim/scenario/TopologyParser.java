@@ -20,6 +20,7 @@ import java.util.Optional;
 final class TopologyParser {
     private static final int ZONES_USUAL = 3;
     private static final int ZONES_MAX = 9;
+    private static final int REGIONS_MAX = 64;
     private static final Shape<String> REGION = new Shape<>(
             "the name of a region such as 'us-east-1'",
             text -> Optional.of(text)
@@ -93,6 +94,10 @@ final class TopologyParser {
                 mapping -> mapping.entries(TopologyParser::region));
         if (regions.isEmpty() && !yaml.refused()) {
             yaml.refuse("expected at least one region");
+        }
+        if (regions.size() > REGIONS_MAX) {
+            yaml.refuse("expected at most " + REGIONS_MAX + " regions, not " + regions.size());
+            return regions.subList(0, REGIONS_MAX);
         }
         return regions;
     }

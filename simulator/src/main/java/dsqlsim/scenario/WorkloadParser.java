@@ -243,7 +243,7 @@ final class WorkloadParser {
     }
 
     private String region(Cursor yaml) {
-        return yaml.value(Shape.known(topology.places().fullRegionNames()));
+        return yaml.value(Shapes.region(topology.places().fullRegionNames()));
     }
 
     /** Reads {@code keys}. */
@@ -363,7 +363,7 @@ final class WorkloadParser {
         }
 
         private String region(Cursor yaml) {
-            return yaml.value(Shape.known(topology.places().fullRegionNames()));
+            return yaml.value(Shapes.region(topology.places().fullRegionNames()));
         }
     }
 

@@ -29,7 +29,7 @@ public final class FactFile {
     public static FactFile resource(String path) {
         try (InputStream stream = FactFile.class.getResourceAsStream("/" + path)) {
             if (stream == null) {
-                throw new IllegalStateException("the program lacks its file " + path);
+                throw new IllegalStateException("the bundled resource " + path + " is missing");
             }
             return of(path, new String(stream.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {

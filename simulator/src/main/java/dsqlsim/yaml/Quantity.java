@@ -83,7 +83,7 @@ public final class Quantity {
     /** Nanoseconds of {@code 250us}, {@code 5 min}, {@code 1h 30m}, {@code PT5M}, {@code 0} or {@code -10ms}. */
     public static OptionalLong duration(String text) {
         String tidy = tidy(text).replace(", ", " ");
-        String whole = tidy.matches(".*[a-z]\\.") ? tidy.substring(0, tidy.length() - 1) : tidy;
+        String whole = tidy.endsWith(".") ? tidy.substring(0, tidy.length() - 1) : tidy;
         WrittenDuration duration = WrittenDuration.at(whole, afterSign(whole));
         OptionalLong nanos =
                 duration == null || duration.end() < whole.length() ? OptionalLong.empty() : nanos(duration);

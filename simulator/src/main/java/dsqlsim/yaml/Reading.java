@@ -172,7 +172,7 @@ final class Reading extends Cursor {
 
     @Override
     public void rejectAt(int offset, String problem) {
-        if (node.isPresent()) {
+        if (node.isPresent() && !pass.isIncomplete()) {
             pass.addAt(node.get(), offset, withSubject(problem));
         }
         markRefused();

@@ -47,7 +47,7 @@ class ReferenceCommandsTest {
     @Test
     void listShowAndInitLeadToAScenarioOfOnesOwn() throws IOException {
         assertThat(run("list")).isZero();
-        assertThat(out.toString()).contains("region-loss").contains("Ohio loses power");
+        assertThat(out.toString()).contains("region-loss").contains("Ohio fails");
         assertThat(run("show", "region-loss")).isZero();
         Path mine = folder.resolve("mine.yaml");
         assertThat(run("init", "region-loss", mine.toString())).isZero();
@@ -72,7 +72,7 @@ class ReferenceCommandsTest {
     @Test
     void oneFaultOrAssumptionIsExplainedAtLength() {
         assertThat(run("faults", "partition")).isZero();
-        assertThat(out.toString()).contains("aurora-global").contains("splits the brain");
+        assertThat(out.toString()).contains("aurora-global").contains("causes split brain");
         assertThat(run("faults", "partion")).isEqualTo(2);
         assertThat(err.toString()).contains("did you mean 'partition'?");
         assertThat(run("assumptions", "adjudicator.lease")).isZero();

@@ -62,6 +62,7 @@ class HistoryInputTest {
     void everyHistoryOfAFileIsJudged() throws MalformedHistoryException {
         String fine = "{\"txns\": [{\"ops\": [[\"w\", \"x\", 1]]}]}\n";
         assertThat(verdicts(fine + LOST_UPDATE)).containsExactly(HistoryVerdict.OK, HistoryVerdict.VIOLATED);
+        assertThat(verdicts("```json\n" + fine + "```\n")).containsExactly(HistoryVerdict.OK);
         assertThat(Histories.read("-", fine + fine))
                 .extracting(History::name)
                 .containsExactly("history-1", "history-2");

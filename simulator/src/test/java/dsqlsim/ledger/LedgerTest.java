@@ -136,7 +136,7 @@ class LedgerTest {
         Settings settings = Settings.of(Preset.AWS, false, Map.of()).remembering();
         assertThatThrownBy(() -> settings.unasked(() -> settings.nanos("adjudicator.lease")))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("adjudicator.lease was asked for while events fire");
+                .hasMessageStartingWith("adjudicator.lease was read during the run");
         assertThat(settings.asked("adjudicator.lease")).isFalse();
         settings.nanos("adjudicator.lease");
         assertThat(settings.asked("adjudicator.lease")).isTrue();
@@ -180,7 +180,7 @@ class LedgerTest {
         assertThatThrownBy(() -> AwsRegion.read(regions))
                 .hasMessage("regions.yaml:2:3: expected 'CITY, DEGREES NORTH, DEGREES EAST'");
         FactFile trips = FactFile.of("trips.yaml", "a:\n  source: <papre>\n  a - b: 5ms\n  a b: 5ms\n  a - c: 5\n");
-        String expected = "expected 'REGION - REGION: MEDIAN, P99', the last if it is known";
+        String expected = "expected 'REGION - REGION: MEDIAN, P99', where P99 is optional";
         assertThatThrownBy(() -> RegionLatency.read(trips))
                 .hasMessage(
                         "trips.yaml:1:1: 'measured' is missing\ntrips.yaml:2:3: there is no source 'papre'; did you mean 'paper'?\ntrips.yaml:4:3: "

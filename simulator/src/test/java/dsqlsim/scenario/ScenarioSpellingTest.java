@@ -4,6 +4,8 @@ import static dsqlsim.scenario.Scenarios.problems;
 import static dsqlsim.scenario.Scenarios.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.fault.FaultKind;
+import dsqlsim.fault.Faults;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
@@ -104,6 +106,8 @@ class ScenarioSpellingTest {
             `  shards: 2`    | `  shards: 99` | expected a whole number from 1 to 64
             zipf             | zipfian        | expected one of uniform, zipf, hotspot
             `us-east-2]`     | `Ohio]`        | did you mean 'us-east-2'?
+            region: us-east-2 | region: Ohio  | did you mean 'us-east-2'?
+            us-east-1a       | N. Virginia    | did you mean 'us-east-1'?
             `us-east-2]`     | `12]`          | expected the name of a region
             Is anything      | Ohio: is it    | put the text in quotes
             dsqlsim: 1       | "\\e[31m": 1\\ndsqlsim: 1 | unknown field '<U+001B>[31m'
@@ -114,6 +118,20 @@ class ScenarioSpellingTest {
                 .singleElement()
                 .asString()
                 .contains(cause);
+    }
+
+    @Test
+    void aFaultKindWithoutAValueIsRefusedUnlessAllItsFieldsHaveDefaults() {
+        for (FaultKind kind : Faults.all()) {
+            List<String> problems = problems(Scenarios.SHORT + "faults:\n  - at: 1s\n    " + kind.name() + ":\n");
+            assertThat(problems.isEmpty()).as(kind.name()).isEqualTo(kind.name().equals("random"));
+        }
+    }
+
+    @Test
+    void aRefusedTableIsOneProblemHoweverManyStepsUseIt() {
+        assertThat(problems(Library.bundled("tpc-b"), "tables.accounts.key=[many]"))
+                .hasSize(1);
     }
 
     @Test

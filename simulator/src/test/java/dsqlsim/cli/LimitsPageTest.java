@@ -1,0 +1,196 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.SettingBounds;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.TextInput;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every limit in docs/LIMITS.md is the limit that the program enforces. */
+class LimitsPageTest {
+    private static final Path PAGE = Path.of("../docs/LIMITS.md");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+) \\| ([0-9,]+) \\|$");
+    private static final String LOAD = "workload: [{name: w, arrivals: 1/s, transactions: {writes: 1}}]\n";
+    private static final String BASE = "dsqlsim: 1\nduration: 10s\n" + LOAD;
+
+    @TempDir
+    private Path folder;
+
+    private final Map<String, Long> limits = new LinkedHashMap<>();
+
+    @Test
+    void everyLimitOfTheTableIsEnforced() throws IOException {
+        ROW.matcher(Files.readString(PAGE))
+                .results()
+                .forEach(row ->
+                        limits.put(row.group(1), Long.valueOf(row.group(2).replace(",", ""))));
+        sizesOfFiles();
+        work();
+        sizesOfSystems();
+        commands();
+        assertThat(limits).as("rows without a test").isEmpty();
+    }
+
+    @Test
+    void theRangesOfSettingsAreThoseOfTheModel() throws IOException {
+        assertThat(Ledger.ids()).containsAll(SettingBounds.all().keySet());
+        Map<String, List<String>> byRange = new LinkedHashMap<>();
+        SettingBounds.all()
+                .forEach((id, range) -> byRange.computeIfAbsent(range, each -> new ArrayList<>())
+                        .add("`" + id + "`"));
+        StringBuilder table = new StringBuilder("| Valid range | Settings |\n|---|---|\n");
+        byRange.forEach((range, ids) -> table.append("| " + range + " | " + String.join(", ", ids) + " |\n"));
+        String page = Files.readString(PAGE);
+        String current = page.substring(0, page.indexOf("| Valid range |")) + table;
+        if (Boolean.getBoolean("dsqlsim.update")) {
+            Files.writeString(PAGE, current);
+        }
+        assertThat(Files.readString(PAGE))
+                .as("regenerate with -Ddsqlsim.update=true")
+                .isEqualTo(current);
+    }
+
+    @Test
+    void aSettingIsRefusedWhereItWouldBeClampedOrRounded() {
+        for (String setting : List.of(
+                "aurora.readers: 16",
+                "aurora.readers: 1.5",
+                "engine.capacity: 0",
+                "monitoring.every: 10s",
+                "monitoring.breaching: 3",
+                "membership.heartbeat: 99us",
+                "aurora.heartbeat: 0",
+                "adjudicator.promise-interval: 1ns")) {
+            assertThat(problems(BASE + "settings: {" + setting + "}"))
+                    .contains(setting.substring(0, setting.indexOf(':')));
+        }
+        assertThat(problems(BASE
+                        + "topology: {architecture: active-active-lww}\nsettings: {active-active-lww.read-quorum: 4}"))
+                .contains("must not exceed the 3 replicas");
+        assertThat(problems(BASE + "faults: [{at: 1s, random: {mtbf: 1us}}]")).contains("raise 'mtbf'");
+    }
+
+    private void sizesOfFiles() throws IOException {
+        assertThat(limits.remove("Scenario file, MiB")).isEqualTo(1);
+        assertThat(problems(BASE + "#".repeat(1 << 20))).contains("at most 1 MiB");
+        exact("YAML nesting levels", n -> BASE + "x-a: " + "[".repeat((int) n - 1) + "]".repeat((int) n - 1));
+        String doubling = each(20, n -> "x-" + n + ": &a" + n + " [*a" + (n - 1) + ", *a" + (n - 1) + "]");
+        assertThat(problems("{x-0: &a0 1, " + doubling + "}"))
+                .contains("more than " + limits.remove("YAML values after expanding aliases"));
+        long mebibytes = limits.remove("History, result or baseline file, MiB");
+        assertThat(mebibytes << 20).isEqualTo(TextInput.DATA_BYTES_MAX);
+        Path sparse = folder.resolve("large.json");
+        try (RandomAccessFile file = new RandomAccessFile(sparse.toFile(), "rw")) {
+            file.setLength((mebibytes << 20) + 1);
+        }
+        assertThat(refusal("history", sparse.toString())).contains("large.json", mebibytes + " MiB");
+    }
+
+    private void work() {
+        exact("`duration` without `stop`, days", n -> BASE.replace("10s", n + "d"));
+        exact(
+                "Arrivals per second, over all workloads and `load` faults",
+                n -> BASE.replace("1/s", n / 2.0 + "/s") + "faults: [{at: 1s, load: {factor: x2}}]");
+        exact(
+                "Transactions offered in one run",
+                n -> "dsqlsim: 1\nstop: {attempts: " + n + "}\n" + LOAD.replace("1/s", "9/s"));
+        exact(
+                "Firings of a timer whose period the scenario sets",
+                n -> BASE.replace("10s", n + "ms") + "settings: {membership.heartbeat: 1ms}");
+        exact(
+                "Injections of one fault",
+                n -> BASE.replace("10s", n + "ms") + "faults: [{at: 0, for: 1ms, every: 1ms, crash: us-east-1a}]");
+        String repeated = "{at: 0, for: 1us, every: 1us, crash: us-east-1a, count: ";
+        exact(
+                "Injections of all faults",
+                n -> BASE + "faults: [" + each(19, i -> repeated + "50000}") + ", " + repeated + (n - 950_000) + "}]");
+        exact("`repeat`", n -> BASE + "repeat: " + n);
+        long values = limits.remove("Values listed in `sweep`");
+        assertThat(problems(BASE + "sweep: {vary: {seed: [" + each(values + 1, Long::toString) + "]}}"))
+                .endsWith("at most " + values + " values in a sweep");
+    }
+
+    private void sizesOfSystems() {
+        exact(
+                "Regions",
+                n -> BASE + "preset: ideal\ntopology: {architecture: self-managed, regions: [" + each(n, i -> "r" + i)
+                        + "]}");
+        exact("Zones per region", n -> BASE + "topology: {regions: {us-east-1: {zones: " + n + "}}}");
+        exact("Shards", n -> BASE + "topology: {shards: " + n + "}");
+        exact("Storage partitions", n -> BASE + "topology: {partitions: " + n + "}");
+        exact(
+                "Workloads",
+                n -> "dsqlsim: 1\nduration: 1s\nworkload: [" + each(n, i -> "{clients: 1, transactions: {reads: 1}}")
+                        + "]");
+        exact("Closed-loop clients per workload", n -> BASE.replace("arrivals: 1/s", "clients: " + n));
+        exact("Connections per pool", n -> BASE.replace("name: w", "connections: {pool: " + n + "}"));
+        exact("Rows in `keys.space`", n -> BASE.replace("name: w", "keys: {space: " + n + "}"));
+        exact("Rows in all `tables`", n -> BASE + "tables: {t: {key: [1.." + n + "]}}");
+        exact("Tables", n -> BASE + "tables: {" + each(n, i -> "t" + i + ": {key: [1..2]}") + "}");
+        exact("`reads` or `writes` per transaction", n -> BASE.replace("writes: 1", "writes: " + n));
+    }
+
+    private void commands() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("a.yaml"), BASE + "sweep: {vary: {warmup: [1s]}}");
+        String out = folder.resolve("study").toString();
+        flag("Runs of a sweep with `--out`", "sweep", scenario.toString(), "--out", out, "--repeat");
+        flag("Runs of a sweep without `--out`", "sweep", scenario.toString(), "--repeat");
+        flag("`compare --repeat`", "compare", scenario.toString(), "--repeat");
+        flag("`risk --runs`", "risk", scenario.toString(), "--runs");
+    }
+
+    /** A scenario at the limit is accepted, and the next larger one is refused. */
+    private void exact(String row, LongFunction<String> scenario) {
+        long limit = limits.remove(row);
+        assertThat(problems(scenario.apply(limit))).as(row).isEmpty();
+        assertThat(problems(scenario.apply(limit + 1))).as(row).isNotEmpty();
+    }
+
+    private void flag(String row, String... command) {
+        long limit = limits.remove(row);
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.add(Long.toString(limit + 1));
+        assertThat(refusal(arguments.toArray(String[]::new)).replace(",", ""))
+                .as(row)
+                .containsPattern("\\b" + limit + "\\b");
+    }
+
+    private static String refusal(String... arguments) {
+        StringWriter errors = new StringWriter();
+        PrintWriter writer = new PrintWriter(errors, true);
+        assertThat(Main.commandLine(writer, writer).execute(arguments)).isEqualTo(Main.BAD_INPUT);
+        return errors.toString();
+    }
+
+    /** The values of a sweep are counted, but not tried one by one. */
+    private static String problems(String text) {
+        try {
+            ScenarioReader.readPoint("a.yaml", text, List.of());
+            return "";
+        } catch (InvalidScenario e) {
+            return e.getMessage();
+        }
+    }
+
+    private static String each(long count, LongFunction<String> element) {
+        return LongStream.rangeClosed(1, count).mapToObj(element).collect(Collectors.joining(", "));
+    }
+}
