@@ -43,7 +43,8 @@ expect:
   - latency.commit.p99 < 15ms
   - replication-lag.p50 < 600ms during before
   - replication-lag.max > 15s          # writes accumulate during the partition
-  - rpo == 0s                          # the log keeps every commit; the updates are overwritten, not missing
+  - lost == 0                          # the log keeps every commit; the updates are overwritten, not missing
+  - rpo > 10s                          # writes overwritten because of the partition count towards the RPO
   - lost-updates > 20 during before    # replication lag alone causes lost updates
   - lost-updates > 300 during recovery link-cut
   - stale-reads > 500

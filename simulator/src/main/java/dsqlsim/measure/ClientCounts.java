@@ -21,8 +21,12 @@ final class ClientCounts implements Observer {
     private final TimelineCounts timeline;
     private final Tally[][] tallies;
     private final OpenTransactions open;
-    private final AvailabilitySeries buckets;
+    private final AvailabilityByTime byTime;
+    /** By workload: true if its last write failed. */
+    private final boolean[] lastWriteFailed;
+
     private final Duplicates duplicates = new Duplicates();
+    private long runEnd;
 
     ClientCounts(MeasurePlan plan, Phases phases, RecoveryTimes recoveries, TimelineCounts timeline) {
         this.plan = plan;
@@ -30,7 +34,8 @@ final class ClientCounts implements Observer {
         this.recoveries = recoveries;
         this.timeline = timeline;
         this.open = new OpenTransactions(plan.workloads().size());
-        this.buckets = new AvailabilitySeries(plan, phases, open);
+        this.byTime = new AvailabilityByTime(plan);
+        this.lastWriteFailed = new boolean[plan.workloads().size()];
         this.tallies = new Tally[phases.count()][plan.workloads().size()];
         for (int phase = 0; phase < tallies.length; phase++) {
             clearTallies(phase);
@@ -39,12 +44,10 @@ final class ClientCounts implements Observer {
 
     @Override
     public void offered(int workload, int region, long transaction, Plan wanted, long now) {
-        buckets.advance(workload, now);
         for (int phase : phases.at(now)) {
             tallies[phase][workload].offered++;
         }
-        open.add(workload, transaction, now, recoveries.offered(region, wanted, now));
-        buckets.begin(workload, now);
+        open.add(workload, transaction, now, recoveries.offered(region, transaction, wanted, now));
         timeline.of(workload).offered(now);
     }
 
@@ -63,10 +66,15 @@ final class ClientCounts implements Observer {
         if (operation == Operation.TRANSACTION) {
             return;
         }
+        boolean readOnlyCommit = operation == Operation.COMMIT && !attempt.plan.claimsRows();
         for (int phase : phases.timedAt(from)) {
-            tallies[phase][workload].record(operation, now - from);
+            if (readOnlyCommit) {
+                tallies[phase][workload].readOnlyCommits().record(now - from);
+            } else {
+                tallies[phase][workload].record(operation, now - from);
+            }
         }
-        if (operation == Operation.COMMIT) {
+        if (operation == Operation.COMMIT && !readOnlyCommit) {
             timeline.of(workload).commitAnswered(now - from, now);
         }
     }
@@ -90,6 +98,13 @@ final class ClientCounts implements Observer {
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         if (succeeded) {
             recoveries.succeeded(last);
+        } else {
+            for (int phase : phases.at(last.offeredAt)) {
+                tallies[phase][last.plan.workload].gaveUp(last.outcome);
+            }
+        }
+        if (!last.plan.readOnly()) {
+            lastWriteFailed[last.plan.workload] = !succeeded && !last.outcome.aborted();
         }
         finish(transaction, last.plan, last.region, last.offeredAt, last.endedAt, succeeded);
         if (duplicates.finished(last, succeeded) > 0) {
@@ -117,15 +132,14 @@ final class ClientCounts implements Observer {
         for (int w = 0; w < plan.workloads().size(); w++) {
             int workload = w;
             tallies[Phases.WHOLE][w].addTimes(tallies[Phases.BEFORE][w]);
-            buckets.advance(w, now);
             open.each(w, offeredAt -> settle(workload, offeredAt, now));
         }
-        buckets.finish(now);
+        runEnd = now;
+        byTime.finish(now, recoveries::outagesOf);
     }
 
     void clear(int phase) {
         clearTallies(phase);
-        buckets.clear(phase);
     }
 
     Tally of(int workload, int phase) {
@@ -143,20 +157,46 @@ final class ClientCounts implements Observer {
         return sum;
     }
 
+    /** True if the last write of a workload failed, or if a transaction has been open for more than a second. */
+    boolean areFailing(long now) {
+        for (int w = 0; w < lastWriteFailed.length; w++) {
+            if (lastWriteFailed[w] || open.oldest(w) < now - OVERDUE_NANOS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The share of a phase for which some clients were served; null if they neither sent a request nor had an outage in it. */
     Double availabilityByTime(Scope scope, int phase) {
-        return buckets.share(scope, phase);
+        double downtime = 0;
+        for (long[] period : phases.periods(phase, runEnd)) {
+            downtime += byTime.downtime(scope, period[0], period[1]);
+        }
+        long offered = 0;
+        for (int w = 0; w < tallies[phase].length; w++) {
+            offered += scope.contains(w, plan.workloads().get(w).region()) ? tallies[phase][w].offered : 0;
+        }
+        long length = phases.lengthNanos(phase, runEnd);
+        return length == 0 || (offered == 0 && downtime == 0)
+                ? null
+                : (Double) AvailabilityByTime.share(downtime, length);
+    }
+
+    /** The same for one workload and an interval. */
+    double availabilityByTime(int workload, long from, long to) {
+        return AvailabilityByTime.share(byTime.downtime(Scope.workload(workload), from, to), to - from);
     }
 
     private void finish(long transaction, Plan wanted, int region, long offeredAt, long now, boolean succeeded) {
         int workload = wanted.workload;
         long nanos = now - offeredAt;
         boolean inTime = succeeded && nanos <= plan.workloads().get(workload).deadlineNanos();
-        buckets.advance(workload, now);
         for (int phase : phases.at(offeredAt)) {
             tallies[phase][workload].finished(succeeded, inTime);
         }
-        recoveries.finished(region, wanted, open.remove(workload, transaction), offeredAt, now, succeeded);
-        buckets.end(workload, offeredAt, inTime);
+        recoveries.finished(region, transaction, wanted, open.remove(workload, transaction), offeredAt, now, succeeded);
+        byTime.finished(workload, offeredAt, inTime);
         timeline.of(workload).finished(offeredAt, inTime);
         if (succeeded) {
             for (int phase : phases.timedAt(offeredAt)) {
@@ -176,10 +216,8 @@ final class ClientCounts implements Observer {
             }
         }
         if (overdue) {
-            buckets.end(workload, offeredAt, false);
+            byTime.finished(workload, offeredAt, false);
             timeline.of(workload).finished(offeredAt, false);
-        } else {
-            buckets.leaveOut(workload, offeredAt);
         }
     }
 

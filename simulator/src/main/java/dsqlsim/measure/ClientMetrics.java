@@ -18,16 +18,21 @@ final class ClientMetrics {
 
     private static List<Metric> all() {
         List<Metric> all = new ArrayList<>(List.of(
-                of("availability", Unit.SHARE, "transactions that succeeded in time / begun", Tally::availability)
+                of(
+                                "availability",
+                                Unit.SHARE,
+                                "success after retries: share of transactions that succeeded within their deadline",
+                                Tally::availability)
                         .better(Better.HIGHER)
-                        .compared("availability", Topic.AVAILABILITY),
+                        .compared("success after retries", Topic.AVAILABILITY),
                 Metric.of(
                                 "availability-time",
                                 Unit.SHARE,
-                                "100 ms buckets in which at least 95 % succeeded",
+                                "availability by time: share of time for which requests were served",
                                 part -> part.recorder.clients.availabilityByTime(part.clients(), part.phase))
                         .by(Argument.REGION_OR_WORKLOAD)
-                        .better(Better.HIGHER),
+                        .better(Better.HIGHER)
+                        .compared("availability", Topic.AVAILABILITY),
                 Metric.of(
                                 "abort-rate",
                                 Unit.SHARE,
@@ -44,35 +49,42 @@ final class ClientMetrics {
                 of(
                                 "aborted.occ",
                                 Unit.COUNT,
-                                "attempts aborted because of a newer commit of a row or of the catalog",
+                                "attempts aborted by an optimistic concurrency conflict (SQLSTATE 40001)",
                                 tally -> (double) (tally.count(Outcome.ABORTED_OCC_DATA)
                                         + tally.count(Outcome.ABORTED_OCC_CATALOG)))
                         .compared("conflicts aborted", Topic.CONFLICTS),
-                of("aborted.deadlock", Unit.COUNT, "attempts aborted to end a cycle of waits for locks", tally ->
+                of("aborted.deadlock", Unit.COUNT, "attempts aborted to resolve a deadlock (SQLSTATE 40P01)", tally ->
                                 (double) tally.count(Outcome.ABORTED_DEADLOCK))
                         .compared("deadlocks", Topic.CONFLICTS),
                 of("retry-amplification", Unit.RATIO, "attempts / transactions", Tally::retryAmplification),
                 Metric.of(
                                 "throughput",
                                 Unit.RATE,
-                                "succeeded transactions per second",
+                                "successful transactions per second",
                                 part -> part.tally().throughput(part.lengthNanos()))
                         .by(Argument.REGION_OR_WORKLOAD)
                         .better(Better.HIGHER),
-                of("gave-up", Unit.COUNT, "transactions whose client gave up", tally -> (double) tally.gaveUp)
-                        .compared("gave up", Topic.FAILURES),
-                of("unknown", Unit.COUNT, "attempts whose commit was sent and never answered for certain", tally ->
-                                (double) tally.count(Outcome.UNKNOWN))
+                of("gave-up", Unit.COUNT, "transactions that failed after all retries", tally -> (double) tally.gaveUp)
+                        .compared("failed transactions", Topic.FAILURES),
+                of(
+                                "unknown",
+                                Unit.COUNT,
+                                "attempts whose COMMIT was sent but whose outcome the client never learned",
+                                tally -> (double) tally.count(Outcome.UNKNOWN))
                         .compared("unknown outcome", Topic.FAILURES),
-                of("abandoned", Unit.COUNT, "tries of a commit abandoned and repeated inside the database", tally ->
-                                (double) tally.abandoned)
+                of(
+                                "abandoned",
+                                Unit.COUNT,
+                                "commit attempts that the database abandoned and retried internally",
+                                tally -> (double) tally.abandoned)
                         .better(Better.NEITHER),
                 of("duplicates", Unit.COUNT, "transactions that took effect more than once", tally ->
                         (double) tally.duplicates)));
         for (Operation operation : Operation.values()) {
             all.addAll(StatisticMetrics.of(
                     "latency." + operation.label(),
-                    "latency of " + operation.label() + " at the client",
+                    operation.label() + " latency at the client"
+                            + (operation == Operation.COMMIT ? ", for transactions that write or lock" : ""),
                     part -> part.tally().latency(operation),
                     Argument.REGION_OR_WORKLOAD));
         }

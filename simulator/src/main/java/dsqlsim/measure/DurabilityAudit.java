@@ -15,8 +15,8 @@ import java.util.function.LongConsumer;
  * Looks every acknowledged commit up in what the surviving parts can still produce: at the end of the run, when the writes of
  * some region have first recovered from a fault, and when a commit leaves what the journals retain (it is then forgotten).
  *
- * <p>A loss is charged once: to the fault that came next after its acknowledgement; if none did, to the one whose recovery was being
- * audited, else to the one injected last before it was found.
+ * <p>A lost commit is charged to one fault that was injected after its acknowledgement: the one whose recovery is being audited, else
+ * the first. If there is none, it is charged to the fault being audited, else to the last one injected.
  */
 public final class DurabilityAudit {
     /** Entries looked at for having left the journals, with every commit that is added. */
@@ -34,6 +34,11 @@ public final class DurabilityAudit {
 
     private LongConsumer listener = attempt -> {};
     private Loss current = unexplained;
+    private Loss previous = unexplained;
+    private long previousInjection;
+    /** The fault whose recovery is being audited; null at other times. */
+    private Loss recovering;
+
     private long examined;
     private long acknowledged;
 
@@ -61,9 +66,18 @@ public final class DurabilityAudit {
     }
 
     void injected(int fault, long now) {
+        previous = current;
+        previousInjection = byFault[fault].injectedAt();
         current = byFault[fault];
         current.injected(now);
         lasts[fault] = true;
+    }
+
+    /** Undoes the last injection: an operation that was refused. */
+    void retract(int fault) {
+        byFault[fault].injected(previousInjection);
+        lasts[fault] = previousInjection >= 0;
+        current = previous;
     }
 
     void healed(int fault) {
@@ -72,11 +86,17 @@ public final class DurabilityAudit {
 
     /** Audits all that is kept, now. */
     void recovered(int fault) {
-        byFault[fault].unavailable(auditAll(byFault[fault]).unavailable);
+        recovering = byFault[fault];
+        recovering.unavailable(auditAll(recovering).unavailable);
+        recovering = null;
     }
 
-    /** The end of the run. What is out of reach now is so by the fault that still lasts, the latest of several. */
     void finish() {
+        finish(-1);
+    }
+
+    /** Ends the run. Unavailable commits are charged to the fault {@code unrecovered}; if that is -1, to the last that lasts. */
+    void finish(int unrecovered) {
         Audited audited = auditAll(current);
         Loss lasting = current;
         long latest = -1;
@@ -86,6 +106,7 @@ public final class DurabilityAudit {
                 latest = lasting.injectedAt();
             }
         }
+        lasting = unrecovered < 0 ? lasting : byFault[unrecovered];
         lasting.missing(audited.unavailable, audited.present == 0, audited.earliestUnavailable);
         examined = acknowledged;
     }
@@ -110,13 +131,11 @@ public final class DurabilityAudit {
         return byFault[fault];
     }
 
-    /** How far back the worst loss reaches, in seconds. */
-    double seconds() {
-        double worst = unexplained.seconds();
-        for (Loss loss : byFault) {
-            worst = Math.max(worst, loss.seconds());
-        }
-        return worst;
+    /** The losses of all faults, and those that no fault explains. */
+    List<Loss> losses() {
+        List<Loss> all = new ArrayList<>(List.of(byFault));
+        all.add(unexplained);
+        return all;
     }
 
     /** Commits lost by any fault or none. */
@@ -182,8 +201,11 @@ public final class DurabilityAudit {
         return found;
     }
 
-    /** The first fault that was injected when a commit had been acknowledged, or another if none was. */
+    /** The fault that a lost commit is charged to. */
     private Loss next(long acknowledgedAt, Loss otherwise) {
+        if (recovering != null && recovering.injectedAt() >= acknowledgedAt) {
+            return recovering;
+        }
         Loss first = null;
         for (Loss each : byFault) {
             boolean since = each.injectedAt() >= acknowledgedAt;

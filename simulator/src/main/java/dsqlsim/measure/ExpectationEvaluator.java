@@ -31,7 +31,14 @@ public final class ExpectationEvaluator {
         }
         Double value = measures.value(expected.metric(), expected.arguments(), expected.phase());
         if (value != null && value.isInfinite()) {
-            return result(expected, null, Verdict.MISSED, "not recovered");
+            return result(
+                    expected,
+                    null,
+                    Verdict.MISSED,
+                    expected.metric().equals("rpo") ? "all data unavailable" : "not recovered");
+        }
+        if (value == null && expected.metric().equals("rto")) {
+            return result(expected, null, Verdict.UNKNOWN, measures.whyRtoIsUnknown(expected.phase()));
         }
         return result(expected, value, verdict(expected, value), null);
     }

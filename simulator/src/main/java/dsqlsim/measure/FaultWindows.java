@@ -6,108 +6,161 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** The times at which each fault was injected and healed, as often as it was, and the injections that count for RTO. */
+/** The times at which each fault was injected and healed. An operator's response to another fault is no injection of its own. */
 final class FaultWindows {
     static final long NEVER = Long.MAX_VALUE;
-    /** Actions by which operators answer another fault: while that lasts they are no fault of their own. */
+    /** The kinds of fault by which operators respond to another fault. */
     private static final Set<String> ANSWERS = Set.of("failover", "switchover");
 
-    private static final class Window {
-        final long from;
-        long to = NEVER;
-
-        Window(long from) {
-            this.from = from;
-        }
-    }
+    /** One occurrence of a fault. {@code healed} is {@link #NEVER} while it lasts. */
+    record Injection(int fault, long at, long healed) {}
 
     private final List<MeasurePlan.FaultEntry> faults;
-    private final List<List<Window>> byFault = new ArrayList<>();
-    /** Of all faults that are no answers, in order; null when there are new ones. */
-    private long[] injections = {};
+    /** In the order of time, including responses. */
+    private final List<Injection> all = new ArrayList<>();
+
+    private final boolean[] seen;
+    private final boolean[] answers;
+    /** The distinct times of the injections that are no responses; null when they must be recomputed. */
+    private long[] times = {};
 
     FaultWindows(List<MeasurePlan.FaultEntry> faults) {
         this.faults = faults;
-        faults.forEach(each -> byFault.add(new ArrayList<>()));
+        this.seen = new boolean[faults.size()];
+        this.answers = new boolean[faults.size()];
     }
 
     void injected(int fault, long now) {
-        byFault.get(fault).add(new Window(now));
-        injections = null;
+        all.add(new Injection(fault, now, NEVER));
+        times = null;
+        if (!isAnswer(faults.get(fault))) {
+            for (int i = all.size() - 1; i >= 0 && all.get(i).at == now; i--) {
+                answers[all.get(i).fault] |= isWrittenAnswer(all.get(i).fault);
+            }
+        } else if (!seen[fault]) {
+            answers[fault] = isWrittenAnswer(fault) && !lasting().isEmpty();
+        }
+        seen[fault] = true;
     }
 
-    /** Heals the oldest that is open. */
+    /** Removes the last injection: an operation that was refused. */
+    void retract() {
+        all.remove(all.size() - 1);
+        times = null;
+    }
+
+    /** Heals the oldest occurrence that still lasts. */
     void healed(int fault, long now) {
-        for (Window window : byFault.get(fault)) {
-            if (window.to == NEVER) {
-                window.to = now;
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).fault == fault && all.get(i).healed == NEVER) {
+                all.set(i, new Injection(fault, all.get(i).at, now));
                 return;
             }
         }
     }
 
-    /** In seconds; empty when the fault was never injected. */
+    /** The occurrences of a fault in seconds; empty if it was never injected. */
     List<FaultWindow> of(int fault) {
-        return byFault.get(fault).stream()
-                .map(window ->
-                        new FaultWindow(window.from / 1e9, window.to == NEVER ? null : (Double) (window.to / 1e9)))
+        return all.stream()
+                .filter(each -> each.fault == fault)
+                .map(each -> new FaultWindow(each.at / 1e9, each.healed == NEVER ? null : (Double) (each.healed / 1e9)))
                 .toList();
     }
 
-    /** When a fault was injected, in order. */
-    long[] injections(int fault) {
-        return byFault.get(fault).stream().mapToLong(window -> window.from).toArray();
+    /** The injections that are no responses, in the order of time. */
+    List<Injection> injections() {
+        return all.stream().filter(each -> !answers[each.fault]).toList();
     }
 
-    /** True if a fault is an operator's answer to another, begun while that lasts. */
+    /** The faults that have not healed, without operator actions. */
+    List<Injection> lasting() {
+        return all.stream()
+                .filter(each -> each.healed == NEVER && !isAnswer(faults.get(each.fault)))
+                .toList();
+    }
+
+    /** True if a fault is an operator's response that began while another fault lasted. */
     boolean answers(int fault) {
-        if (!isAnswer(faults.get(fault)) || byFault.get(fault).isEmpty()) {
-            return false;
-        }
-        long begun = byFault.get(fault).get(0).from;
-        for (int other = 0; other < faults.size(); other++) {
-            if (!isAnswer(faults.get(other))
-                    && byFault.get(other).stream().anyMatch(window -> window.from <= begun && begun < window.to)) {
-                return true;
-            }
-        }
-        return false;
+        return answers[fault];
     }
 
-    /** True if a fault is something that operators do. */
+    /** True if a fault is an operator action. */
     static boolean isAnswer(MeasurePlan.FaultEntry fault) {
-        return ANSWERS.contains(fault.kind());
+        return fault.order() != null || ANSWERS.contains(fault.kind());
+    }
+
+    private boolean isWrittenAnswer(int fault) {
+        return faults.get(fault).order() == null && isAnswer(faults.get(fault));
     }
 
     /** The first injection at or after a time; {@link #NEVER} without one. */
     long next(long time) {
         int index = from(time);
-        return index < all().length ? all()[index] : NEVER;
+        return index < times().length ? times()[index] : NEVER;
     }
 
     /** The last injection at or before a time; -1 without one. */
     long last(long time) {
         int index = from(time + 1);
-        return index == 0 ? -1 : all()[index - 1];
+        return index == 0 ? -1 : times()[index - 1];
+    }
+
+    /** The time of the last injection that lasts at {@code time}, else of the last one at all; -1 if it is not after {@code after}. */
+    long lastLasting(long after, long time) {
+        long last = last(time);
+        for (int i = all.size() - 1; last > after && i >= 0; i--) {
+            Injection each = all.get(i);
+            if (each.at <= time && each.healed > time && !answers[each.fault]) {
+                last = each.at;
+                break;
+            }
+        }
+        return last > after ? last : -1;
+    }
+
+    /** True if a fault healed in an interval. */
+    boolean healedWithin(long from, long to) {
+        return all.stream().anyMatch(each -> each.healed >= from && each.healed <= to && each.healed != NEVER);
+    }
+
+    /** True if a fault is injected more than once in an interval, or again after it healed there. */
+    boolean repeatsWithin(long from, long to) {
+        boolean[] found = new boolean[faults.size()];
+        for (Injection each : all) {
+            if (each.at < to && each.healed >= from) {
+                if (found[each.fault] && each.at > from) {
+                    return true;
+                }
+                found[each.fault] = true;
+            }
+        }
+        return false;
+    }
+
+    /** The fault that held something up during an interval: the last to heal in it, else the last that lasts; -1 without one. */
+    int delaying(long from, long to) {
+        Injection found = null;
+        for (Injection each : all) {
+            boolean overlaps = each.at <= to && each.healed >= from && !answers[each.fault];
+            if (overlaps
+                    && (found == null
+                            || found.healed == NEVER
+                            || (each.healed != NEVER && each.healed >= found.healed))) {
+                found = each;
+            }
+        }
+        return found == null ? -1 : found.fault;
     }
 
     private int from(long time) {
-        int index = Arrays.binarySearch(all(), time);
+        int index = Arrays.binarySearch(times(), time);
         return index >= 0 ? index : -index - 1;
     }
 
-    private long[] all() {
-        if (injections == null) {
-            long[] found = {};
-            for (int fault = 0; fault < faults.size(); fault++) {
-                if (!answers(fault)) {
-                    long[] own = injections(fault);
-                    found = Arrays.copyOf(found, found.length + own.length);
-                    System.arraycopy(own, 0, found, found.length - own.length, own.length);
-                }
-            }
-            injections = Arrays.stream(found).sorted().distinct().toArray();
+    private long[] times() {
+        if (times == null) {
+            times = injections().stream().mapToLong(Injection::at).distinct().toArray();
         }
-        return injections;
+        return times;
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
 
-/** The loss by one fault: acknowledged commits that are gone. */
+/** The acknowledged commits that one fault lost, made unavailable or caused to be overwritten. */
 final class Loss {
     private static final int SHOWN = 100;
     private static final long NEVER = -1;
@@ -33,9 +33,15 @@ final class Loss {
     /** When the first was acknowledged that was out of reach when the run ended; 0 when all were. */
     private long missingFrom = Long.MAX_VALUE;
 
+    private long stillUnavailable;
     private boolean allMissing;
+    private long overwritten;
+    /** The first and last commit time of what is lost or overwritten. */
     private long earliest = Long.MAX_VALUE;
+
     private long latest;
+    private long earliestLost = Long.MAX_VALUE;
+    private long latestLost;
     private long injectedAt = NEVER;
 
     /** The fault was injected, or injected again: losses found from now on are counted from here. */
@@ -50,11 +56,23 @@ final class Loss {
 
     void lost(long attempt, long acknowledgedAt, int workload, int[] rows) {
         lost++;
-        earliest = Math.min(earliest, acknowledgedAt);
-        latest = Math.max(latest, Math.max(injectedAt, acknowledgedAt));
+        earliestLost = Math.min(earliestLost, acknowledgedAt);
+        latestLost = Math.max(latestLost, Math.max(injectedAt, acknowledgedAt));
+        gone(acknowledgedAt);
         if (shown.size() < SHOWN) {
             shown.add(new Lost(attempt, acknowledgedAt, workload, rows));
         }
+    }
+
+    /** Counts a write that was overwritten because the fault delayed the replication of a commit. */
+    void overwritten(long committedAt) {
+        overwritten++;
+        gone(committedAt);
+    }
+
+    private void gone(long committedAt) {
+        earliest = Math.min(earliest, committedAt);
+        latest = Math.max(latest, Math.max(injectedAt, committedAt));
     }
 
     /** So many were out of reach at one audit: the most of all audits counts. */
@@ -65,6 +83,7 @@ final class Loss {
     /** So many of all were out of reach when the run ended, the first of them acknowledged at {@code earliestAt}. */
     void missing(long count, boolean all, long earliestAt) {
         unavailable(count);
+        stillUnavailable = count;
         allMissing = all && count > 0;
         missingFrom = count == 0 ? Long.MAX_VALUE : earliestAt;
     }
@@ -75,16 +94,32 @@ final class Loss {
 
     /** From the earliest lost acknowledgement to the injection, or the last lost one if later; 0 when nothing is lost. */
     double seconds() {
-        return lost == 0 ? 0 : (latest - earliest) / 1e9;
+        return lost == 0 ? 0 : (latestLost - earliestLost) / 1e9;
     }
 
-    /** The same with what was out of reach when the run ended taken for lost; endless when that was all. */
-    double secondsMissing() {
-        if (allMissing) {
-            return Double.POSITIVE_INFINITY;
-        }
-        long from = Math.min(missingFrom, lost == 0 ? Long.MAX_VALUE : earliest);
-        return from == Long.MAX_VALUE ? 0 : Math.max(Math.max(latest, injectedAt) - from, 1) / 1e9;
+    long stillUnavailable() {
+        return stillUnavailable;
+    }
+
+    long overwrittenCount() {
+        return overwritten;
+    }
+
+    /** The time span of the commits that are lost or overwritten. It is above 0 if there are any. */
+    double secondsGone() {
+        return earliest == Long.MAX_VALUE ? 0 : Math.max(latest - earliest, 1) / 1e9;
+    }
+
+    /** The time span of the commits that are lost, overwritten or unavailable at the end of the run. */
+    double secondsAffected() {
+        long from = Math.min(missingFrom, earliest);
+        long to = missingFrom == Long.MAX_VALUE ? latest : Math.max(latest, injectedAt);
+        return from == Long.MAX_VALUE ? 0 : Math.max(to - from, 1) / 1e9;
+    }
+
+    /** The RPO. It is unbounded if no commit is available, because data from before the run is unavailable too. */
+    double rpoSeconds() {
+        return allMissing ? Double.POSITIVE_INFINITY : secondsAffected();
     }
 
     /** One sentence on the first that was lost, or null. */
@@ -95,7 +130,7 @@ final class Loss {
         Lost first = shown.get(0);
         return String.format(
                 Locale.ROOT,
-                "attempt #%d was acknowledged at %.6f s and can't be found any more",
+                "attempt #%d was acknowledged at %.6f s and can no longer be found",
                 first.attempt,
                 first.acknowledgedAt / 1e9);
     }
@@ -104,9 +139,12 @@ final class Loss {
         return new RecoveryPoint(
                 lost,
                 unavailable,
-                seconds(),
+                secondsAffected(),
                 allMissing,
-                shown.stream().map(each -> transaction(each, plan, keys)).toList());
+                shown.stream().map(each -> transaction(each, plan, keys)).toList(),
+                stillUnavailable,
+                overwritten,
+                seconds());
     }
 
     private static LostTransaction transaction(Lost lost, MeasurePlan plan, IntFunction<String> keys) {

@@ -1,19 +1,17 @@
 package dsqlsim.measure;
 
-import dsqlsim.report.FaultResult.ObjectiveResult;
-import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.Verdict;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * The facts of a scenario that the measures must know before it runs. Indices of workloads, regions and faults are those of
- * {@link dsqlsim.txn.Observer}'s calls.
+ * The facts of a scenario that the measures need before it runs. Workloads, regions and faults have the indices that
+ * {@link dsqlsim.txn.Observer} uses.
  *
- * @param durationNanos the planned end; {@link #NONE}, or a quarter of it or more, when a run ends by count, which then has
- *     no time line
- * @param warmupNanos what begins before this is left out of the statistics
- * @param stopAttempts how many attempts ended after warm-up stop the run; 0 when time does
+ * @param durationNanos the planned end; at least a quarter of {@link #NONE} if the run ends by count, and then it has no timeline
+ * @param warmupNanos transactions that start earlier are left out of the statistics
+ * @param stopAttempts the run stops when this many attempts have ended after warm-up; 0 if it ends by time
+ * @param faults the scenario's faults, followed by the operations that can interrupt service
+ * @param engine selects the error codes and the names of recovery timers
  */
 public record MeasurePlan(
         long durationNanos,
@@ -21,38 +19,93 @@ public record MeasurePlan(
         long stopAttempts,
         List<String> regions,
         List<MeasuredWorkload> workloads,
-        List<FaultEntry> faults) {
+        List<FaultEntry> faults,
+        Engine engine) {
 
     /** No such time. */
     public static final long NONE = Long.MAX_VALUE;
 
+    /** The kinds of database whose error codes and timers are known. */
+    public enum Engine {
+        DSQL,
+        /** DSQL with elections that wait for the end of the leader's lease. */
+        DSQL_LEASE_ELECTIONS,
+        AURORA,
+        SELF_MANAGED,
+        OTHER;
+
+        boolean isDsql() {
+            return this == DSQL || this == DSQL_LEASE_ELECTIONS;
+        }
+    }
+
     /**
      * A workload.
      *
-     * @param region index of its region of origin
-     * @param deadlineNanos of a transaction, {@link #NONE} for none
-     * @param kinds how many kinds of transactions its mix has
-     * @param byName whether its clients find their endpoint by DNS
+     * @param region the index of its clients' region
+     * @param deadlineNanos the deadline of a transaction, or {@link #NONE}
+     * @param kinds the number of transactions in its mix
+     * @param byName true if its clients find their endpoint by DNS
+     * @param timeoutNanos the timeout of an attempt, or {@link #NONE}
+     * @param clients the number of clients of a closed loop; 0 for other workloads
+     * @param transactions the names of the transactions if each is to be judged separately, else empty
      */
-    public record MeasuredWorkload(String name, int region, long deadlineNanos, int kinds, boolean byName) {}
+    public record MeasuredWorkload(
+            String name,
+            int region,
+            long deadlineNanos,
+            int kinds,
+            boolean byName,
+            long timeoutNanos,
+            int clients,
+            List<String> transactions) {
+        public MeasuredWorkload {
+            transactions = List.copyOf(transactions);
+        }
 
-    /**
-     * A fault entry; its injections and healings are reported as they happen.
-     *
-     * @param disruption {@code application}, {@code infrastructure}, {@code zone} or {@code region}
-     * @param withinNanos an operation that takes so much longer than usual still counts as served
-     */
-    public record FaultEntry(String id, String kind, String description, String disruption, long withinNanos) {}
-
-    /** How many kinds of operations there are: transactions of each mix, and connections of each workload. */
-    int kinds() {
-        return workloads.size()
-                + workloads.stream().mapToInt(MeasuredWorkload::kinds).sum();
+        /** An open loop without a timeout. */
+        public MeasuredWorkload(String name, int region, long deadlineNanos, int kinds, boolean byName) {
+            this(name, region, deadlineNanos, kinds, byName, NONE, 0, List.of());
+        }
     }
 
-    /** True if the run ends at a time known before. */
-    public boolean timed() {
-        return durationNanos < NONE / 4;
+    /**
+     * A fault or an operation. Its injections and healings are reported as they happen.
+     *
+     * @param disruption {@code application}, {@code infrastructure}, {@code zone} or {@code region}
+     * @param withinNanos a request that takes this much longer than usual is still on time
+     * @param slowIsServed true if late requests count as served while the latency is steady
+     * @param servedShare the share of requests that must be served
+     * @param rtoNanos the objective for its RTO, or {@link #NONE}
+     * @param order the text by which an operation is announced; null for a fault
+     */
+    public record FaultEntry(
+            String id,
+            String kind,
+            String description,
+            String disruption,
+            long withinNanos,
+            boolean slowIsServed,
+            double servedShare,
+            long rtoNanos,
+            String order) {
+        private static final double DEFAULT_SERVED_SHARE = 0.99;
+
+        /** A fault with the default rules and without an objective. */
+        public FaultEntry(String id, String kind, String description, String disruption, long withinNanos) {
+            this(id, kind, description, disruption, withinNanos, true, DEFAULT_SERVED_SHARE, NONE, null);
+        }
+
+        boolean regional() {
+            return disruption.equals("region");
+        }
+
+        /** True if both define outages in the same way. */
+        boolean servesAlike(FaultEntry other) {
+            return withinNanos == other.withinNanos
+                    && slowIsServed == other.slowIsServed
+                    && servedShare == other.servedShare;
+        }
     }
 
     public MeasurePlan {
@@ -61,39 +114,45 @@ public record MeasurePlan(
         faults = List.copyOf(faults);
     }
 
-    /**
-     * The outage and loss that a scenario allows after disruptions of one type.
-     *
-     * @param rtoSeconds null when not stated; {@code rpoSeconds} likewise
-     */
-    public record ObjectiveTarget(String disruption, Double rtoSeconds, Double rpoSeconds) {
-
-        /**
-         * Holds a fault's recovery against it. The RTO that counts is the worst over all regions and operations; what was still
-         * unavailable when the run ended counts as lost.
-         */
-        ObjectiveResult judge(List<RecoveryTime> recoveries, Loss loss, double withinSeconds) {
-            Verdict rto = rtoSeconds == null ? null : rto(recoveries);
-            Verdict rpo = rpoSeconds == null ? null : verdict(loss.secondsMissing() <= rpoSeconds);
-            return new ObjectiveResult(rtoSeconds, rpoSeconds, withinSeconds, worst(rto, rpo), rto, rpo);
-        }
-
-        private Verdict rto(List<RecoveryTime> recoveries) {
-            if (recoveries.isEmpty()) {
-                return Verdict.UNKNOWN;
-            }
-            return verdict(recoveries.stream().allMatch(each -> each.recovered() && each.seconds() <= rtoSeconds));
-        }
-
-        private static Verdict verdict(boolean met) {
-            return met ? Verdict.MET : Verdict.MISSED;
-        }
-
-        private static Verdict worst(Verdict rto, Verdict rpo) {
-            List<Verdict> both = Stream.of(Verdict.MISSED, Verdict.UNKNOWN)
-                    .filter(verdict -> verdict == rto || verdict == rpo)
-                    .toList();
-            return both.isEmpty() ? Verdict.MET : both.get(0);
-        }
+    /** A plan for a database of no known kind. */
+    public MeasurePlan(
+            long durationNanos,
+            long warmupNanos,
+            long stopAttempts,
+            List<String> regions,
+            List<MeasuredWorkload> workloads,
+            List<FaultEntry> faults) {
+        this(durationNanos, warmupNanos, stopAttempts, regions, workloads, faults, Engine.OTHER);
     }
+
+    /** The number of kinds of request: first the connections of each workload, then the transactions of each mix. */
+    int kinds() {
+        return workloads.size()
+                + workloads.stream().mapToInt(MeasuredWorkload::kinds).sum();
+    }
+
+    /** By kind of request, the latency from which it cannot count as slow service. */
+    long[] timeouts() {
+        long[] all = new long[kinds()];
+        int kind = workloads.size();
+        for (int w = 0; w < workloads.size(); w++) {
+            all[w] = Math.min(SlowPeriods.SLOWEST_NANOS, workloads.get(w).timeoutNanos);
+            Arrays.fill(all, kind, kind + workloads.get(w).kinds, all[w]);
+            kind += workloads.get(w).kinds;
+        }
+        return all;
+    }
+
+    /** True if the run ends at a time that is known in advance. */
+    public boolean timed() {
+        return durationNanos < NONE / 4;
+    }
+
+    /**
+     * The downtime and data loss that a scenario allows after disruptions of one type.
+     *
+     * @param rtoSeconds null if not stated
+     * @param rpoSeconds null if not stated
+     */
+    public record ObjectiveTarget(String disruption, Double rtoSeconds, Double rpoSeconds) {}
 }

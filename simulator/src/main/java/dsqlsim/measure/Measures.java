@@ -2,6 +2,7 @@ package dsqlsim.measure;
 
 import dsqlsim.measure.Tally.Scope;
 import dsqlsim.report.SafetyResult;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,6 +53,29 @@ public final class Measures {
     /** The transactions or tables for which a metric is listed without being asked for. */
     List<String> contentionArguments(Metric metric) {
         return recorder.contention == null ? List.of() : recorder.contention.argumentsOf(metric);
+    }
+
+    /** The reason why the RTO of a fault, or of the whole run, is unknown; null if no fault has one. */
+    String whyRtoIsUnknown(String phase) {
+        for (int fault : new RunPart(this, recorder, List.of(), recorder.phases.find(phase)).faults()) {
+            String reason = recorder.recoveries.of(fault).unknown();
+            if (reason != null) {
+                return reason;
+            }
+        }
+        return null;
+    }
+
+    /** The ids of the scenario's faults, and of the operations that were measured like faults. */
+    List<String> faultIds() {
+        List<String> ids = new ArrayList<>();
+        for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
+            MeasurePlan.FaultEntry entry = recorder.plan.faults().get(fault);
+            if (entry.order() == null || !recorder.windows.of(fault).isEmpty()) {
+                ids.add(entry.id());
+            }
+        }
+        return ids;
     }
 
     List<SafetyResult> safety() {

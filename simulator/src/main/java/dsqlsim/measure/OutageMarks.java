@@ -150,6 +150,30 @@ final class OutageMarks {
                 .anyMatch(mark -> mark.shard() == shard && Arrays.asList(types).contains(mark.type()));
     }
 
+    /** The time at which a region was evicted, if the new leaders were elected after it. */
+    long evicted() {
+        return tookOver() ? NONE : first(EventTypes.EVICTION_DECIDED);
+    }
+
+    /** True if a standby in another region replaced the leader without waiting for the eviction of the leader's region. */
+    boolean tookOver() {
+        int election = firstElection();
+        long evicted = first(EventTypes.EVICTION_DECIDED);
+        if (election < 0 || (evicted != NONE && evicted <= marks.get(election).at())) {
+            return false;
+        }
+        Mark successor = marks.get(election);
+        int before = regionOfNode.applyAsInt(successor.node());
+        for (Mark mark : all) {
+            boolean led =
+                    mark.type().equals(EventTypes.LEADER_ELECTED) || mark.type().startsWith(EventTypes.LEADER_LOST);
+            if (led && mark.shard() == successor.shard() && mark.at() < successor.at()) {
+                before = regionOfNode.applyAsInt(mark.node());
+            }
+        }
+        return before != regionOfNode.applyAsInt(successor.node()) && (evicted == NONE || evicted >= outage.to());
+    }
+
     /** When clients of the region were served by another endpoint, as they found it: by name, or by trying. */
     long rerouted(boolean byName) {
         return last(mark -> mark.type().equals(EventTypes.REROUTED)

@@ -1,6 +1,8 @@
 package dsqlsim.measure;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.TreeSet;
 
 /**
@@ -120,13 +122,20 @@ final class Phases {
 
     /** How long a phase lasted, all its stretches together, in a run that ended at {@code end}. */
     long lengthNanos(int phase, long end) {
-        long length = 0;
+        return periods(phase, end).stream()
+                .mapToLong(period -> period[1] - period[0])
+                .sum();
+    }
+
+    /** The start and end of each stretch of a phase, in a run that ended at {@code end}. */
+    List<long[]> periods(int phase, long end) {
+        List<long[]> periods = new ArrayList<>();
         for (int i = 0; i < size && starts[i] < end; i++) {
             if (contains(sets[i], phase)) {
-                length += segmentEnd(i, end) - starts[i];
+                periods.add(new long[] {starts[i], segmentEnd(i, end)});
             }
         }
-        return length;
+        return periods;
     }
 
     /** When a phase first began; -1 if it never did. */

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.measure.TimelineCounts.SystemOverTime;
 import dsqlsim.report.Figures;
 import dsqlsim.txn.Attempt;
@@ -41,6 +42,12 @@ public final class Recorder implements Observer {
     /** Null until {@link #blameOn} is called. */
     ContentionCounts contention;
 
+    private final Overwrites overwrites;
+    private final OperatorActions actions;
+    /** The operation that was injected last, in case it is refused at once; -1 otherwise. */
+    private int ordered = -1;
+
+    private long orderedAt;
     private long endNanos;
 
     public Recorder(MeasurePlan plan, Survivors survivors) {
@@ -56,6 +63,8 @@ public final class Recorder implements Observer {
         windows = new FaultWindows(plan.faults());
         recoveries = new RecoveryTimes(plan, phases, windows, marks, audit::recovered);
         clients = new ClientCounts(plan, phases, recoveries, timeline);
+        overwrites = new Overwrites(windows, audit);
+        actions = new OperatorActions(plan, windows, clients::areFailing);
     }
 
     /** The audit of acknowledged commits, for the checker of durability. */
@@ -162,6 +171,7 @@ public final class Recorder implements Observer {
     @Override
     public void replicated(int region, long lagNanos, long now) {
         waits.record(DatabaseWaits.WaitKind.REPLICATION, region, lagNanos, now);
+        overwrites.replicated(lagNanos, now);
     }
 
     @Override
@@ -201,6 +211,9 @@ public final class Recorder implements Observer {
     @Override
     public void counted(Incident what, int region, long now) {
         incidents.counted(what, region, now);
+        if (what == Incident.LOST_UPDATES) {
+            overwrites.lostUpdate(now);
+        }
     }
 
     @Override
@@ -211,6 +224,19 @@ public final class Recorder implements Observer {
     @Override
     public void noted(String type, String subject, String detail, long now) {
         marks.noted(type, subject, detail, now);
+        if (type.equals(EventTypes.OPERATOR_DECIDED)) {
+            ordered = actions.disruption(subject, now);
+            orderedAt = now;
+            if (ordered >= 0) {
+                windows.injected(ordered, now);
+                recoveries.injected(now);
+                audit.injected(ordered, now);
+            }
+        } else if (type.equals(EventTypes.OPERATION_REFUSED) && ordered >= 0 && orderedAt == now) {
+            windows.retract();
+            audit.retract(ordered);
+            ordered = -1;
+        }
     }
 
     @Override
@@ -225,7 +251,7 @@ public final class Recorder implements Observer {
         }
         windows.injected(fault, now);
         marks.injected(fault, now);
-        recoveries.injected();
+        recoveries.injected(now);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
         }
@@ -242,10 +268,10 @@ public final class Recorder implements Observer {
     /** The run is over at {@code now}: settles what is open. To be called once, while the architecture can still be asked. */
     public void finish(long now) {
         endNanos = now;
+        recoveries.finish(now);
         clients.finish(now);
         waits.finish();
-        recoveries.finish(now);
-        audit.finish();
+        audit.finish(recoveries.unrecoveredFault());
     }
 
     /** When the run ended. */
@@ -383,14 +409,13 @@ public final class Recorder implements Observer {
                 for (int endpoint = 0; endpoint < failed[w].length && seconds >= LONG_SECONDS; endpoint++) {
                     double rate = failed[w][endpoint] / seconds;
                     if (rate > 1 && system.lag(endpoint, now) < 1 && rate > letIn.getAsDouble()) {
-                        found.add(plan.workloads().get(w).name() + ": nobody gets through from "
-                                + Figures.moment(servedAt[w] / 1e9) + " on, though "
+                        found.add(plan.workloads().get(w).name() + ": no transaction succeeds after "
+                                + Figures.moment(servedAt[w] / 1e9) + " although "
                                 + plan.regions().get(endpoint)
-                                + " serves: connections are let in there at " + Figures.rate(letIn.getAsDouble())
-                                + " (router.connect-rate), and refused or given up before they are of use at "
+                                + " is up. The endpoint accepts new connections at " + Figures.rate(letIn.getAsDouble())
+                                + " (router.connect-rate), but connections are rejected or time out at "
                                 + Figures.rate(rate)
-                                + "; a longer timeout, a smaller pool, or clients that turn to another"
-                                + " region less soon (routing.failures) end it");
+                                + ". Use a longer timeout, a smaller pool, or a higher routing.failures.");
                     }
                 }
             }

@@ -7,93 +7,120 @@ import dsqlsim.measure.Metric.Restriction;
 import dsqlsim.measure.Metric.Topic;
 import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.NotedEvents.Mark;
-import dsqlsim.measure.RecoveryTimes.Recovery;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
 
-/** The metrics of faults: what they cost, and how long it took until users were served again. */
+/** The metrics of faults: data loss, downtime, and the steps of a recovery. */
 final class RecoveryMetrics {
     static final List<Metric> ALL = List.of(
-            Metric.of("rpo", Unit.DURATION, "span of acknowledged commits that a fault lost", RecoveryMetrics::rpo)
+            Metric.of(
+                            "rpo",
+                            Unit.DURATION,
+                            "time span of the acknowledged commits that a fault lost, left unavailable or caused to be overwritten",
+                            part -> losses(part).stream()
+                                    .mapToDouble(Loss::rpoSeconds)
+                                    .max()
+                                    .orElse(0))
                     .restrictedTo(Restriction.FAULTS)
                     .compared("RPO", Topic.LOSS),
-            Metric.of(
-                            "lost",
-                            Unit.COUNT,
-                            "acknowledged commits that the surviving parts can't produce",
-                            RecoveryMetrics::lost)
-                    .restrictedTo(Restriction.FAULTS)
+            commits("lost", "acknowledged commits that no surviving component holds", Loss::count)
                     .compared("commits lost", Topic.LOSS),
+            commits(
+                    "unavailable",
+                    "acknowledged commits that only a failed component holds when the run ends",
+                    Loss::stillUnavailable),
+            commits(
+                    "overwritten",
+                    "acknowledged writes that were overwritten because a fault delayed replication",
+                    Loss::overwrittenCount),
             Metric.of(
                             "rto",
                             Unit.DURATION,
-                            "longest time for which users of a region were away after a fault",
-                            part -> recovery(part, part.recorder.recoveries::ofOrigins))
+                            "longest outage that a fault caused for any workload of a client region",
+                            RecoveryMetrics::rto)
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS)
                     .compared("RTO", Topic.RECOVERY),
             Metric.of(
                             "endpoint-rto",
                             Unit.DURATION,
-                            "the same for what a region's endpoint serves",
-                            part -> recovery(part, part.recorder.recoveries::ofEndpoints))
+                            "longest outage that a fault caused at a region's endpoint",
+                            part -> worst(part, recovery -> recovery.ofEndpoints))
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS),
             Metric.of(
                     "failover-gap",
                     Unit.DURATION,
-                    "leader gone to its successor's first acknowledgement",
+                    "time from the loss of a leader to its successor's first acknowledged commit",
                     part -> longest(part, LeaderChanges.Change::failoverGap)),
             Metric.of(
                             "leader-gap",
                             Unit.DURATION,
-                            "leader gone to its successor's election",
+                            "time from the loss of a leader to the election of its successor",
                             part -> longest(part, LeaderChanges.Change::leaderGap))
                     .better(Better.NEITHER),
             Metric.of(
                             "time-to",
                             Unit.DURATION,
-                            "injection to the first event of a type",
+                            "time from the start of a fault to the first event of a type",
                             part -> timeTo(part, part.argument(0)))
                     .by(Argument.EVENT)
                     .restrictedTo(Restriction.FAULTS)
                     .better(Better.NEITHER),
-            Metric.of("events", Unit.COUNT, "events of a type", part -> events(part, part.argument(0)))
+            Metric.of("events", Unit.COUNT, "number of events of a type", part -> events(part, part.argument(0)))
                     .by(Argument.EVENT)
                     .better(Better.NEITHER),
             Metric.of(
                             "election-terms",
                             Unit.COUNT,
-                            "terms until a lost leader's successor was elected; above 1 the votes were split",
+                            "election terms needed to replace a leader; more than 1 means a split vote",
                             part -> longest(part, LeaderChanges.Change::terms))
                     .better(Better.NEITHER));
 
     private RecoveryMetrics() {}
 
-    private static Double rpo(RunPart part) {
-        DurabilityAudit audit = part.recorder.audit;
-        return part.whole() ? audit.seconds() : audit.loss(part.fault()).seconds();
+    private static Metric commits(String name, String description, ToLongFunction<Loss> count) {
+        return Metric.of(name, Unit.COUNT, description, part ->
+                        (double) losses(part).stream().mapToLong(count).sum())
+                .restrictedTo(Restriction.FAULTS);
     }
 
-    private static Double lost(RunPart part) {
+    private static List<Loss> losses(RunPart part) {
         DurabilityAudit audit = part.recorder.audit;
-        return (double) (part.whole() ? audit.lost() : audit.loss(part.fault()).count());
+        return part.whole() ? audit.losses() : List.of(audit.loss(part.fault()));
     }
 
-    private static Double recovery(RunPart part, IntFunction<List<Recovery>> ofFault) {
-        String operation = part.argument(1);
-        Double worst = null;
+    /** Null if a recovery time that is asked for is unknown, unless another one is infinite. */
+    private static Double rto(RunPart part) {
+        Double worst = worst(part, recovery -> recovery.ofRegions);
         for (int fault : part.faults()) {
-            for (Recovery each : ofFault.apply(fault)) {
-                boolean asked = (part.region() < 0 || each.place() == part.region())
-                        && (operation == null || each.operation().equals(operation));
-                if (asked && (worst == null || each.seconds() > worst)) {
-                    worst = each.seconds();
+            for (RecoverySeries series : part.recorder.recoveries.of(fault).undetermined) {
+                if (isAsked(part, part.recorder.plan.regions().get(series.place), series.operation)) {
+                    return worst != null && worst.isInfinite() ? worst : null;
                 }
             }
         }
         return worst;
+    }
+
+    private static Double worst(RunPart part, Function<FaultRecovery, List<RecoveryTime>> times) {
+        Double worst = null;
+        for (int fault : part.faults()) {
+            for (RecoveryTime each : times.apply(part.recorder.recoveries.of(fault))) {
+                double seconds = each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY;
+                if (isAsked(part, each.region(), each.operation()) && (worst == null || seconds > worst)) {
+                    worst = seconds;
+                }
+            }
+        }
+        return worst;
+    }
+
+    private static boolean isAsked(RunPart part, String region, String operation) {
+        return (part.region() < 0 || region.equals(part.argument(0)))
+                && (part.argument(1) == null || operation.equals(part.argument(1)));
     }
 
     private static Double longest(RunPart part, Function<LeaderChanges.Change, Double> length) {

@@ -102,7 +102,7 @@ final class RecoveryParts {
 
     /** How the database, or people for it, put something else in the place of what had failed. */
     private void database() {
-        long evicted = marks.first(EventTypes.EVICTION_DECIDED);
+        long evicted = marks.evicted();
         long elected = marks.elected();
         long rebuilt = marks.lastUpTo(outage.to(), EventTypes.RESTORED, EventTypes.REPLICA_REPLACED);
         decided(outage.to());

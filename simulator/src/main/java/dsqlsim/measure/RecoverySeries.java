@@ -1,110 +1,179 @@
 package dsqlsim.measure;
 
+import dsqlsim.kernel.LongMap;
+import dsqlsim.measure.Baseline.LatencyLimits;
 import dsqlsim.measure.Latency.Histogram;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.SeriesOutages.Absence;
-import dsqlsim.measure.SeriesOutages.Baseline;
-import dsqlsim.measure.SeriesOutages.ServedWithin;
+import dsqlsim.measure.SeriesOutages.SearchRules;
 import dsqlsim.report.FaultResult.Slower;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One series of operations, such as the writes of a region's users, and how it fared in faults. Before the first fault it keeps what began
- * in the last seconds, afterwards what is still to be judged.
+ * One series of requests, such as the writes of a workload, and its outages. Before the first fault it keeps the requests of the
+ * last seconds. Afterwards it keeps those that are still to be judged.
  */
 final class RecoverySeries {
     private static final long KEPT_NANOS = 10_000_000_000L;
     private static final int KEPT_LEAST = 32;
+    /** The longest window of client transactions. A longer one would hide the few failures of a rare workload. */
+    private static final long WINDOW_MAX_NANOS = 10_000_000_000L;
+    /** A window is good if this share of the usual is served. {@link PartialOutages} applies stricter requirements. */
+    private static final double MOST = 0.9;
+    /** An endpoint is back when half of the usual is served. The remaining requests hang on dead connections. */
+    private static final double HALF = 0.5;
 
-    /** Its outages by one bound, and the faults that are held against that. */
-    private record Judge(SeriesOutages outages, TimesDuringFaults times) {}
+    /** The requests that a series consists of. */
+    enum SeriesSource {
+        /** The transactions or connection attempts of a region's clients. */
+        REGION,
+        /** A subset of the transactions of a region: one workload, or one transaction of its mix. */
+        SUBSET,
+        /** The attempts at an endpoint. */
+        ENDPOINT,
+        /** The attempts of one region's clients at one endpoint. Used only to divide an outage into phases. */
+        ROUTE
+    }
 
+    /** The outages by one definition of "served". Faults with equal definitions share a judge. */
+    private static final class Judge {
+        final FaultEntry rules;
+        final SeriesOutages outages;
+        final TimesDuringFaults times;
+        /** Set when the run is over. */
+        OutageList result;
+
+        Judge(FaultEntry rules, SeriesOutages outages, TimesDuringFaults times) {
+            this.rules = rules;
+            this.outages = outages;
+            this.times = times;
+        }
+    }
+
+    final SeriesSource source;
     final int place;
     final String operation;
+    /** The index of the workload; -1 if the series covers several. */
+    final int workload;
+    /** The name of the transaction; null if the series covers a whole mix. */
+    final String transaction;
+    /** The number of closed-loop clients; 0 for open loops and for several workloads. */
+    final int clients;
+
     private final OperationLog log = new OperationLog();
     private final Baseline before = new Baseline();
     private final List<Judge> judges = new ArrayList<>();
-    private boolean injected;
+    private final FirstRequests firstRequests = new FirstRequests();
+    private FaultWindows windows;
+    private long open;
 
-    RecoverySeries(int place, String operation) {
+    RecoverySeries(SeriesSource source, int place, String operation, int workload, String transaction, int clients) {
+        this.source = source;
         this.place = place;
         this.operation = operation;
+        this.workload = workload;
+        this.transaction = transaction;
+        this.clients = clients;
     }
 
-    /** Every outage, by the bound of the first fault. */
-    List<Absence> outages() {
-        return known() ? judges.get(0).outages.all() : List.of();
+    /** A series that belongs to no single workload. */
+    RecoverySeries(SeriesSource source, int place, String operation) {
+        this(source, place, operation, -1, null, 0);
     }
 
-    /** The last outage that lies in a time, or partly; null without one. */
-    Absence lastWithin(long from, long to) {
-        return known() ? judges.get(0).outages.lastWithin(from, to) : null;
+    /** True if its requests are the transactions of clients. */
+    boolean carriesTransactions() {
+        return (source == SeriesSource.REGION || source == SeriesSource.SUBSET) && !carriesConnections();
     }
 
-    /** Until when nobody asked, if for much longer than usual nobody did at a time within an outage; else that time. */
-    long silentUntil(long time) {
-        return known() ? judges.get(0).outages.silentUntil(time) : time;
+    private boolean carriesConnections() {
+        return operation.equals("connect");
     }
 
-    /** How many operations there were before any fault. */
+    /** True if it can be judged. Transactions always can; other requests need a baseline. */
+    boolean known() {
+        return !judges.isEmpty() && log.next() > 0;
+    }
+
+    /** The number of requests before the first fault. */
     long usual() {
         return before.count();
     }
 
-    /** True if there is something to judge it by. */
-    boolean known() {
-        return !judges.isEmpty();
-    }
+    // ---- during the run
 
-    /** An operation begins; answers the number by which its end is told, or -1 if nobody wants to know. {@code measured}: after warm-up. */
+    /** Starts a request and returns its number, or -1 if it is ignored. {@code measured} is true after warm-up. */
     long begin(int kind, long now, boolean measured) {
-        if (!injected) {
+        open++;
+        if (windows == null) {
             if (measured) {
                 before.started(now);
             }
             while (log.next() - log.first() > KEPT_LEAST && log.start(log.first()) < now - KEPT_NANOS) {
                 log.drop(log.first() + 1);
             }
-        } else if (known()) {
-            advance(now);
-        } else {
+        } else if (judges.isEmpty()) {
             return -1;
+        } else {
+            firstRequests.request(now);
+            advance(now);
         }
         return log.begin(kind, now);
     }
 
-    /** It is over; {@code measured}: it began after warm-up. */
+    /** Ends a request. {@code measured} is true if it started after warm-up. */
     void end(long number, int kind, long start, long now, boolean succeeded, boolean measured) {
-        if (!injected && measured) {
+        open--;
+        if (windows == null && measured) {
             before.ended(kind, now - start, succeeded);
         }
         log.end(number, now, succeeded);
-        if (succeeded) {
-            for (Judge judge : judges) {
+        for (Judge judge : judges) {
+            judge.outages.ended(number, start, now, succeeded);
+            if (succeeded) {
                 judge.times.succeeded(number, start, now);
             }
         }
     }
 
-    /**
-     * The first fault begins: from now on operations are judged, by each bound that any fault has. An outage is when less than a
-     * {@code share} of the usual is served; {@code listener} hears of those that are over.
-     */
-    void follow(MeasurePlan plan, FaultWindows windows, Phases phases, double share, Consumer<Absence> listener) {
-        injected = true;
+    /** Starts judging requests at the first fault. {@code listener} receives each outage when it ends. */
+    void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<Absence> listener) {
+        windows = faults;
         before.close();
-        if (!before.known()) {
+        if (!before.known() && !carriesTransactions()) {
             return;
         }
-        for (long within : plan.faults().stream()
-                .mapToLong(MeasurePlan.FaultEntry::withinNanos)
-                .distinct()
-                .toArray()) {
-            ServedWithin limits = new ServedWithin(within, before, plan.kinds());
-            SeriesOutages outages = new SeriesOutages(log, before, windows, limits, share, listener);
-            int faults = plan.faults().size();
-            judges.add(new Judge(outages, new TimesDuringFaults(log, outages, phases, faults)));
+        for (FaultEntry fault : plan.faults()) {
+            if (judges.isEmpty() || (source != SeriesSource.ROUTE && judge(fault) == null)) {
+                SeriesOutages outages = outages(plan, fault, listener);
+                judges.add(new Judge(
+                        fault,
+                        outages,
+                        new TimesDuringFaults(
+                                log, outages, phases, plan.faults().size())));
+            }
+        }
+    }
+
+    private SeriesOutages outages(MeasurePlan plan, FaultEntry fault, Consumer<Absence> listener) {
+        LatencyLimits limits = new LatencyLimits(fault.withinNanos(), before, plan.kinds());
+        long window = carriesTransactions() ? Math.min(before.windowNanos(), WINDOW_MAX_NANOS) : before.windowNanos();
+        double share = source == SeriesSource.ROUTE ? HALF : Math.min(MOST, fault.servedShare());
+        SlowPeriods slow = new SlowPeriods(
+                log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
+        long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
+        ServiceGrid grid = source == SeriesSource.ROUTE ? null : new ServiceGrid(origin, clients, before.rate());
+        SearchRules rules = new SearchRules(limits, window, share, source == SeriesSource.SUBSET);
+        return new SeriesOutages(log, before.sample(limits), windows, rules, slow, grid, listener);
+    }
+
+    /** Notes an injection, to measure the time until the next request. */
+    void injected(long now) {
+        firstRequests.injected(now);
+        if (open > 0) {
+            firstRequests.request(now);
         }
     }
 
@@ -119,40 +188,107 @@ final class RecoverySeries {
     }
 
     void finish(long end) {
+        firstRequests.request(end);
         for (Judge judge : judges) {
             judge.outages.finish(end);
             judge.times.finish();
+            if (source != SeriesSource.ROUTE) {
+                judge.result =
+                        OutageList.of(judge.outages, windows, judge.rules.servedShare(), !carriesConnections(), end);
+            }
         }
     }
 
-    /** The longest outage that any of a fault's injections is charged with; null without one. */
-    Absence outage(MeasurePlan.FaultEntry fault, long[] injections) {
-        Absence longest = null;
-        for (long at : injections) {
-            Absence outage = judge(fault).outages.after(at);
-            longest = outage != null && (longest == null || outage.nanos() > longest.nanos()) ? outage : longest;
-        }
-        return longest;
-    }
-
-    /** How long operations take that succeed: before any fault, and while a fault lasts. */
-    Slower slower(MeasurePlan.FaultEntry entry, int fault) {
-        return new Slower(before.p95(), judge(entry).times.p95(fault));
-    }
-
-    private Judge judge(MeasurePlan.FaultEntry fault) {
-        return judges.stream()
-                .filter(each -> each.outages.withinNanos() == fault.withinNanos())
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** How many operations are kept. */
+    /** The number of requests that are kept in memory. */
     long kept() {
         return log.next() - log.first();
     }
 
-    /** The durations of a series' operations that began while a fault lasted and outside outages, for each fault. */
+    // ---- after the run
+
+    /** The outages by the rules of the first fault. */
+    OutageList outages() {
+        return known() ? judges.get(0).result : new OutageList(List.of(), List.of());
+    }
+
+    /** The outages by the rules of a fault, whichever fault caused them. */
+    OutageList outages(FaultEntry fault) {
+        return judge(fault).result;
+    }
+
+    /** The outages that the windows alone show, by the rules of the first fault. */
+    List<Absence> windowOutages() {
+        return judges.get(0).outages.all();
+    }
+
+    /** True if an outage ended after a time. */
+    boolean recoveredSince(FaultEntry fault, long time) {
+        return outages(fault).outages().stream().anyMatch(each -> each.ended() && each.to() > time);
+    }
+
+    /** The unserved share before the first fault; null unless most requests were unserved. */
+    Double failingBefore(FaultEntry fault) {
+        SeriesOutages outages = judge(fault).outages;
+        return outages.failingBefore() ? (Double) outages.normal().share() : null;
+    }
+
+    /** The time of the first request that was open at an injection or started later; the end of the run without one. */
+    long firstRequest(long injectedAt) {
+        return firstRequests.after(injectedAt);
+    }
+
+    /** The latency up to which a typical request is on time. */
+    long limitNanos(FaultEntry fault) {
+        return judge(fault).outages.limitNanos();
+    }
+
+    /** The last outage that overlaps an interval; null without one. */
+    Absence lastWithin(long from, long to) {
+        return known() ? judges.get(0).outages.lastWithin(from, to) : null;
+    }
+
+    /** The end of the silence that holds a time within an outage; that time if there is none. */
+    long silentUntil(long time) {
+        return known() ? judges.get(0).outages.silentUntil(time) : time;
+    }
+
+    /** The latency of successful requests before the first fault and during a fault. */
+    Slower slower(FaultEntry entry, int fault) {
+        Double usual = before.p95();
+        return new Slower(usual, usual == null ? null : judge(entry).times.p95(fault));
+    }
+
+    private Judge judge(FaultEntry fault) {
+        for (Judge each : judges) {
+            if (each.rules.servesAlike(fault)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /** The time of the first request after each injection. */
+    private static final class FirstRequests {
+        private final LongMap times = new LongMap();
+        private final List<Long> waiting = new ArrayList<>();
+
+        void injected(long now) {
+            waiting.add(now);
+        }
+
+        void request(long now) {
+            if (!waiting.isEmpty()) {
+                waiting.forEach(injectedAt -> times.put(injectedAt, now));
+                waiting.clear();
+            }
+        }
+
+        long after(long injectedAt) {
+            return times.get(injectedAt);
+        }
+    }
+
+    /** For each fault, the latencies of the requests that started while it lasted and outside outages. */
     static final class TimesDuringFaults {
         private final OperationLog log;
         private final SeriesOutages outages;

@@ -1,34 +1,33 @@
 package dsqlsim.measure;
 
 import dsqlsim.kernel.LongMap;
+import dsqlsim.measure.FaultWindows.Injection;
+import dsqlsim.measure.RecoverySeries.SeriesSource;
 import dsqlsim.measure.SeriesOutages.Absence;
-import dsqlsim.report.FaultResult.Slower;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * The RTO of every fault, for every region of origin and for every endpoint: reads, writes and connection attempts.
+ * Sorts requests into series by client region, workload, transaction and endpoint, separately for reads, writes and connections.
  *
- * <p>Origin: an operation is a transaction, retries included. Endpoint: an operation is an attempt, and an endpoint that
- * answers it with an abort has served it.
+ * <p>For clients, a request is a transaction with all its retries. For an endpoint it is one attempt, and an abort counts as served.
  */
 final class RecoveryTimes {
-    private static final int READ = 0;
-    private static final int WRITE = 1;
+    static final int READ = 0;
+    static final int WRITE = 1;
     private static final int CONNECT = 2;
     private static final int SERIES = 3;
-    /** Users are away when less than this share of the usual is served. */
-    private static final double MOST = 0.9;
-    /** A place serves whoever asks it when half of the usual is served: what else hangs does so on connections that are dead. */
-    private static final double HALF = 0.5;
+
+    private record OutageUnderRule(ServiceOutage outage, long withinNanos) {}
 
     private final MeasurePlan plan;
     private final Phases phases;
@@ -37,6 +36,7 @@ final class RecoveryTimes {
     private final IntConsumer firstWrite;
     private final RecoverySeries[] origins;
     private final RecoverySeries[] endpoints;
+    private final WorkloadSeries subsets;
     /**
      * The requests of a region's users to each endpoint, by region and then endpoint: attempts from the moment on at which they had a
      * connection, and connections.
@@ -55,6 +55,10 @@ final class RecoveryTimes {
     private final LongMap connections = new LongMap();
     private final LongMap connects = new LongMap();
     private final LongMap asked = new LongMap();
+    private final Map<OutageUnderRule, List<Injection>> causes = new HashMap<>(); // Looked up, never iterated.
+    private final FaultRecovery[] results;
+    private Attribution attribution;
+    private long runEnd;
     private boolean injected;
     private IntUnaryOperator regionOfNode = node -> -1;
 
@@ -65,10 +69,12 @@ final class RecoveryTimes {
         this.windows = windows;
         this.marks = marks;
         this.firstWrite = firstWrite;
-        this.origins = series();
-        this.endpoints = series();
+        this.origins = series(SeriesSource.REGION);
+        this.endpoints = series(SeriesSource.ENDPOINT);
+        this.subsets = new WorkloadSeries(plan);
+        this.results = new FaultRecovery[plan.faults().size()];
         this.requests = new RecoverySeries[plan.regions().size()][];
-        Arrays.setAll(requests, region -> series());
+        Arrays.setAll(requests, region -> series(SeriesSource.ROUTE));
         this.queues = new ConnectionQueue[origins.length];
         Arrays.setAll(queues, i -> new ConnectionQueue());
         this.writesRecovered = new boolean[plan.faults().size()];
@@ -80,11 +86,16 @@ final class RecoveryTimes {
         }
     }
 
-    private RecoverySeries[] series() {
+    private RecoverySeries[] series(SeriesSource source) {
         RecoverySeries[] all = new RecoverySeries
                 [plan.faults().isEmpty() ? 0 : SERIES * plan.regions().size()];
         for (int i = 0; i < all.length; i++) {
-            all[i] = new RecoverySeries(i / SERIES, MetricCatalog.OPERATIONS.get(i % SERIES));
+            String operation = MetricCatalog.OPERATIONS.get(i % SERIES);
+            int only = source == SeriesSource.REGION ? WorkloadSeries.onlyWorkload(plan, i / SERIES) : -1;
+            int clients = only < 0 || i % SERIES == CONNECT
+                    ? 0
+                    : plan.workloads().get(only).clients();
+            all[i] = new RecoverySeries(source, i / SERIES, operation, only, null, clients);
         }
         return all;
     }
@@ -112,13 +123,18 @@ final class RecoveryTimes {
 
     // ---- what users see
 
-    /** A transaction is offered; answers the number of its operation. */
-    long offered(int region, Plan transaction, long now) {
-        return idle() ? -1 : origins[index(region, transaction)].begin(kind(transaction), now, measured(now));
+    /** Starts a transaction and returns its number in the series of its region. */
+    long offered(int region, long id, Plan transaction, long now) {
+        if (idle()) {
+            return -1;
+        }
+        subsets.begin(id, transaction, kind(transaction), now, measured(now));
+        return origins[index(region, transaction)].begin(kind(transaction), now, measured(now));
     }
 
-    void finished(int region, Plan transaction, long number, long offeredAt, long now, boolean succeeded) {
+    void finished(int region, long id, Plan transaction, long number, long offeredAt, long now, boolean succeeded) {
         if (!idle()) {
+            subsets.end(id, transaction, kind(transaction), offeredAt, now, succeeded, measured(offeredAt));
             origins[index(region, transaction)].end(
                     number, kind(transaction), offeredAt, now, succeeded, measured(offeredAt));
         }
@@ -202,18 +218,21 @@ final class RecoveryTimes {
 
     // ---- faults
 
-    void injected() {
+    void injected(long now) {
         if (!injected) {
             injected = true;
+            subsets.all().forEach(each -> each.follow(plan, windows, phases, outage -> {}));
             for (int i = 0; i < origins.length; i++) {
                 int series = i;
-                origins[i].follow(plan, windows, phases, MOST, outage -> isOver(series, outage));
-                endpoints[i].follow(plan, windows, phases, MOST, outage -> {});
+                origins[i].follow(plan, windows, phases, outage -> isOver(series, outage));
+                endpoints[i].follow(plan, windows, phases, outage -> {});
                 for (RecoverySeries[] each : requests) {
-                    each[i].follow(plan, windows, phases, HALF, outage -> {});
+                    each[i].follow(plan, windows, phases, outage -> {});
                 }
             }
         }
+        origins().forEach(each -> each.injected(now));
+        subsets.all().forEach(each -> each.injected(now));
     }
 
     private void isOver(int series, Absence outage) {
@@ -234,8 +253,9 @@ final class RecoveryTimes {
 
     private boolean charged(int fault, Absence outage) {
         long within = plan.faults().get(fault).withinNanos();
-        for (long at : windows.answers(fault) ? new long[0] : windows.injections(fault)) {
-            if (outage.to() - at > within && outage.from() < windows.next(at + within + 1)) {
+        for (Injection each : windows.injections()) {
+            boolean current = outage.from() < windows.next(each.at() + within + 1);
+            if (each.fault() == fault && outage.to() - each.at() > within && current) {
                 return true;
             }
         }
@@ -243,6 +263,9 @@ final class RecoveryTimes {
     }
 
     void finish(long end) {
+        runEnd = end;
+        attribution = new Attribution(plan, windows, marks.all(), end);
+        subsets.all().forEach(each -> each.finish(end));
         for (int i = 0; i < origins.length; i++) {
             origins[i].finish(end);
             endpoints[i].finish(end);
@@ -252,63 +275,119 @@ final class RecoveryTimes {
         }
     }
 
-    // ---- what came of it
+    // ---- results
 
-    /** The recoveries of a fault that are known, in the order of regions and operations. */
-    List<Recovery> ofOrigins(int fault) {
-        return recoveries(origins, true, fault);
-    }
-
-    /** Every time for which users of any region were without reads, writes or connections: in order, and apart. */
-    List<UsersAway> away() {
-        List<UsersAway> away = new ArrayList<>();
-        Arrays.stream(origins)
-                .flatMap(each -> each.outages().stream())
-                .map(each -> new UsersAway(
-                        each.from() / 1e9,
-                        each.to() == SeriesOutages.NEVER ? Double.POSITIVE_INFINITY : each.to() / 1e9))
-                .sorted(Comparator.comparingDouble(UsersAway::from))
-                .forEach(each -> {
-                    UsersAway last = away.isEmpty() ? null : away.get(away.size() - 1);
-                    boolean one = last != null && each.from() <= last.to();
-                    if (one) {
-                        away.remove(away.size() - 1);
-                    }
-                    away.add(one ? new UsersAway(last.from(), Math.max(last.to(), each.to())) : each);
-                });
-        return away;
-    }
-
-    /** The same per endpoint. */
-    List<Recovery> ofEndpoints(int fault) {
-        return recoveries(endpoints, false, fault);
-    }
-
-    private List<Recovery> recoveries(RecoverySeries[] of, boolean ofUsers, int fault) {
-        List<Recovery> all = new ArrayList<>();
-        long[] injections = windows.injections(fault);
-        if (injections.length == 0 || windows.answers(fault)) {
-            return all;
+    /** The recovery times of a fault. */
+    FaultRecovery of(int fault) {
+        if (results[fault] == null) {
+            results[fault] = new FaultRecovery(this, plan, windows, fault, runEnd);
         }
-        MeasurePlan.FaultEntry entry = plan.faults().get(fault);
-        for (int i = 0; i < of.length; i++) {
-            RecoverySeries series = of[i];
-            if (series.known()) {
-                Absence outage = series.outage(entry, injections);
-                all.add(new Recovery(
-                        series.place,
-                        series.operation,
-                        outage,
-                        parts(
-                                outage,
-                                series.place,
-                                ofUsers ? usual(requests[series.place], i % SERIES) : series,
-                                ofUsers ? usual(requests[series.place], CONNECT) : series,
-                                ofUsers && outage != null && queues[i].ended(outage)),
-                        series.slower(entry, fault)));
+        return results[fault];
+    }
+
+    /** The series of client regions, in the order of regions and operations. */
+    List<RecoverySeries> origins() {
+        return Arrays.asList(origins);
+    }
+
+    List<RecoverySeries> endpoints() {
+        return Arrays.asList(endpoints);
+    }
+
+    /** The series of the workloads that make up the series of a region. That series itself stands for a sole workload. */
+    List<RecoverySeries> workloadsOf(RecoverySeries region) {
+        if (!region.carriesTransactions()) {
+            return List.of();
+        }
+        return region.workload >= 0 ? List.of(region) : subsets.workloadsOf(region);
+    }
+
+    List<RecoverySeries> transactionsOf(RecoverySeries workload) {
+        return subsets.transactionsOf(workload);
+    }
+
+    /** The outages and the tolerated partial failures of a workload, as one ordered list per series. */
+    List<List<ServiceOutage>> outagesOf(int workload) {
+        List<List<ServiceOutage>> all = new ArrayList<>();
+        for (RecoverySeries region : origins) {
+            for (RecoverySeries series : workloadsOf(region)) {
+                if (series.workload == workload) {
+                    all.add(series.outages().outages());
+                    all.add(series.outages().tolerated());
+                }
             }
         }
         return all;
+    }
+
+    /** The time of the first transaction of any client at or after an injection. */
+    long firstRequest(long injectedAt) {
+        return origins().stream()
+                .filter(RecoverySeries::carriesTransactions)
+                .mapToLong(each -> each.firstRequest(injectedAt))
+                .min()
+                .orElse(runEnd);
+    }
+
+    List<Injection> causes(ServiceOutage outage, long withinNanos) {
+        return causes.computeIfAbsent(
+                new OutageUnderRule(outage, withinNanos), key -> attribution.causes(outage, withinNanos));
+    }
+
+    /** The fault that started a write outage without an end; -1 if there is no such outage. */
+    int unrecoveredFault() {
+        for (int i = WRITE; i < origins.length; i += SERIES) {
+            for (ServiceOutage outage : origins[i].outages().outages()) {
+                List<Injection> found = outage.ended()
+                        ? List.of()
+                        : causes(outage, plan.faults().get(0).withinNanos());
+                if (!found.isEmpty()) {
+                    return found.get(0).fault();
+                }
+            }
+        }
+        return -1;
+    }
+
+    /** The periods in which any clients had an outage, in order and without overlap. */
+    List<UsersAway> away() {
+        List<ServiceOutage> all = new ArrayList<>();
+        for (RecoverySeries region : origins) {
+            all.addAll(region.outages().outages());
+            workloadsOf(region).forEach(each -> all.addAll(each.outages().outages()));
+        }
+        all.sort(Comparator.comparingLong(ServiceOutage::from));
+        List<UsersAway> away = new ArrayList<>();
+        for (int first = 0, next = 0; first < all.size(); first = next) {
+            long from = all.get(first).from();
+            long to = from;
+            while (next < all.size() && all.get(next).from() <= to) {
+                to = Math.max(to, all.get(next++).to());
+            }
+            double share = AvailabilityByTime.meanShare(all.subList(first, next), from, Math.min(to, runEnd));
+            away.add(new UsersAway(from / 1e9, to == SeriesOutages.NEVER ? Double.POSITIVE_INFINITY : to / 1e9, share));
+        }
+        return away;
+    }
+
+    /** The events during an outage. Injections and healings of faults that did not cause it are left out. */
+    OutageMarks marks(RecoverySeries series, ServiceOutage outage, List<Injection> charged) {
+        List<NotedEvents.Mark> relevant = marks.all().stream()
+                .filter(mark -> mark.fault() < 0 || charged.stream().anyMatch(each -> each.fault() == mark.fault()))
+                .toList();
+        return new OutageMarks(plan, relevant, regionOfNode, series.place, new Absence(outage.from(), outage.to()));
+    }
+
+    /** The phases of an outage that ended, in seconds. */
+    Map<String, Double> parts(RecoverySeries series, ServiceOutage outage, OutageMarks events) {
+        Absence period = new Absence(outage.from(), outage.to());
+        if (series.source == SeriesSource.ENDPOINT) {
+            return RecoveryParts.of(events, period, series, series, false);
+        }
+        int operation = MetricCatalog.OPERATIONS.indexOf(series.operation);
+        RecoverySeries[] routes = requests[series.place];
+        boolean queued = queues[SERIES * series.place + operation].ended(period);
+        return RecoveryParts.of(events, period, usual(routes, operation), usual(routes, CONNECT), queued);
     }
 
     /** Of the requests of a region's users those to the endpoint that they usually ask. */
@@ -318,18 +397,6 @@ final class RecoveryTimes {
             most = requests[i].usual() > most.usual() ? requests[i] : most;
         }
         return most;
-    }
-
-    private Map<String, Double> parts(
-            Absence outage, int region, RecoverySeries requests, RecoverySeries connections, boolean queued) {
-        return outage == null || outage.to() == SeriesOutages.NEVER
-                ? Map.of()
-                : RecoveryParts.of(
-                        new OutageMarks(plan, marks.all(), regionOfNode, region, outage),
-                        outage,
-                        requests,
-                        connections,
-                        queued);
     }
 
     /**
@@ -363,24 +430,6 @@ final class RecoveryTimes {
 
         boolean ended(Absence outage) {
             return ends.contains(outage.to());
-        }
-    }
-
-    /**
-     * For how long the users of a region, or an endpoint, were without one kind of operation after a fault: after the worst of its
-     * injections.
-     *
-     * @param outage null when they never were
-     * @param parts what it was spent on, in seconds
-     */
-    record Recovery(int place, String operation, Absence outage, Map<String, Double> parts, Slower slower) {
-        boolean recovered() {
-            return outage == null || outage.to() != SeriesOutages.NEVER;
-        }
-
-        /** In seconds; infinite when the run ended without recovery. */
-        double seconds() {
-            return !recovered() ? Double.POSITIVE_INFINITY : outage == null ? 0 : outage.nanos() / 1e9;
         }
     }
 }

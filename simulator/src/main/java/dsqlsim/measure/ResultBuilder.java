@@ -2,14 +2,10 @@ package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
 import dsqlsim.measure.NotedEvents.Mark;
-import dsqlsim.measure.RecoveryTimes.Recovery;
 import dsqlsim.measure.Tally.Scope;
 import dsqlsim.report.Contention;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
-import dsqlsim.report.FaultResult.ObjectiveResult;
-import dsqlsim.report.FaultResult.RecoveryPoint;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.HotKey;
 import dsqlsim.report.RunResult.PhaseResult;
@@ -125,13 +121,15 @@ public final class ResultBuilder {
     }
 
     public Timeline timeline() {
-        return recorder.timeline.timeline(recorder.endNanos());
+        return recorder.timeline.timeline(recorder.endNanos(), recorder.clients);
     }
 
     /** Warnings to a reader of these numbers; empty as a rule. */
     public List<String> warnings() {
         long dropped = recorder.marks.dropped();
-        return dropped == 0 ? List.of() : List.of(dropped + " later events are not listed");
+        return dropped == 0
+                ? List.of()
+                : List.of("The event list is truncated: " + dropped + " later events are not listed.");
     }
 
     /**
@@ -149,8 +147,9 @@ public final class ResultBuilder {
 
     private FaultResult fault(int fault, List<FaultWindow> windows, List<ObjectiveTarget> objectives) {
         MeasurePlan.FaultEntry entry = plan.faults().get(fault);
-        List<RecoveryTime> rto = times(recorder.recoveries.ofOrigins(fault));
-        RecoveryPoint rpo = recorder.audit.loss(fault).point(plan, names::key);
+        FaultRecovery recovery = recorder.recoveries.of(fault);
+        Loss loss = recorder.audit.loss(fault);
+        FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
         return new FaultResult(
                 entry.id(),
                 entry.kind(),
@@ -159,32 +158,15 @@ public final class ResultBuilder {
                 windows.get(0).at(),
                 windows.get(windows.size() - 1).healed(),
                 windows.size() == 1 ? List.of() : windows,
-                rto,
-                times(recorder.recoveries.ofEndpoints(fault)),
-                rpo,
-                recorder.windows.answers(fault) ? null : objective(entry, rto, recorder.audit.loss(fault), objectives));
-    }
-
-    private static ObjectiveResult objective(
-            MeasurePlan.FaultEntry entry, List<RecoveryTime> rto, Loss loss, List<ObjectiveTarget> objectives) {
-        return objectives.stream()
-                .filter(target -> target.disruption().equals(entry.disruption()))
-                .findFirst()
-                .map(target -> target.judge(rto, loss, entry.withinNanos() / 1e9))
-                .orElse(null);
-    }
-
-    private List<RecoveryTime> times(List<Recovery> recoveries) {
-        return recoveries.stream()
-                .map(each -> new RecoveryTime(
-                        plan.regions().get(each.place()),
-                        each.operation(),
-                        each.outage() == null ? null : (Double) (each.outage().from() / 1e9),
-                        each.recovered() ? (Double) each.seconds() : null,
-                        each.recovered(),
-                        each.parts(),
-                        each.slower()))
-                .toList();
+                recovery.ofRegions,
+                recovery.ofEndpoints,
+                loss.point(plan, names::key),
+                recorder.windows.answers(fault) ? null : verdicts.judge(fault, recovery, loss),
+                recovery.ofWorkloads,
+                recovery.degraded,
+                recovery.unknown(),
+                recovery.failingBefore(),
+                verdicts.unjudged(fault, recovery, loss));
     }
 
     private SystemEvent event(Mark mark) {
@@ -242,7 +224,8 @@ public final class ResultBuilder {
                     tally.availability(),
                     recorder.clients.availabilityByTime(Scope.workload(index), phase),
                     throughput(tally, phase),
-                    latency(tally));
+                    latency(tally),
+                    ErrorCounts.of(tally, plan.engine().isDsql()));
         }
 
         private RegionResult region(int region, int phase) {
@@ -276,6 +259,9 @@ public final class ResultBuilder {
             Map<String, LatencyStats> latency = new LinkedHashMap<>();
             for (Operation operation : Operation.values()) {
                 latency.put(operation.label(), tally.latency(operation).stats());
+            }
+            if (tally.readOnlyCommits().count() > 0) {
+                latency.put("read-only-commit", tally.readOnlyCommits().stats());
             }
             return latency;
         }

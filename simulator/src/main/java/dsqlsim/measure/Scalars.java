@@ -24,8 +24,9 @@ public final class Scalars {
     public static Map<String, Double> of(Measures measures, MeasurePlan plan) {
         Scalars scalars = new Scalars(measures, plan);
         MetricCatalog.all().forEach(scalars::add);
-        if (plan.faults().size() > 1) {
-            plan.faults().forEach(fault -> scalars.during(fault.id()));
+        List<String> faults = measures.faultIds();
+        if (faults.size() > 1) {
+            faults.forEach(scalars::during);
         }
         return scalars.values;
     }

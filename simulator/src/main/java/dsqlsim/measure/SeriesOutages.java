@@ -1,124 +1,190 @@
 package dsqlsim.measure;
 
-import dsqlsim.measure.Latency.Histogram;
+import dsqlsim.measure.Baseline.LatencyLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The outages of one series of operations, found in one pass in the order of their start; docs/RESULTS.md defines them.
+ * Finds the outages of one series of requests in a single pass, in the order of their start. docs/RESULTS.md defines them.
  *
- * <p>An operation is judged when all that its second holds have ended or are late: that is always so after {@code lagNanos}.
+ * <p>A request is judged once every request of its window has ended or is late.
  */
 final class SeriesOutages {
-    /** The end of an outage that outlives the run. */
+    /** The end of an outage that outlasts the run. */
     static final long NEVER = FaultWindows.NEVER;
+
+    /** Outages that are less than this apart are joined. */
+    static final long APART_NANOS = 10_000_000_000L;
 
     private static final long NONE = -1;
     private static final long ENDLESS = Long.MAX_VALUE;
-    /** A second is so many times as long as a silence that is worth a note, or ten mean gaps are. */
+    /** A gap between requests is a silence if it is longer than this fraction of a window. */
     private static final int SILENT = 4;
-    /** Outages less than this apart are one. */
-    private static final long APART_NANOS = 10_000_000_000L;
+    /** The last, incomplete window shows a recovery if this many of its requests would have failed without one. */
+    private static final int CONVINCING = 3;
+    /** A system counts as failing before the fault only with at least this many unserved requests. */
+    private static final int FAILING_FEWEST = 5;
 
-    /** A time for which users were away. */
-    record Absence(long from, long to) {
+    /**
+     * An outage with its requests.
+     *
+     * @param lastEvidence the last time at which a request was seen to be unserved
+     */
+    record Absence(long from, long to, Sample sample, long lastEvidence) {
+        Absence(long from, long to) {
+            this(from, to, Sample.EMPTY, to);
+        }
+
         long nanos() {
             return to == NEVER ? NEVER : to - from;
         }
     }
 
+    /**
+     * The parameters of the search.
+     *
+     * @param share a window is good if this share of the usual is served
+     * @param endsAtEvidence true if an outage ends with its last unserved request instead of the next served one
+     */
+    record SearchRules(LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence) {}
+
     private final OperationLog log;
     private final FaultWindows windows;
-    private final ServedWithin within;
+    private final SearchRules rules;
+    private final LatencyLimits limits;
+    private final SlowPeriods slow;
+    private final ServiceGrid grid;
     private final Consumer<Absence> listener;
-    private final long secondNanos;
+    private final Sample baseline;
     private final double needed;
-    /** Each time, within an outage, in which for much longer than usual no operation began: its start and its end. */
+    private final long lagNanos;
+    private final long firstNumber;
+    private final long firstInjection;
+    /** The silences within outages. */
     private final List<Absence> silences = new ArrayList<>();
 
-    private final long lagNanos;
     private final List<Absence> outages = new ArrayList<>();
+    /** The requests of the last seconds before the first fault. */
+    private Sample recent = Sample.EMPTY;
 
     private long runEnd = NEVER;
-    /** The number of the operation that is judged next. */
+    /** The number of the request that is judged next. */
     private long next;
-    /** When the outage began that is not over; {@link #NONE} without one. */
+    /** The start of the current outage; {@link #NONE} without one. */
     private long begun = NONE;
-    /** When the last operation began that was judged to be served. */
+
+    /** The requests judged so far, and those of them that were unserved. */
+    private long requests;
+
+    private long unserved;
+    /** The same counts at the start of the current outage, and at the start of the last one in the list. */
+    private Sample beforeCurrent = Sample.EMPTY;
+
+    private Sample beforeLast = Sample.EMPTY;
+    private long lastEvidence;
+    /** The start of the last request that was judged to be served. */
     private long lastServed = NONE;
-    /** The second of the next operation, as far as it has been counted: up to, not including, this number. */
+    /** The window of the next request is counted up to, but not including, this number. */
     private long countedTo;
 
     private long counted;
     private long served;
     private long[] delays = new long[64];
 
-    /** {@code share}: of the usual, must be served; {@code listener} is told of each outage that is over. */
+    /** {@code listener} receives each outage when it ends. {@code grid} may be null. */
     SeriesOutages(
             OperationLog log,
-            Baseline before,
+            Sample baseline,
             FaultWindows windows,
-            ServedWithin within,
-            double share,
+            SearchRules rules,
+            SlowPeriods slow,
+            ServiceGrid grid,
             Consumer<Absence> listener) {
         this.log = log;
+        this.baseline = baseline;
         this.windows = windows;
-        this.within = within;
+        this.rules = rules;
+        this.limits = rules.limits;
+        this.slow = slow;
+        this.grid = grid;
         this.listener = listener;
-        this.secondNanos = before.secondNanos();
-        this.needed = share * before.served(within);
-        this.lagNanos = secondNanos + within.longestNanos();
-        this.next = log.first();
+        this.needed = rules.share * (1 - baseline.share());
+        this.lagNanos = rules.windowNanos + limits.longestNanos();
+        this.firstNumber = log.first();
+        this.firstInjection = windows.next(0);
+        this.next = firstNumber;
     }
 
     long withinNanos() {
-        return within.withinNanos;
+        return limits.withinNanos;
     }
 
-    /** All before this number will not be asked for again. */
+    /** The latency up to which a typical request is on time. */
+    long limitNanos() {
+        return limits.typicalNanos();
+    }
+
+    ServiceGrid grid() {
+        return grid;
+    }
+
+    /** The requests that describe the system without faults: the last ones before the first fault if those mostly failed. */
+    Sample normal() {
+        return isFailing(recent) && recent.share() > baseline.share() ? recent : baseline;
+    }
+
+    /** True if most requests were unserved before the first fault. */
+    boolean failingBefore() {
+        return isFailing(normal());
+    }
+
+    private static boolean isFailing(Sample sample) {
+        return sample.share() > 0.5 && sample.unserved() >= FAILING_FEWEST;
+    }
+
+    /** The number of the oldest request that is still needed. */
     long needs() {
         return next - 1;
     }
 
-    /** Judges all that can be judged now. */
+    /** Judges all requests that can be judged now. */
     void advance(long now) {
-        while (next < log.next() && log.start(next) < now - lagNanos) {
-            judge();
+        long before = Math.min(now - lagNanos, slow.advance(now) - rules.windowNanos);
+        while (next < log.next() && log.start(next) < before) {
+            judge(now);
         }
     }
 
-    /** The run is over. */
+    /** A request has ended. If it was judged while it was open, it was counted as unserved. */
+    void ended(long number, long start, long now, boolean succeeded) {
+        if (grid != null && number >= firstNumber && number < next) {
+            grid.ended(start, now, succeeded);
+        }
+    }
+
+    /** Judges the remaining requests at the end of the run. */
     void finish(long end) {
         runEnd = end;
+        slow.advance(Long.MAX_VALUE);
         while (next < log.next()) {
-            judge();
+            judge(end);
         }
         if (begun != NONE) {
-            add(begun, NEVER);
+            add(NEVER);
+        }
+        if (grid != null) {
+            grid.finish(end);
         }
     }
 
-    /** The longest outage that an injection is charged with, counted from it at the earliest; null without one. */
-    Absence after(long injectedAt) {
-        long following = windows.next(injectedAt + within.withinNanos + 1);
-        Absence longest = null;
-        for (Absence each : outages) {
-            if (each.from < following && (each.to == NEVER || each.to - injectedAt > within.withinNanos)) {
-                Absence counts = new Absence(Math.max(each.from, injectedAt), each.to);
-                longest = longest == null || counts.nanos() > longest.nanos() ? counts : longest;
-            }
-        }
-        return longest;
-    }
-
-    /** All of them, in order; to be asked when the run is over. */
+    /** All outages in order; complete when the run is over. */
     List<Absence> all() {
         return outages;
     }
 
-    /** The last outage that lies in a time, or partly; null without one. */
+    /** The last outage that overlaps an interval; null without one. */
     Absence lastWithin(long from, long to) {
         for (int i = outages.size() - 1; i >= 0; i--) {
             if (outages.get(i).from < to) {
@@ -128,7 +194,7 @@ final class SeriesOutages {
         return null;
     }
 
-    /** Until when no operation began, if for much longer than usual none did at a time within an outage; else that time. */
+    /** The end of the silence that holds a time; that time if there is none. */
     long silentUntil(long time) {
         for (int i = silences.size() - 1; i >= 0 && silences.get(i).to > time; i--) {
             if (silences.get(i).from <= time) {
@@ -138,7 +204,7 @@ final class SeriesOutages {
         return time;
     }
 
-    /** True if users were away at a time long judged. */
+    /** True if a time lies in an outage. It must have been judged {@link #settledNanos} ago. */
     boolean cover(long time) {
         for (int i = outages.size() - 1; i >= 0 && outages.get(i).to > time; i--) {
             if (outages.get(i).from <= time) {
@@ -148,62 +214,95 @@ final class SeriesOutages {
         return begun != NONE && begun <= time;
     }
 
-    /** How long it takes until it is certain whether a time lies in an outage. */
+    /** The time after which it is certain whether a moment lies in an outage. */
     long settledNanos() {
         return APART_NANOS + lagNanos;
     }
 
-    /** The number of the operation that is judged next. */
+    /** The number of the request that is judged next. */
     long judged() {
         return next;
     }
 
-    private void judge() {
+    private void judge(long now) {
         long number = next;
+        long start = log.start(number);
         boolean in = isServed(number);
-        if (begun != NONE && SILENT * (log.start(number) - log.start(number - 1)) > secondNanos) {
-            silences.add(new Absence(log.start(number - 1), log.start(number)));
+        if (begun != NONE && SILENT * (start - log.start(number - 1)) > rules.windowNanos) {
+            silences.add(new Absence(log.start(number - 1), start));
         }
         if (begun == NONE) {
             if (!in && !isUndecided(number) && !isGood(number)) {
                 begun = begin(number);
+                beforeCurrent = new Sample(requests, unserved);
+                lastEvidence = start;
             }
-        } else if (in && runEnd - log.start(number) >= secondNanos && isGood(number)) {
-            add(begun, end(number));
+        } else if (in && isGood(number) && (runEnd - start >= rules.windowNanos || lastWindowConvinces(start))) {
+            long end = end(number);
+            add(rules.endsAtEvidence ? Math.min(end, lastEvidence) : end);
             begun = NONE;
         }
-        lastServed = in ? log.start(number) : lastServed;
+        if (in || !isUndecided(number)) {
+            tally(number, in, now);
+        }
+        lastServed = in ? start : lastServed;
         if (countedTo > number) {
             count(number, -1);
         }
         next++;
     }
 
-    // ---- single operations
+    private void tally(long number, boolean in, long now) {
+        long start = log.start(number);
+        if (start < firstInjection - limits.withinNanos) {
+            recent = recent.plus(new Sample(1, in ? 0 : 1));
+        }
+        requests++;
+        if (!in) {
+            unserved++;
+            long seen = log.succeeded(number) ? start + delay(number) : Math.min(now, log.end(number));
+            lastEvidence = Math.max(lastEvidence, log.open(number) && runEnd == NEVER ? NEVER : seen);
+        }
+        if (grid != null && in) {
+            grid.served(start);
+        } else if (grid != null) {
+            grid.unserved(start);
+            if (!log.open(number)) {
+                grid.ended(start, log.end(number), log.succeeded(number));
+            }
+        }
+    }
+
+    // ---- single requests
 
     private boolean isServed(long number) {
-        return log.succeeded(number) && log.end(number) - log.start(number) <= within.limitNanos(log.kind(number));
+        return log.succeeded(number) && isInTime(number, log.end(number));
     }
 
-    /** True if it is open at the end of the run, and not late by then. */
+    /** True if a request is open at the end of the run and not yet late. */
     private boolean isUndecided(long number) {
-        return log.open(number) && runEnd - log.start(number) <= within.limitNanos(log.kind(number));
+        return log.open(number) && runEnd != NEVER && isInTime(number, runEnd);
     }
 
-    /** The time of an operation beyond the usual. */
+    private boolean isInTime(long number, long end) {
+        long nanos = end - log.start(number);
+        return nanos <= limits.limitNanos(log.kind(number)) || slow.covers(log.kind(number), log.start(number), nanos);
+    }
+
+    /** The latency of a request beyond the usual. */
     private long delay(long number) {
         return log.succeeded(number)
-                ? Math.max(0, log.end(number) - log.start(number) - within.usualNanos(log.kind(number)))
+                ? Math.max(0, log.end(number) - log.start(number) - limits.usualNanos(log.kind(number)))
                 : ENDLESS;
     }
 
-    // ---- the second of an operation: it and all that start soon after it
+    // ---- the window of a request: the request and all that start soon after it
 
     private boolean isGood(long number) {
         if (countedTo < number) {
             countedTo = number;
         }
-        long until = log.start(number) + secondNanos;
+        long until = log.start(number) + rules.windowNanos;
         while (countedTo < log.next() && log.start(countedTo) < until) {
             count(countedTo++, 1);
         }
@@ -215,9 +314,15 @@ final class SeriesOutages {
         counted += isUndecided(number) ? 0 : by;
     }
 
-    /** The earliest time at which an operation was answered, had it and as many as needed of its second only had to wait that long. */
+    /** True if a good window that the end of the run cuts short is more than luck. */
+    private boolean lastWindowConvinces(long start) {
+        return served == counted
+                && (served * since(beforeCurrent).share() >= CONVINCING || windows.healedWithin(begun, start));
+    }
+
+    /** The time at which a request would be answered if it waited as long as the required share of its window does. */
     private long answered(long number) {
-        long until = log.start(number) + secondNanos;
+        long until = log.start(number) + rules.windowNanos;
         int count = 0;
         for (long i = number; i < log.next() && log.start(i) < until; i++) {
             if (!isUndecided(i)) {
@@ -239,11 +344,11 @@ final class SeriesOutages {
     private long begin(long number) {
         long start = log.start(number);
         long during = windows.next(start);
-        if (during < log.end(number) && during - start <= within.withinNanos) {
+        if (during < log.end(number) && during - start <= limits.withinNanos) {
             return during;
         }
-        long last = windows.last(start);
-        return last < 0 || lastServed >= last ? start : last;
+        long injected = windows.lastLasting(lastServed, start);
+        return injected < 0 ? start : injected;
     }
 
     private long end(long number) {
@@ -256,133 +361,26 @@ final class SeriesOutages {
         return end;
     }
 
-    private void add(long from, long to) {
-        if (Math.min(to, runEnd) - from <= within.withinNanos) {
+    private Sample since(Sample earlier) {
+        return new Sample(requests - earlier.requests(), unserved - earlier.unserved());
+    }
+
+    private void add(long to) {
+        Sample sample = since(beforeCurrent);
+        if (Math.min(to, runEnd) - begun <= limits.withinNanos || !sample.worseThan(normal())) {
             return;
         }
+        Absence whole = new Absence(begun, to, sample, Math.min(lastEvidence, Math.min(to, runEnd)));
         Absence last = outages.isEmpty() ? null : outages.get(outages.size() - 1);
-        boolean one = last != null && from - last.to < APART_NANOS && windows.next(last.to) > from;
-        if (one) {
+        if (last != null && begun - last.to < APART_NANOS && windows.next(last.to) > begun) {
             outages.remove(outages.size() - 1);
+            whole = new Absence(last.from, to, since(beforeLast), whole.lastEvidence);
+        } else {
+            beforeLast = beforeCurrent;
         }
-        Absence whole = new Absence(one ? last.from : from, to);
         outages.add(whole);
         if (to != NEVER) {
             listener.accept(whole);
-        }
-    }
-
-    /** The time within which an operation is served, by its kind: the bound beyond its usual time, for long ones three times that. */
-    static final class ServedWithin {
-        final long withinNanos;
-        private final long[] usual;
-        private long longestDelay;
-        private long longestUsual;
-
-        ServedWithin(long withinNanos, Baseline before, int kinds) {
-            this.withinNanos = withinNanos;
-            this.usual = new long[kinds];
-            for (int kind = 0; kind < kinds; kind++) {
-                usual[kind] = before.medianNanos(kind);
-                longestUsual = Math.max(longestUsual, usual[kind]);
-                longestDelay = Math.max(longestDelay, limitNanos(kind) - usual[kind]);
-            }
-        }
-
-        long usualNanos(int kind) {
-            return usual[kind];
-        }
-
-        long limitNanos(int kind) {
-            return usual[kind] + Math.max(withinNanos, 2 * usual[kind]);
-        }
-
-        /** No operation that is served takes longer. */
-        long longestNanos() {
-            return longestDelay + longestUsual;
-        }
-    }
-
-    /** The operations of a series in phase {@code before}: how often they began, how long they took, and how many succeeded. */
-    static final class Baseline {
-        /** Of fewer successes nothing is concluded. */
-        private static final int FEWEST = 3;
-
-        private static final long SECOND_NANOS = 1_000_000_000L;
-        private static final int GAPS = 10;
-
-        private final Histogram all = new Histogram();
-        /** Of those that succeeded, by kind; null where none did. */
-        private Histogram[] kinds = {};
-
-        private long started;
-        private long firstStart;
-        private long lastStart;
-        private long ended;
-        private long median;
-
-        void started(long start) {
-            if (started++ == 0) {
-                firstStart = start;
-            }
-            lastStart = start;
-        }
-
-        void ended(int kind, long nanos, boolean succeeded) {
-            ended++;
-            if (succeeded) {
-                if (kind >= kinds.length) {
-                    kinds = Arrays.copyOf(kinds, kind + 1);
-                }
-                if (kinds[kind] == null) {
-                    kinds[kind] = new Histogram();
-                }
-                kinds[kind].record(nanos);
-            }
-        }
-
-        /** No more will come: what follows is held against these. */
-        void close() {
-            for (Histogram kind : kinds) {
-                if (kind != null) {
-                    all.add(kind);
-                }
-            }
-            median = all.quantile(50);
-        }
-
-        /** True if there are enough of them to judge others by. */
-        boolean known() {
-            return all.total() >= FEWEST;
-        }
-
-        /** How many there were. */
-        long count() {
-            return started;
-        }
-
-        /** How long operations of a kind usually take; if there were none, how long any does. */
-        long medianNanos(int kind) {
-            return kind < kinds.length && kinds[kind] != null ? kinds[kind].quantile(50) : median;
-        }
-
-        /** In seconds, of those that succeeded. */
-        double p95() {
-            return all.quantile(95) / 1e9;
-        }
-
-        /** A second, or ten mean gaps between starts if that is longer. */
-        long secondNanos() {
-            return started < 2 ? SECOND_NANOS : Math.max(SECOND_NANOS, GAPS * (lastStart - firstStart) / (started - 1));
-        }
-
-        /** The share that was served: that succeeded within the limit of its kind. */
-        double served(ServedWithin limits) {
-            long served = 0;
-            for (int kind = 0; kind < kinds.length; kind++) {
-                served += kinds[kind] == null ? 0 : kinds[kind].upTo(limits.limitNanos(kind));
-            }
-            return (double) served / ended;
         }
     }
 }

@@ -23,7 +23,7 @@ final class SystemMetrics {
         all.add(Metric.of(
                         "violations",
                         Unit.COUNT,
-                        "safety checks violated that the scenario did not expect",
+                        "violated safety checks, except those that the scenario expects",
                         SystemMetrics::violations)
                 .restrictedTo(Restriction.NONE));
         all.add(Metric.of("safety", Unit.VERDICT, "verdict of a safety check", part -> null)
@@ -35,31 +35,33 @@ final class SystemMetrics {
                     .by(Argument.REGION);
             all.add(incident == Incident.LOST_UPDATES ? metric.compared("lost updates", Topic.ANOMALIES) : metric);
         }
-        all.add(reads("stale-reads", Unit.COUNT, "reads that missed a commit acknowledged before", found ->
+        all.add(reads("stale-reads", Unit.COUNT, "reads that missed an earlier acknowledged commit", found ->
                         (double) anomalies(found, "stale-read"))
                 .compared("stale reads", Topic.ANOMALIES));
-        all.add(reads("stale-read-rate", Unit.SHARE, "the same per read", found -> perRead(found, "stale-read")));
+        all.add(reads("stale-read-rate", Unit.SHARE, "stale reads / all reads", found -> perRead(found, "stale-read")));
         all.add(reads(
                 "versions-behind",
                 Unit.RATIO,
-                "acknowledged versions that a read missed, in the mean over all reads",
+                "mean number of acknowledged versions that a read missed",
                 found -> perRead(found, "versions-missed")));
         all.add(Metric.of(
                         "cache-hit-ratio",
                         Unit.SHARE,
-                        "transactions that a cache answered / that asked it, by endpoint",
+                        "cache hits / cache lookups, by endpoint",
                         part -> part.recorder.cacheReads.hitRatio(part.region(), part.phase))
                 .by(Argument.REGION)
                 .better(Better.HIGHER));
-        all.addAll(waits(DatabaseWaits.WaitKind.READ, "a read's wait at storage for its watermark"));
-        all.addAll(waits(DatabaseWaits.WaitKind.LOCK, "a statement's wait for row locks"));
-        all.addAll(waits(DatabaseWaits.WaitKind.QUORUM, "a commit's wait from append to durable"));
-        all.addAll(waits(DatabaseWaits.WaitKind.REPLICATION, "from a commit to its arrival in another region"));
-        all.addAll(waits(DatabaseWaits.WaitKind.COMMIT, "a durable commit's wait until its timestamp is surely past"));
-        all.add(Metric.of("cost", Unit.MONEY, "what a month of such use costs", RunPart::cost)
+        all.addAll(waits(DatabaseWaits.WaitKind.READ, "time that a read waits for storage to reach its snapshot"));
+        all.addAll(waits(DatabaseWaits.WaitKind.LOCK, "time that a statement waits for row locks"));
+        all.addAll(waits(DatabaseWaits.WaitKind.QUORUM, "time from a commit's append until a quorum has stored it"));
+        all.addAll(waits(DatabaseWaits.WaitKind.REPLICATION, "time from a commit to its arrival in another region"));
+        all.addAll(waits(
+                DatabaseWaits.WaitKind.COMMIT,
+                "time that a durable commit waits until its timestamp is in the past on every clock"));
+        all.add(Metric.of("cost", Unit.MONEY, "estimated monthly cost at this load", RunPart::cost)
                 .restrictedTo(Restriction.NONE)
                 .better(Better.NEITHER)
-                .compared("cost a month", Topic.COST));
+                .compared("monthly cost", Topic.COST));
         return all;
     }
 

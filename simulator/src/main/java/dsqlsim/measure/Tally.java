@@ -28,8 +28,10 @@ final class Tally {
     long rowsWritten;
 
     private final long[] outcomes = new long[OUTCOMES.length];
-    /** By operation; of statements only those that do not only read. Null without samples. */
-    private final Latency[] latencies = new Latency[OPERATIONS];
+    /** By operation, then the commits of read-only transactions. Statements exclude reads. Null without samples. */
+    private final Latency[] latencies = new Latency[OPERATIONS + 1];
+    /** The transactions that were given up, by the outcome of their last attempt. */
+    private final long[] lastOutcomes = new long[OUTCOMES.length];
 
     /** An attempt ended that meant to write so many rows. */
     void ended(Outcome outcome, int writes) {
@@ -56,6 +58,20 @@ final class Tally {
         } else {
             gaveUp++;
         }
+    }
+
+    /** Notes the outcome of the last attempt of a transaction that was given up. */
+    void gaveUp(Outcome last) {
+        lastOutcomes[last.ordinal()]++;
+    }
+
+    long gaveUpAfter(Outcome last) {
+        return lastOutcomes[last.ordinal()];
+    }
+
+    /** The commit latency of transactions that neither write nor lock. */
+    Latency readOnlyCommits() {
+        return own(OPERATIONS);
     }
 
     /** A statement that only reads is a statement, too. */
@@ -88,6 +104,7 @@ final class Tally {
         attempts += other.attempts;
         for (Outcome outcome : OUTCOMES) {
             outcomes[outcome.ordinal()] += other.count(outcome);
+            lastOutcomes[outcome.ordinal()] += other.gaveUpAfter(outcome);
         }
         abandoned += other.abandoned;
         duplicates += other.duplicates;
@@ -97,7 +114,7 @@ final class Tally {
     }
 
     void addTimes(Tally other) {
-        for (int operation = 0; operation < OPERATIONS; operation++) {
+        for (int operation = 0; operation < latencies.length; operation++) {
             own(operation).add(other.own(operation));
         }
     }

@@ -41,13 +41,15 @@ final class TimelineCounts {
     }
 
     /** Up to the bucket in which the run ended. */
-    Timeline timeline(long end) {
+    Timeline timeline(long end, ClientCounts clients) {
         int filled = Math.min(buckets, bucketsIn(end, bucketNanos));
         List<Series> all = new ArrayList<>();
-        for (WorkloadOverTime workload : workloads) {
-            if (filled > 0) {
-                all.addAll(workload.series(filled));
+        for (int w = 0; w < workloads.length && filled > 0; w++) {
+            List<Double> available = new ArrayList<>(filled);
+            for (int i = 0; i < filled; i++) {
+                available.add(clients.availabilityByTime(w, i * bucketNanos, Math.min(end, (i + 1) * bucketNanos)));
             }
+            all.addAll(workloads[w].series(filled, available));
         }
         system.advance(end);
         all.addAll(system.series(filled));

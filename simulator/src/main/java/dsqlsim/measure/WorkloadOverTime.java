@@ -63,7 +63,7 @@ final class WorkloadOverTime {
     }
 
     /** The first so many buckets of every series. */
-    List<Series> series(int filled) {
+    List<Series> series(int filled, List<Double> availabilityByTime) {
         return List.of(
                 rate(Series.OFFERED, offered, filled),
                 rate(Series.COMMITTED, committed, filled),
@@ -75,7 +75,8 @@ final class WorkloadOverTime {
                 transactions.middle(Series.LATENCY_P90, name, filled),
                 transactions.high(Series.LATENCY_P99, name, filled),
                 commits.median("commit-latency-p50", name, filled),
-                commits.high("commit-latency-p99", name, filled));
+                commits.high("commit-latency-p99", name, filled),
+                new Series(Series.AVAILABILITY_TIME, name, SHARE, availabilityByTime));
     }
 
     /** How the latencies of transactions were spread; null without any. */

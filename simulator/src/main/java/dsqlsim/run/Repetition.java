@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
@@ -119,7 +120,13 @@ public final class Repetition {
 
         @Override
         public List<ObjectiveResult> objective(int fault) {
-            return each(kept -> kept.judged().objectives().get(fault));
+            String id = all.get(0).judged().faults().get(fault);
+            return all.stream()
+                    .map(Kept::judged)
+                    .filter(judged -> judged.faults().contains(id))
+                    .map(judged -> judged.objectives().get(judged.faults().indexOf(id)))
+                    .filter(Objects::nonNull)
+                    .toList();
         }
 
         @Override

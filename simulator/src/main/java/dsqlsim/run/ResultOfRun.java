@@ -99,7 +99,7 @@ final class ResultOfRun {
                         AssumptionsUsed.of(scenario, of.architecture),
                         Replications.ONE,
                         null,
-                        warnings(),
+                        warnings(faults),
                         builder.contention()));
     }
 
@@ -133,7 +133,9 @@ final class ResultOfRun {
         }
         boolean expectationsMet = expectations.stream().allMatch(each -> each.verdict() == Verdict.MET);
         boolean objectivesMet = faults.stream()
-                .allMatch(each -> each.objective() == null || each.objective().verdict() == Verdict.MET);
+                .allMatch(each -> each.objective() == null
+                        ? each.unjudged() == null
+                        : each.objective().verdict() == Verdict.MET);
         return expectationsMet && objectivesMet ? RunVerdict.MET : RunVerdict.MISSED;
     }
 
@@ -159,13 +161,14 @@ final class ResultOfRun {
                 Reproduction.line(scenario, of.simulation.seed(), of.options.checks()));
     }
 
-    private List<String> warnings() {
+    private List<String> warnings(List<FaultResult> faults) {
         List<String> warnings = new ArrayList<>(builder.warnings());
         if (scenario.settings().asked("router.connect-rate")) {
             warnings.addAll(builder.unserved(() -> scenario.settings().number("router.connect-rate")));
         }
         warnings.addAll(of.deployment.stoppedForGood());
         warnings.addAll(smallPools());
+        warnings.addAll(unusedObjectives(faults));
         warnings.addAll(scenario.assumed());
         warnings.addAll(of.clients.warnings());
         warnings.addAll(of.surroundings.findings());
@@ -174,7 +177,18 @@ final class ResultOfRun {
         return warnings;
     }
 
-    /** Who waits for a pool that is too small is away, and it is not the database's doing. */
+    private List<String> unusedObjectives(List<FaultResult> faults) {
+        return scenario.objectives().stream()
+                .map(each -> each.disruption().label())
+                .filter(type -> faults.stream()
+                        .noneMatch(fault ->
+                                fault.objective() != null && fault.disruption().equals(type)))
+                .map(type -> "The objective for '" + type + "' was not checked: the run has no fault with 'disruption: "
+                        + type + "'.")
+                .toList();
+    }
+
+    /** A pool that is too small causes downtime for which the database is not responsible. */
     private List<String> smallPools() {
         List<String> found = new ArrayList<>();
         for (int i = 0; i < scenario.workloads().size(); i++) {
@@ -182,9 +196,9 @@ final class ResultOfRun {
             double waited = builder.waitForConnection(i);
             if (waited > 0
                     && of.clients.connections(load.name()) >= load.connections().pool()) {
-                found.add(load.name() + ": when the run ends its transactions wait " + Figures.duration(waited)
-                        + " for one of its " + load.connections().pool()
-                        + " connections, which are all in use: this load needs more (connections.pool)");
+                found.add(load.name() + ": at the end of the run, transactions wait " + Figures.duration(waited)
+                        + " for one of the " + load.connections().pool()
+                        + " connections, which are all in use. Increase connections.pool.");
             }
         }
         return found;

@@ -4,20 +4,29 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
+import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
+import dsqlsim.measure.MeasurePlan.Engine;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.MeasurePlan.MeasuredWorkload;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Isolation;
 import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.trace.Tracer.Labels;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The contents of a scenario, in the words of those who are told them: the world, the design, the clients, the measures. */
 final class ScenarioFacts {
+    /** The transactions of a larger mix are judged together. */
+    private static final int SEPARATE_KINDS_MAX = 16;
+
     private final Scenario scenario;
     final Geography geography;
 
@@ -42,40 +51,73 @@ final class ScenarioFacts {
         return scenario.isolation() == Isolation.SERIALIZABLE && architecture.family() == Family.DSQL;
     }
 
-    MeasurePlan plan() {
-        List<MeasurePlan.MeasuredWorkload> loads = new ArrayList<>();
-        for (WorkloadSpec spec : scenario.workloads()) {
-            loads.add(new MeasurePlan.MeasuredWorkload(
-                    spec.name(),
-                    geography.regionIndex(spec.region()),
-                    spec.deadlineNanos(),
-                    spec.transactions().size(),
-                    spec.routing().by() != RoutingSpec.By.CLIENT));
+    MeasurePlan plan(Architecture architecture) {
+        List<FaultEntry> faults = new ArrayList<>();
+        for (Fault each : scenario.faults()) {
+            faults.add(entry(each.id(), each.kind(), each.action().describe(), each.disruption(), null));
         }
-        List<MeasurePlan.FaultEntry> faults = scenario.faults().stream()
-                .map(each -> new MeasurePlan.FaultEntry(
-                        each.id(),
-                        each.kind(),
-                        each.action().describe(),
-                        each.disruption().label(),
-                        withinNanos(each.disruption())))
-                .toList();
+        for (MeasuredOperations.MeasuredOrder each : MeasuredOperations.of(scenario)) {
+            String order = each.order().toString();
+            faults.add(entry(each.id(), each.order().action(), order, each.disruption(), order));
+        }
         return new MeasurePlan(
                 scenario.durationNanos(),
                 scenario.warmupNanos(),
                 scenario.stopAttempts(),
                 geography.fullRegionNames(),
-                loads,
-                faults);
+                scenario.workloads().stream().map(this::workload).toList(),
+                faults,
+                engine(architecture));
     }
 
-    /** The time within which a request still counts as served after a disruption. */
-    private long withinNanos(Disruption disruption) {
-        return scenario.objectives().stream()
-                .filter(each -> each.disruption() == disruption && each.withinNanos() >= 0)
+    private MeasuredWorkload workload(WorkloadSpec spec) {
+        int kinds = spec.transactions().size();
+        boolean separate =
+                kinds > 1 && kinds <= SEPARATE_KINDS_MAX && !(spec.arrivals() instanceof ArrivalsSpec.Schedule);
+        return new MeasuredWorkload(
+                spec.name(),
+                geography.regionIndex(spec.region()),
+                spec.deadlineNanos(),
+                kinds,
+                spec.routing().by() != RoutingSpec.By.CLIENT,
+                spec.timeoutNanos(),
+                spec.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0,
+                separate
+                        ? spec.transactions().stream()
+                                .map(TransactionSpec::name)
+                                .toList()
+                        : List.of());
+    }
+
+    /** A latency limit that the scenario states is strict: slower requests are unserved even if the latency is steady. */
+    private FaultEntry entry(String id, String kind, String description, Disruption disruption, String order) {
+        Objective objective = scenario.objectives().stream()
+                .filter(each -> each.disruption() == disruption)
                 .findFirst()
-                .map(Objective::withinNanos)
-                .orElseGet(() -> scenario.settings().nanos("measure.served-within"));
+                .orElse(new Objective(disruption, -1, -1, -1));
+        Settings settings = scenario.settings();
+        return new FaultEntry(
+                id,
+                kind,
+                description,
+                disruption.label(),
+                objective.withinNanos() >= 0 ? objective.withinNanos() : settings.nanos("measure.served-within"),
+                objective.withinNanos() < 0 && !settings.overridden("measure.served-within"),
+                objective.servedShare() >= 0 ? objective.servedShare() : settings.number("measure.served-share"),
+                objective.rtoNanos() >= 0 ? objective.rtoNanos() : MeasurePlan.NONE,
+                order);
+    }
+
+    private Engine engine(Architecture architecture) {
+        return switch (architecture.family()) {
+            case DSQL ->
+                scenario.settings().text("adjudicator.election-trigger").equals("lease")
+                        ? Engine.DSQL_LEASE_ELECTIONS
+                        : Engine.DSQL;
+            case AURORA -> Engine.AURORA;
+            case SELF_MANAGED -> Engine.SELF_MANAGED;
+            default -> Engine.OTHER;
+        };
     }
 
     Labels labels(Keyspace keyspace) {

@@ -313,8 +313,14 @@ public record Scenario(
      * The outage and the loss that are allowed after disruptions of one type; -1 where nothing is said. In nanoseconds.
      *
      * @param withinNanos an operation that takes so much longer than usual still counts as served
+     * @param servedShare the share of requests that must be served
      */
-    public record Objective(Disruption disruption, long rtoNanos, long rpoNanos, long withinNanos) {}
+    public record Objective(Disruption disruption, long rtoNanos, long rpoNanos, long withinNanos, double servedShare) {
+        /** An objective that does not state the share to be served. */
+        public Objective(Disruption disruption, long rtoNanos, long rpoNanos, long withinNanos) {
+            this(disruption, rtoNanos, rpoNanos, withinNanos, -1);
+        }
+    }
 
     /** The isolation levels, by what an adjudicator checks at COMMIT. */
     public enum Isolation {

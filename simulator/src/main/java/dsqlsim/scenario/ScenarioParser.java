@@ -281,7 +281,19 @@ final class ScenarioParser {
                     fields.optional(
                                     "within",
                                     "Extra latency up to which a request still counts as served. Default: the setting measure.served-within.")
-                            .or(-1L, Shape.TIME_SPAN));
+                            .or(-1L, Shape.TIME_SPAN),
+                    served(
+                            fields.optional(
+                                    "served",
+                                    "Share of requests that must be served. A lower share is an outage. Default: measure.served-share.")));
+        }
+
+        private static double served(Cursor yaml) {
+            double share = yaml.or(-1.0, Shape.SHARE);
+            if (share == 0 && yaml.present()) {
+                yaml.reject("'served' must be above 0%, because no outage could be detected otherwise");
+            }
+            return share;
         }
     }
 

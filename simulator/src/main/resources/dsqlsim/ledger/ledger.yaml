@@ -1579,6 +1579,12 @@ measure.served-within:
   plausible: 250ms to 10s
   documented: "J. Nielsen, Response times: the three important limits (1993)"
 
+measure.served-share:
+  note: Share of requests that must be served. A lasting period with a lower share is an outage.
+  share: 99%
+  plausible: 90% to 99.9%
+  inferred: a common threshold for error-rate alarms
+
 faults.planted-bug:
   note: Deliberate protocol bug, used to verify that the safety checks detect it.
   choice: <planted-bugs>

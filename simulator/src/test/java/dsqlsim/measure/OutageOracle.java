@@ -106,21 +106,23 @@ final class OutageOracle {
     List<Outage> outages() {
         List<Outage> all = new ArrayList<>();
         long begun = -1;
+        int first = 0;
         for (int i = 0; i < ops.size(); i++) {
             Op op = ops.get(i);
             if (begun < 0 && !served(op) && !leftOut(op) && !good(i)) {
                 begun = begin(i);
-            } else if (begun >= 0 && served(op) && op.start + second <= runEnd && good(i)) {
+                first = i;
+            } else if (begun >= 0 && served(op) && good(i) && (op.start + second <= runEnd || convinces(first, i))) {
                 long end = Math.min(answered(i - 1), answered(i));
                 for (int j = i + 1; j < ops.size() && ops.get(j).start < end; j++) {
                     end = Math.min(end, answered(j));
                 }
-                add(all, begun, end);
+                add(all, begun, end, ops.subList(first, i));
                 begun = -1;
             }
         }
         if (begun >= 0) {
-            add(all, begun, NEVER);
+            add(all, begun, NEVER, ops.subList(first, ops.size()));
         }
         return all;
     }
@@ -137,8 +139,21 @@ final class OutageOracle {
         return last < 0 || servedSince ? op.start : last;
     }
 
-    private void add(List<Outage> all, long from, long to) {
-        if (Math.min(to, runEnd) - from <= within) {
+    /** True if the incomplete window of an operation shows that the outage since {@code first} is over. */
+    private boolean convinces(int first, int index) {
+        Sample window = sample(secondOf(index));
+        return window.unserved() == 0
+                && window.requests() * sample(ops.subList(first, index)).share() >= 3;
+    }
+
+    private Sample sample(List<Op> some) {
+        List<Op> decided = some.stream().filter(op -> !leftOut(op)).toList();
+        return new Sample(
+                decided.size(), decided.stream().filter(op -> !served(op)).count());
+    }
+
+    private void add(List<Outage> all, long from, long to, List<Op> inside) {
+        if (Math.min(to, runEnd) - from <= within || !sample(inside).worseThan(normal())) {
             return;
         }
         Outage last = all.isEmpty() ? null : all.get(all.size() - 1);
@@ -152,16 +167,15 @@ final class OutageOracle {
         }
     }
 
-    /** 0 without an outage, {@link #NEVER} when service did not come back. */
-    long rto(long at) {
-        long following = Arrays.stream(injections)
-                .filter(each -> each > at + within)
-                .min()
-                .orElse(runEnd);
-        return outages().stream()
-                .filter(each -> each.from < following && (each.to == NEVER || each.to - at > within))
-                .mapToLong(each -> each.to == NEVER ? NEVER : each.to - Math.max(each.from, at))
-                .max()
-                .orElse(0);
+    /** The operations before the first fault; only the last ones if those mostly failed. */
+    private Sample normal() {
+        Sample all = sample(before());
+        List<Op> begun = ops.stream().filter(op -> op.start < injections[0]).toList();
+        long recentFrom = Math.min(
+                begun.get(begun.size() - 1).start - 10 * SECOND, begun.get(Math.max(0, begun.size() - 33)).start);
+        Sample recent = sample(begun.stream()
+                .filter(op -> op.start >= recentFrom && op.start < injections[0] - within)
+                .toList());
+        return recent.share() > Math.max(0.5, all.share()) && recent.unserved() >= 5 ? recent : all;
     }
 }

@@ -97,11 +97,9 @@ class RecorderTest {
 
         Measures measures = new Measures(recorder, List.of(), null);
         assertThat(measures.value("availability", List.of("east"), "whole")).isEqualTo(1 / 3.0);
-        // Missed: the buckets of the open and of the failed one, and the 37 between 6.1 s and 9.9 s that are empty and
-        // end
-        // more than 1 s after 5 s, less that of 9.5 s, which is left out as if empty.
+        // No transaction succeeds from 5 s on.
         assertThat(measures.value("availability-time", List.of("orders"), "whole"))
-                .isCloseTo(1.0 / 42, within(1e-3));
+                .isCloseTo(0.5, within(1e-3));
         assertThat(measures.value("gave-up", List.of(), "whole")).isEqualTo(1);
         assertThat(measures.value("read-wait.p99", List.of(), "whole")).isNull();
     }

@@ -20,6 +20,10 @@ class RecoverySeriesTest {
     /** Medians have three digits, and several may add up. */
     private static final long DIGITS = 200_000;
 
+    /** A fault whose latency limit is strict, as the oracle's is. */
+    private static final MeasurePlan.FaultEntry STRICT = new MeasurePlan.FaultEntry(
+            "boom", "crash", "a crash", "infrastructure", 1_000 * MS, false, 0.99, MeasurePlan.NONE, null);
+
     @Test
     void agreesWithTheDefinition() {
         SplittableRandom random = new SplittableRandom(7);
@@ -29,13 +33,24 @@ class RecoverySeriesTest {
             OutageOracle oracle = new OutageOracle(drawn.ops, drawn.injections, 1_000 * MS, END);
             RecoverySeries series = play(drawn.ops, drawn.injections);
             assertThat(series.known()).as("case %d", i).isEqualTo(oracle.known());
-            for (long at : series.known() ? drawn.injections : new long[0]) {
-                long expected = oracle.rto(at);
-                long found = nanos(series, at);
-                assertThat(found)
-                        .as("case %d, fault at %d: %s", i, at, oracle.outages())
-                        .isCloseTo(expected, within(DIGITS));
-                away += expected > 0 && expected != NEVER ? 1 : 0;
+            if (series.known()) {
+                long first = drawn.injections[0];
+                List<OutageOracle.Outage> expected = oracle.outages().stream()
+                        .filter(each -> each.to() > first)
+                        .toList();
+                List<Absence> found = series.windowOutages().stream()
+                        .filter(each -> each.to() > first)
+                        .toList();
+                assertThat(found).as("case %d: %s", i, expected).hasSameSizeAs(expected);
+                for (int j = 0; j < found.size(); j++) {
+                    assertThat(Math.max(first, found.get(j).from()))
+                            .as("case %d", i)
+                            .isEqualTo(Math.max(first, expected.get(j).from()));
+                    assertThat(found.get(j).to())
+                            .as("case %d", i)
+                            .isCloseTo(expected.get(j).to(), within(DIGITS));
+                    away += expected.get(j).to() == NEVER ? 0 : 1;
+                }
             }
         }
         assertThat(away).isGreaterThan(80);
@@ -64,8 +79,8 @@ class RecoverySeriesTest {
         long[] fault = {20_000 * MS};
         RecoverySeries series = play(ops, fault);
         assertThat(nanos(series, fault[0])).isZero();
-        assertThat(series.slower(Run.fault("boom"), 0).before()).isCloseTo(0.002, within(1e-5));
-        assertThat(series.slower(Run.fault("boom"), 0).since()).isCloseTo(0.040, within(1e-4));
+        assertThat(series.slower(STRICT, 0).before()).isCloseTo(0.002, within(1e-5));
+        assertThat(series.slower(STRICT, 0).since()).isCloseTo(0.040, within(1e-4));
     }
 
     @Test
@@ -76,7 +91,7 @@ class RecoverySeriesTest {
             ops.add(new Op(0, at * MS, (away ? 25_000 : at + 3) * MS, true));
         }
         long[] fault = {20_000 * MS};
-        assertThat(play(ops, fault).slower(Run.fault("boom"), 0).since()).isCloseTo(0.003, within(1e-5));
+        assertThat(play(ops, fault).slower(STRICT, 0).since()).isCloseTo(0.003, within(1e-5));
     }
 
     @Test
@@ -99,23 +114,27 @@ class RecoverySeriesTest {
     }
 
     private static long nanos(RecoverySeries series, long at) {
-        Absence outage = series.outage(Run.fault("boom"), new long[] {at});
-        return outage == null ? 0 : outage.nanos();
+        return series.windowOutages().stream()
+                .filter(each -> each.to() > at)
+                .mapToLong(Absence::nanos)
+                .max()
+                .orElse(0);
     }
 
     /** Tells a series what happened, in the order of time. */
     private static RecoverySeries play(List<Op> ops, long[] injections) {
-        MeasurePlan plan = Run.plan(END / MS, 0, "boom");
+        MeasurePlan usual = Run.plan(END / MS, 0, "boom");
+        MeasurePlan plan = new MeasurePlan(END, 0, 0, usual.regions(), usual.workloads(), List.of(STRICT));
         FaultWindows windows = new FaultWindows(plan.faults());
         Phases phases = new Phases(plan);
-        RecoverySeries series = new RecoverySeries(0, "write");
+        RecoverySeries series = new RecoverySeries(RecoverySeries.SeriesSource.ENDPOINT, 0, "write");
         TreeMap<Long, List<Runnable>> agenda = new TreeMap<>();
         for (long at : injections) {
             at(agenda, at, () -> {
                 phases.injected(0, at);
                 windows.injected(0, at);
                 if (at == injections[0]) {
-                    series.follow(plan, windows, phases, 0.9, outage -> {});
+                    series.follow(plan, windows, phases, outage -> {});
                 }
             });
         }

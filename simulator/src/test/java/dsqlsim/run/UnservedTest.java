@@ -36,7 +36,7 @@ class UnservedTest {
     void aPoolThatIsTooSmallIsNamed() throws InvalidScenario {
         String pool = "workload.virginia.connections={pool: 14}";
         assertThat(run(pool, "workload.virginia.timeout=10s").warnings())
-                .anySatisfy(warning -> assertThat(warning).contains("for one of its 14 connections"));
+                .anySatisfy(warning -> assertThat(warning).contains("for one of the 14 connections"));
         assertThat(run(pool, "workload.virginia.timeout=10s", "faults=[]").warnings())
                 .isEmpty();
     }
@@ -55,8 +55,8 @@ class UnservedTest {
         assertThat(result.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("virginia: nobody gets through from 3")
-                .contains("though us-east-1 serves", "100/s (router.connect-rate)", "routing.failures");
+                .startsWith("virginia: no transaction succeeds after 3")
+                .contains("although us-east-1 is up", "100/s (router.connect-rate)", "routing.failures");
     }
 
     @Test

@@ -1,0 +1,138 @@
+package dsqlsim.measure;
+
+import dsqlsim.measure.Latency.Histogram;
+import java.util.Arrays;
+
+/** The requests of a series between warm-up and the first fault: their rate, their usual latency and their success. */
+final class Baseline {
+    /** Fewer requests than this say nothing about normal operation. */
+    private static final int FEWEST = 3;
+
+    private static final long SECOND_NANOS = 1_000_000_000L;
+    /** A window spans at least this many mean gaps between requests. */
+    private static final int GAPS = 10;
+
+    private final Histogram all = new Histogram();
+    /** The latencies of successful requests by kind; null for a kind without any. */
+    private Histogram[] kinds = {};
+
+    private long started;
+    private long firstStart;
+    private long lastStart;
+    private long ended;
+    private long median;
+
+    void started(long start) {
+        if (started++ == 0) {
+            firstStart = start;
+        }
+        lastStart = start;
+    }
+
+    void ended(int kind, long nanos, boolean succeeded) {
+        ended++;
+        if (succeeded) {
+            if (kind >= kinds.length) {
+                kinds = Arrays.copyOf(kinds, kind + 1);
+            }
+            if (kinds[kind] == null) {
+                kinds[kind] = new Histogram();
+            }
+            kinds[kind].record(nanos);
+        }
+    }
+
+    /** Ends the baseline at the first fault. */
+    void close() {
+        for (Histogram kind : kinds) {
+            if (kind != null) {
+                all.add(kind);
+            }
+        }
+        median = all.total() == 0 ? 0 : all.quantile(50);
+    }
+
+    /** True if enough requests succeeded to describe normal operation. */
+    boolean known() {
+        return all.total() >= FEWEST;
+    }
+
+    /** The number of requests that started. */
+    long count() {
+        return started;
+    }
+
+    /** The median latency of a kind, or of all kinds if that kind never succeeded. */
+    long medianNanos(int kind) {
+        return kind < kinds.length && kinds[kind] != null ? kinds[kind].quantile(50) : median;
+    }
+
+    /** The median latency of all kinds; 0 without a success. */
+    long medianNanos() {
+        return median;
+    }
+
+    /** The 95th percentile of successful requests in seconds; null without any. */
+    Double p95() {
+        return all.total() == 0 ? null : (Double) (all.quantile(95) / 1e9);
+    }
+
+    /** Requests per second; 0 if there were too few to tell. */
+    double rate() {
+        return lastStart == firstStart ? 0 : (started - 1) * 1e9 / (lastStart - firstStart);
+    }
+
+    /** One second, or ten mean gaps between requests if that is longer. */
+    long windowNanos() {
+        return started < 2 ? SECOND_NANOS : Math.max(SECOND_NANOS, GAPS * (lastStart - firstStart) / (started - 1));
+    }
+
+    /** The requests that ended, and those that failed or were late. Empty if there were too few. */
+    Sample sample(LatencyLimits limits) {
+        long served = 0;
+        for (int kind = 0; kind < kinds.length; kind++) {
+            served += kinds[kind] == null ? 0 : kinds[kind].upTo(limits.limitNanos(kind));
+        }
+        return ended < FEWEST ? Sample.EMPTY : new Sample(ended, ended - served);
+    }
+
+    /** The latency up to which a request is on time: its usual latency plus a margin, and at least three times its usual latency. */
+    static final class LatencyLimits {
+        final long withinNanos;
+        private final long[] usual;
+        private final long typicalNanos;
+        private long longestNanos;
+
+        LatencyLimits(long withinNanos, Baseline before, int kinds) {
+            this.withinNanos = withinNanos;
+            this.usual = new long[kinds];
+            this.typicalNanos = limitOf(before.medianNanos());
+            for (int kind = 0; kind < kinds; kind++) {
+                usual[kind] = before.medianNanos(kind);
+                longestNanos = Math.max(longestNanos, limitNanos(kind));
+            }
+        }
+
+        long usualNanos(int kind) {
+            return usual[kind];
+        }
+
+        long limitNanos(int kind) {
+            return limitOf(usual[kind]);
+        }
+
+        /** The limit for a request of median latency. */
+        long typicalNanos() {
+            return typicalNanos;
+        }
+
+        /** The highest limit of any kind. */
+        long longestNanos() {
+            return longestNanos;
+        }
+
+        private long limitOf(long usualNanos) {
+            return usualNanos + Math.max(withinNanos, 2 * usualNanos);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dsqlsim.measure;
+
+import java.util.Arrays;
+
+/**
+ * The requests of one series counted in cells of time, by their start. Cells are one second wide and double in width when a run
+ * needs more than {@link #CELLS_MAX}. For a closed loop it also records how long clients waited for unserved requests.
+ */
+final class ServiceGrid {
+    private static final int CELLS_MAX = 4096;
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    private static final class CellCounts {
+        long requests;
+        long unserved;
+        long failed;
+        /** The first and last time at which a request was seen to be unserved. */
+        long first = Long.MAX_VALUE;
+
+        long last = -1;
+        /** The number of waits that began here minus those that ended here, and the same difference of their times. */
+        long waits;
+
+        long waitTimes;
+        /** The mean number of waiting clients; set by {@link #finish}. */
+        double waiting;
+
+        void add(CellCounts other) {
+            requests += other.requests;
+            unserved += other.unserved;
+            failed += other.failed;
+            first = Math.min(first, other.first);
+            last = Math.max(last, other.last);
+            waits += other.waits;
+            waitTimes += other.waitTimes;
+        }
+    }
+
+    private final long origin;
+    private final int clients;
+    private final double usualRate;
+    private long width = SECOND_NANOS;
+    private CellCounts[] cells = new CellCounts[32];
+    private int size;
+
+    /** {@code clients} is 0 for an open loop. {@code usualRate} is in requests per second. */
+    ServiceGrid(long origin, int clients, double usualRate) {
+        this.origin = origin;
+        this.clients = clients;
+        this.usualRate = usualRate > 0 ? usualRate : clients;
+    }
+
+    void served(long start) {
+        at(start).requests++;
+    }
+
+    /** Counts an unserved request. It counts as failed and waiting until {@link #ended} reports otherwise. */
+    void unserved(long start) {
+        CellCounts cell = at(start);
+        cell.requests++;
+        cell.unserved++;
+        cell.failed++;
+        cell.first = Math.min(cell.first, start);
+        cell.last = Math.max(cell.last, start);
+        cell.waits++;
+        cell.waitTimes += start;
+    }
+
+    /** Reports the end of a request that was counted as unserved. */
+    void ended(long start, long end, boolean succeeded) {
+        at(start).failed -= succeeded ? 1 : 0;
+        if (clients > 0) {
+            CellCounts cell = at(end);
+            cell.waits--;
+            cell.waitTimes -= end;
+            cell.last = Math.max(cell.last, end);
+        }
+    }
+
+    void finish(long end) {
+        at(Math.max(origin, end - 1));
+        long carried = 0;
+        for (int i = 0; i < size && clients > 0; i++) {
+            CellCounts cell = cells[i];
+            cell.waiting = carried + (double) (cell.waits * from(i + 1) - cell.waitTimes) / width;
+            cell.first = carried > 0 ? from(i) : cell.first;
+            carried += cell.waits;
+            cell.last = carried > 0 ? Math.min(end, from(i + 1)) : cell.last;
+        }
+    }
+
+    int size() {
+        return size;
+    }
+
+    long from(int cell) {
+        return origin + cell * width;
+    }
+
+    /** The cell that holds a time; the nearest one if there is none. */
+    int index(long time) {
+        return (int) Math.max(0, Math.min(size - 1, (time - origin) / width));
+    }
+
+    long firstUnserved(int cell) {
+        return cells[cell].first;
+    }
+
+    long lastUnserved(int cell) {
+        return cells[cell].last;
+    }
+
+    /** The requests of a cell. A waiting client sends nothing, so a closed loop is weighted by client time if that is worse. */
+    Sample sample(int index) {
+        CellCounts cell = cells[index];
+        Sample counted = new Sample(cell.requests, cell.unserved);
+        double waitingShare = waitingShare(index);
+        if (waitingShare <= counted.share()) {
+            return counted;
+        }
+        double requests = Math.max((double) cell.requests, usualRate * width / 1e9);
+        return new Sample(requests, waitingShare * requests);
+    }
+
+    /** The sum over the cells from {@code first} to {@code last}, inclusive. */
+    Sample sample(int first, int last) {
+        Sample sum = Sample.EMPTY;
+        for (int i = first; i <= last; i++) {
+            sum = sum.plus(sample(i));
+        }
+        return sum;
+    }
+
+    /** The share of client time spent waiting for unserved requests; 0 for an open loop. */
+    double waitingShare(int cell) {
+        return clients == 0 ? 0 : Math.min(1, cells[cell].waiting / clients);
+    }
+
+    /** The largest number of clients that waited throughout a cell. */
+    int hungClients(int first, int last) {
+        double most = 0;
+        for (int i = first; i <= last; i++) {
+            most = Math.max(most, cells[i].waiting);
+        }
+        return (int) Math.min(clients, Math.round(most));
+    }
+
+    /** The share of the unserved requests that never succeeded. */
+    double failedOfUnserved(int first, int last) {
+        long failed = 0;
+        long unserved = 0;
+        for (int i = first; i <= last; i++) {
+            failed += cells[i].failed;
+            unserved += cells[i].unserved;
+        }
+        return unserved == 0 ? 0 : (double) failed / unserved;
+    }
+
+    private CellCounts at(long time) {
+        long offset = Math.max(0, time - origin);
+        while (offset / width >= CELLS_MAX) {
+            widen();
+        }
+        int index = (int) (offset / width);
+        while (size <= index) {
+            cells = size == cells.length ? Arrays.copyOf(cells, 2 * size) : cells;
+            cells[size++] = new CellCounts();
+        }
+        return cells[index];
+    }
+
+    private void widen() {
+        for (int i = 0; i < size; i++) {
+            if (i % 2 == 0) {
+                cells[i / 2] = cells[i];
+            } else {
+                cells[i / 2].add(cells[i]);
+            }
+        }
+        size = (size + 1) / 2;
+        width *= 2;
+    }
+}

@@ -1,0 +1,118 @@
+package dsqlsim.measure;
+
+import dsqlsim.measure.Baseline.LatencyLimits;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Distinguishes slow service from a stall. During a stall, waiting times fall by one second per second, because all requests are
+ * answered when it ends. During slow service they stay level. Late requests that succeed during slow service count as served.
+ */
+final class SlowPeriods {
+    /** A request that takes longer is never served, however steady the latency is. */
+    static final long SLOWEST_NANOS = 30_000_000_000L;
+
+    /** The shortest period of slow service. */
+    private static final long PERIOD_NANOS = 10_000_000_000L;
+
+    private static final long CHECK_EVERY_NANOS = 1_000_000_000L;
+    /** The most that the median may move between the thirds of a period. A stall moves it by more than six seconds. */
+    private static final long LEVEL_NANOS = 2_000_000_000L;
+    /** A request may take this many times the median of its period. */
+    private static final int SPREAD = 3;
+
+    private record Period(long from, long to, long limitNanos) {}
+
+    private final OperationLog log;
+    private final LatencyLimits limits;
+    private final FaultWindows windows;
+    private final long periodNanos;
+    /** By kind: a request that took this long ran into its timeout. Null if slow requests never count as served. */
+    private final long[] timeouts;
+
+    private final List<Period> periods = new ArrayList<>();
+    /** The number of the first request that may still start a period. */
+    private long next;
+
+    private long nextCheck;
+
+    SlowPeriods(OperationLog log, LatencyLimits limits, FaultWindows windows, long windowNanos, long[] timeouts) {
+        this.log = log;
+        this.limits = limits;
+        this.windows = windows;
+        this.periodNanos = Math.max(PERIOD_NANOS, Math.min(windowNanos, 6 * PERIOD_NANOS));
+        this.timeouts = timeouts;
+        this.next = log.first();
+    }
+
+    /** Examines the requests that can be classified now. Returns the start time before which all of them are. */
+    long advance(long now) {
+        if (timeouts == null) {
+            return Long.MAX_VALUE;
+        }
+        for (; next < log.next(); next++) {
+            long start = log.start(next);
+            long timeout = timeouts[log.kind(next)];
+            if (log.open(next) && now - start < timeout) {
+                return start;
+            }
+            if (start >= nextCheck && isLateSuccess(next)) {
+                if (now - start < periodNanos + timeout) {
+                    return start;
+                }
+                check(start);
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** True if a request that started at a time and took so long belongs to slow service. */
+    boolean covers(int kind, long start, long nanos) {
+        for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > start; i--) {
+            if (periods.get(i).from <= start && nanos <= periods.get(i).limitNanos) {
+                return nanos < timeouts[kind];
+            }
+        }
+        return false;
+    }
+
+    private boolean isLateSuccess(long number) {
+        long nanos = log.end(number) - log.start(number);
+        int kind = log.kind(number);
+        return log.succeeded(number) && nanos > limits.limitNanos(kind) && nanos < timeouts[kind];
+    }
+
+    private void check(long from) {
+        nextCheck = from + CHECK_EVERY_NANOS;
+        long to = from + periodNanos;
+        if (windows.repeatsWithin(from, to)) {
+            return; // Repeated stalls would look level.
+        }
+        long lowest = Long.MAX_VALUE;
+        long highest = 0;
+        for (int third = 0; third < 3; third++) {
+            long median = medianOfLate(from + third * periodNanos / 3, from + (third + 1) * periodNanos / 3);
+            lowest = Math.min(lowest, median);
+            highest = Math.max(highest, median);
+        }
+        if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
+            periods.removeIf(each -> each.to < log.start(log.first()));
+            periods.add(new Period(from, to, SPREAD * lowest));
+        }
+    }
+
+    /** The median latency of the late successes that started in an interval; 0 without any. */
+    private long medianOfLate(long from, long to) {
+        long[] late = new long[16];
+        int count = 0;
+        for (long i = next; i < log.next() && log.start(i) < to; i++) {
+            if (log.start(i) >= from && isLateSuccess(i)) {
+                late = count == late.length ? Arrays.copyOf(late, 2 * count) : late;
+                late[count++] = log.end(i) - log.start(i);
+            }
+        }
+        Arrays.sort(late, 0, count);
+        return count == 0 ? 0 : late[(count - 1) / 2];
+    }
+}
