@@ -57,6 +57,7 @@ public final class Main {
             ListCommand.class,
             ShowCommand.class,
             InitCommand.class,
+            ImportCommand.class,
             CheckCommand.class,
             ExploreCommand.class,
             ReplayCommand.class,

@@ -74,6 +74,22 @@ final class OutputGuard {
         requireNoScenario(spec, option, target);
     }
 
+    /** Checks that no output replaces an input file whose name the command has taken from a longer argument. */
+    static void requireNotWritten(CommandSpec spec, String input) {
+        for (OptionSpec option : outputs(spec)) {
+            if (!isStandardOutput(option) && isSame(Path.of(input), option.getValue())) {
+                throw overwritten(spec, option.longestName(), option.getValue());
+            }
+        }
+    }
+
+    private static ParameterException overwritten(CommandSpec spec, String option, Path target) {
+        return refusal(
+                spec,
+                option + ": " + target
+                        + " is an input of this command and would be overwritten; choose another output name");
+    }
+
     /** Checks that saving the scenario {@code text} would not replace a different scenario. */
     static void requireSavable(CommandSpec spec, Path target, String text) {
         if (isScenario(target) && !Arrays.equals(head(target), text.getBytes(StandardCharsets.UTF_8))) {
@@ -109,10 +125,7 @@ final class OutputGuard {
         for (String input : inputs(spec)) {
             try {
                 if (isSame(Path.of(input), target)) {
-                    throw refusal(
-                            spec,
-                            option + ": " + target + " is an input of this command and would be overwritten;"
-                                    + " choose another output name");
+                    throw overwritten(spec, option, target);
                 }
             } catch (InvalidPathException e) {
                 // The argument is not a file name, so no output can replace it.

@@ -1,0 +1,234 @@
+package dsqlsim.cli;
+
+import dsqlsim.cli.Output.JsonFile;
+import dsqlsim.pgbench.ImportItem;
+import dsqlsim.pgbench.ImportItem.ImportFate;
+import dsqlsim.pgbench.ImportOptions;
+import dsqlsim.pgbench.PgbenchImport;
+import dsqlsim.pgbench.PgbenchImport.SqlFile;
+import dsqlsim.report.FileOutput;
+import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.scenario.InvalidScenario;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Imports a schema and pgbench scripts as a scenario. */
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description = "Translate a SQL schema and pgbench scripts into a scenario. No database is contacted.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim import pgbench -b tpcb-like -s 10 -c 20 --out tpcb.yaml",
+            "  dsqlsim import pgbench --schema schema.sql -f pay.sql@3 -f list.sql -R 50",
+            "",
+            "Exit status: 0 success; 2 usage error, or an unsupported statement without --partial.",
+        })
+final class ImportCommand implements Callable<Integer> {
+    private static final Pattern WEIGHTED = Pattern.compile("(?s)(.+?)(?:@(\\d{1,9}))?");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "FORMAT", description = "Input format. The only format is pgbench.")
+    private String format;
+
+    @Option(names = "--schema", paramLabel = "FILE", description = "SQL file that defines the tables. Repeatable.")
+    private List<String> schemas = List.of();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE[@WEIGHT]",
+            description = "pgbench script. Repeatable.")
+    private List<String> files = List.of();
+
+    @Option(
+            names = {"-b", "--builtin"},
+            paramLabel = "NAME[@WEIGHT]",
+            description = "Built-in script: tpcb-like, simple-update or select-only. Repeatable.")
+    private List<String> builtins = List.of();
+
+    @Option(
+            names = {"-s", "--scale"},
+            paramLabel = "N",
+            description = "Value of :scale. Default: 1.")
+    private int scale = 1;
+
+    @Option(
+            names = {"-D", "--define"},
+            paramLabel = "NAME=VALUE",
+            description = "Define a script variable. Repeatable.")
+    private Map<String, String> defines = new LinkedHashMap<>();
+
+    @Option(
+            names = {"-c", "--client"},
+            paramLabel = "N",
+            description = "Number of connections. Default: 1.")
+    private int clients = 1;
+
+    @Option(
+            names = {"-R", "--rate"},
+            paramLabel = "N",
+            description = "Script runs per second. Default: each client runs without a pause.")
+    private Double rate;
+
+    @Option(
+            names = {"-T", "--time"},
+            paramLabel = "SECONDS",
+            description = "Simulated duration. Default: 60, or that of --into.")
+    private Integer seconds;
+
+    @Option(
+            names = "--max-tries",
+            paramLabel = "N",
+            description = "Attempts per transaction; 0 means no limit. Default: 1.")
+    private int maxTries = 1;
+
+    @Option(
+            names = "--into",
+            paramLabel = "SCENARIO",
+            description = "Start from this scenario, and replace its tables and workload.")
+    private String into;
+
+    @Option(names = "--out", paramLabel = "F", description = "Scenario file to write. Default: standard output.")
+    private Path out;
+
+    @Option(names = "--force", description = "Replace the --out file if it exists.")
+    private boolean force;
+
+    @Option(names = "--partial", description = "Write the scenario even if some statements are unsupported.")
+    private boolean partial;
+
+    @Option(names = "--report", paramLabel = "F", description = "Write the fate of every statement as JSON.")
+    private Path report;
+
+    @Override
+    public Integer call() throws InvalidScenario, UnwritableOutputException {
+        ImportOptions options = options();
+        boolean toFile = out != null && !out.toString().equals(InputFiles.STANDARD_STREAM);
+        if (toFile) {
+            require(force || !Files.exists(out), out + " already exists; use --force to replace it");
+            FileOutput.requireWritable(out);
+        }
+        List<SqlFile> definitions = new ArrayList<>();
+        for (String each : schemas) {
+            definitions.add(read(each, 1));
+        }
+        List<SqlFile> scripts = scripts();
+        String base = into == null
+                ? null
+                : InputFiles.scenario(into, List.of()).source().text();
+        PgbenchImport translation = new PgbenchImport(definitions, scripts, options);
+        List<ImportItem> items = translation.items();
+        JsonFile.write(report, Map.of("items", items));
+
+        PrintWriter err = spec.commandLine().getErr();
+        List<ImportItem> unsupported = items.stream()
+                .filter(each -> each.fate() == ImportFate.UNSUPPORTED)
+                .toList();
+        unsupported.forEach(each -> Output.error(err, each.located()));
+        if (!unsupported.isEmpty() && !partial) {
+            Output.error(
+                    err,
+                    "Nothing was written. Fix the " + unsupported.size()
+                            + " unsupported items above, or use --partial to import the rest.");
+            return Main.BAD_INPUT;
+        }
+        if (translation.isEmpty()) {
+            Output.error(
+                    err, "Nothing was written, because the scripts contain no statement that could be translated.");
+            return Main.BAD_INPUT;
+        }
+        String scenario = translation.scenario("imported scenario", base);
+        if (toFile) {
+            FileOutput.write(out, scenario.getBytes(StandardCharsets.UTF_8));
+            new Output(spec).line(summary(items));
+            new Output(spec).wrote(out);
+        } else {
+            new Output(spec).verbatim(scenario);
+            Output.error(err, summary(items));
+        }
+        return 0;
+    }
+
+    private ImportOptions options() {
+        require(format.equalsIgnoreCase("pgbench"), "unknown format '" + format + "'; the only format is pgbench");
+        require(!files.isEmpty() || !builtins.isEmpty(), "give at least one script with -f FILE or -b NAME");
+        require(scale >= 1, "-s must be at least 1");
+        require(clients >= 1, "-c must be at least 1");
+        require(rate == null || rate > 0 && Double.isFinite(rate), "-R must be above 0");
+        require(seconds == null || seconds >= 1, "-T must be at least 1");
+        require(maxTries >= 0, "--max-tries must be at least 0");
+        return new ImportOptions(
+                scale, defines, clients, rate == null ? 0 : rate, seconds == null ? 0 : seconds, maxTries);
+    }
+
+    private List<SqlFile> scripts() throws InvalidScenario {
+        List<SqlFile> scripts = new ArrayList<>();
+        for (String each : files) {
+            Matcher script = weighted(each);
+            scripts.add(read(script.group(1), weight(script)));
+        }
+        for (String each : builtins) {
+            Matcher script = weighted(each);
+            List<String> names = PgbenchImport.BUILTIN_SCRIPTS.stream()
+                    .filter(name -> name.startsWith(script.group(1)))
+                    .toList();
+            require(
+                    names.size() == 1,
+                    "-b: expected one of " + String.join(", ", PgbenchImport.BUILTIN_SCRIPTS) + ", not '"
+                            + script.group(1) + "'");
+            scripts.add(SqlFile.builtin(names.get(0), weight(script)));
+        }
+        return scripts;
+    }
+
+    private SqlFile read(String file, int weight) throws InvalidScenario {
+        String text = InputFiles.data(file);
+        OutputGuard.requireNotWritten(spec, file);
+        return new SqlFile(file, text, weight);
+    }
+
+    private Matcher weighted(String argument) {
+        Matcher matcher = WEIGHTED.matcher(argument);
+        require(matcher.matches(), "a script name is empty");
+        return matcher;
+    }
+
+    private static int weight(Matcher script) {
+        return script.group(2) == null ? 1 : Integer.parseInt(script.group(2));
+    }
+
+    private static String summary(List<ImportItem> items) {
+        List<String> counts = new ArrayList<>();
+        for (ImportFate fate :
+                List.of(ImportFate.EXACT, ImportFate.APPROXIMATED, ImportFate.IRRELEVANT, ImportFate.UNSUPPORTED)) {
+            counts.add(items.stream().filter(each -> each.fate() == fate).count() + " "
+                    + fate.name().toLowerCase(Locale.ROOT));
+        }
+        return "Read " + items.size() + " statements and commands: " + String.join(", ", counts) + ".";
+    }
+
+    private void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), problem);
+        }
+    }
+}

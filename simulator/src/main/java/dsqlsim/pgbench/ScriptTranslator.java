@@ -1,0 +1,292 @@
+package dsqlsim.pgbench;
+
+import dsqlsim.expression.Builtin;
+import dsqlsim.expression.Expression;
+import dsqlsim.expression.Expression.Call;
+import dsqlsim.expression.Expression.Literal;
+import dsqlsim.expression.ExpressionParser;
+import dsqlsim.expression.InvalidExpression;
+import dsqlsim.expression.ValueRanges.Bounds;
+import dsqlsim.pgbench.ImportedTransaction.ImportedStep;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Translates one pgbench script into transactions: it follows meta-commands and transaction boundaries. */
+final class ScriptTranslator {
+    private static final Pattern SLEEP = Pattern.compile("(?i)(\\d{1,12}|:[\\p{L}_]\\w*?)(?: ?(?<=[ \\d])(us|ms|s))?");
+    private static final Map<String, Long> MICROS_PER_UNIT = Map.of("us", 1L, "ms", 1_000L, "s", 1_000_000L);
+    /** A variable pause is a repeated pause of one unit. A longer one uses a larger unit, so that it has at most this many repetitions. */
+    private static final long REPETITIONS_MAX = 1_000;
+
+    private static final List<String> HARMLESS_SETTINGS = List.of(
+            "search_path",
+            "application_name",
+            "timezone",
+            "time zone",
+            "work_mem",
+            "enable_seqscan",
+            "enable_bitmapscan",
+            "jit",
+            "plan_cache_mode");
+
+    final String name;
+    final int weight;
+    final ScriptVariables variables;
+    final List<ImportedTransaction> transactions = new ArrayList<>();
+    /** The isolation level that each item states, as a value of {@code engine.isolation}. */
+    final Map<SourceItem, String> isolationLevels = new LinkedHashMap<>();
+    /** The mean time that one run of the script sleeps outside transactions. */
+    double thinkMicros;
+
+    private final SqlSchema schema;
+    private final ImportOptions options;
+    private final Branches branches = new Branches();
+    private ImportedTransaction open;
+    private String openCondition;
+    /** The statement directly before the current item; null after a meta-command. */
+    private StatementTranslator previous;
+
+    ScriptTranslator(String name, int weight, SqlSchema schema, ImportOptions options, List<SourceItem> items) {
+        this.name = name;
+        this.weight = weight;
+        this.schema = schema;
+        this.options = options;
+        variables = new ScriptVariables(options);
+        items.stream().filter(each -> !each.isUnsupported()).forEach(this::translate);
+        branches.unclosed().forEach(each -> each.unsupported("this \\if is not closed; add \\endif"));
+        if (open != null) {
+            open.start.unsupported("this transaction is not committed; add COMMIT");
+        }
+        if (transactions.size() > 1) {
+            transactions.forEach(
+                    each -> each.start.approximated("the transactions of this script run independently of each other"));
+        }
+    }
+
+    private void translate(SourceItem item) {
+        StatementTranslator before = previous;
+        previous = null;
+        try {
+            if (item.isMetaCommand()) {
+                String[] parts = (item.text + " ").split(" ", 2);
+                metaCommand(item, parts[0].toLowerCase(Locale.ROOT), parts[1].strip(), before);
+            } else {
+                statement(item, SqlTokens.of(item.text));
+            }
+        } catch (UnsupportedSql e) {
+            e.reportAt(item);
+        }
+    }
+
+    private void metaCommand(SourceItem item, String command, String arguments, StatementTranslator before) {
+        switch (command) {
+            case "\\set" -> set(item, arguments);
+            case "\\sleep" -> sleep(item, arguments);
+            case "\\if", "\\elif" -> branch(item, command, arguments);
+            case "\\else" -> branches.startBranch(null);
+            case "\\endif" -> branches.closeBlock();
+            case "\\gset", "\\aset" -> {
+                List<String> names = before == null ? List.of() : before.outputNames();
+                variables.setByQuery(
+                        names.stream().map(each -> arguments + each).toList(), item);
+                item.irrelevant("its value reaches no key and no condition");
+            }
+            default -> {
+                if (command.equals("\\setshell")) {
+                    variables.setUnknown(
+                            arguments.split(" ", 2)[0],
+                            new UnsupportedSql(
+                                    "a value comes from the shell command at " + item.location(),
+                                    "draw it with \\set"));
+                }
+                throw new UnsupportedSql(
+                        command + " is not supported",
+                        command.endsWith("pipeline")
+                                ? "put the rows of the pipelined statements into one step"
+                                : "use \\set or \\sleep");
+            }
+        }
+        if (command.equals("\\else") || command.equals("\\endif")) {
+            item.exact();
+        }
+    }
+
+    private void set(SourceItem item, String arguments) {
+        String[] parts = (arguments + " ").split(" ", 2);
+        try {
+            variables.assign(parts[0], expression(parts[1], item), branches.condition());
+            item.exact();
+        } catch (UnsupportedSql e) {
+            if (e.query == null) {
+                variables.setUnknown(
+                        parts[0],
+                        new UnsupportedSql(
+                                ":" + parts[0] + " comes from the unsupported \\set at " + item.location(),
+                                "simplify that expression"));
+                throw e;
+            }
+            variables.setUnknown(parts[0], e);
+            item.irrelevant("its value depends on a query result");
+        }
+    }
+
+    private void branch(SourceItem item, String command, String arguments) {
+        if (command.equals("\\if")) {
+            branches.openBlock(item);
+        }
+        try {
+            Expression condition = expression(arguments, item);
+            variables.bounds(condition);
+            branches.startBranch(condition instanceof Call ? variables.bind("condition", condition) : condition);
+            item.exact();
+        } catch (UnsupportedSql e) {
+            branches.fail(item);
+            throw e;
+        }
+    }
+
+    private void sleep(SourceItem item, String arguments) {
+        Matcher sleep = SLEEP.matcher(arguments);
+        if (!sleep.matches()) {
+            throw new UnsupportedSql("expected a whole number or a variable, then us, ms or s", "write a 'work' step");
+        }
+        String unit = sleep.group(2) == null ? "s" : sleep.group(2).toLowerCase(Locale.ROOT);
+        Expression length = expression(sleep.group(1), item);
+        Bounds bounds = variables.bounds(length);
+        Expression when = branches.condition();
+        if (bounds.min() < 0) {
+            throw new UnsupportedSql("the length of the pause can be negative", "bound it with greatest()");
+        }
+        item.exact();
+        if (open == null) {
+            thinkMicros += (bounds.min() / 2.0 + bounds.max() / 2.0) * MICROS_PER_UNIT.get(unit);
+            item.approximated(
+                    options.isClosedLoop()
+                            ? "a pause outside a transaction becomes part of the clients' constant think time"
+                            : "with -R, a pause outside a transaction is omitted, because it holds no lock");
+        } else if (bounds.isConstant()) {
+            open.steps.add(new ImportedStep(item, List.of(), bounds.min() + unit, null, when));
+        } else {
+            long factor = Math.max(1, bounds.max() / REPETITIONS_MAX);
+            if (factor > 1) {
+                item.approximated("the pause is rounded down to a multiple of " + factor + " " + unit);
+                length = ScriptVariables.call(Builtin.DIVIDE, length, new Literal(factor, 0));
+            }
+            open.steps.add(new ImportedStep(item, List.of(), factor + unit, length, when));
+        }
+    }
+
+    private Expression expression(String text, SourceItem item) {
+        try {
+            return variables.resolve(ExpressionParser.parsePgbench(text), item);
+        } catch (InvalidExpression e) {
+            throw new UnsupportedSql(e.getMessage(), "use integer arithmetic, comparisons and the random functions");
+        }
+    }
+
+    private void statement(SourceItem item, SqlTokens sql) {
+        if (sql.accept("begin") || sql.accept("start transaction")) {
+            begin(item, sql);
+        } else if (sql.accept("commit") || sql.accept("end")) {
+            commit(item, sql);
+        } else if (sql.accept("rollback") || sql.accept("abort")) {
+            if (open != null && !sql.contains("to") && isAtLevelOfBegin()) {
+                transactions.remove(open);
+                open.steps.forEach(each -> each.item()
+                        .unsupported("its transaction is rolled back at " + item.location()
+                                + "; write its locks as a transaction by hand"));
+                open = null;
+            }
+            throw new UnsupportedSql("ROLLBACK is not modelled", "commit the transaction, or omit it");
+        } else if (sql.accept("set transaction") || sql.accept("set session characteristics as transaction")) {
+            modes(item, sql);
+        } else if (sql.accept("set")) {
+            sql.acceptAny(List.of("local", "session"));
+            if (!sql.acceptAny(HARMLESS_SETTINGS)) {
+                throw new UnsupportedSql(
+                        "the setting " + sql.peek() + " may affect locks or timing",
+                        "remove it, and use the scenario's settings");
+            }
+            item.irrelevant("the setting does not affect conflicts");
+        } else {
+            previous = new StatementTranslator(schema, variables, item);
+            add(new ImportedStep(item, previous.translate(), null, null, branches.condition()));
+        }
+    }
+
+    private void add(ImportedStep step) {
+        ImportedTransaction transaction = open;
+        if (transaction == null) {
+            transaction = start(step.item());
+            step.item().approximated("a statement in autocommit mode runs as a transaction with BEGIN and COMMIT");
+        }
+        transaction.steps.add(step);
+    }
+
+    private void begin(SourceItem item, SqlTokens sql) {
+        if (open != null) {
+            throw new UnsupportedSql("a transaction is already open", "remove this BEGIN");
+        }
+        openCondition = String.valueOf(branches.condition());
+        open = start(item);
+        modes(item, sql);
+    }
+
+    private ImportedTransaction start(SourceItem item) {
+        if (branches.condition() != null) {
+            item.approximated("when its \\if condition is false, the transaction runs without statements");
+        }
+        ImportedTransaction transaction = new ImportedTransaction(item);
+        transactions.add(transaction);
+        return transaction;
+    }
+
+    private void commit(SourceItem item, SqlTokens sql) {
+        if (open == null || !isAtLevelOfBegin()) {
+            throw new UnsupportedSql(
+                    "there is no matching BEGIN in the same \\if branch", "write one script for each branch");
+        }
+        open = null;
+        sql.acceptAny(List.of("work", "transaction"));
+        requireEnd(sql);
+        item.exact();
+    }
+
+    private boolean isAtLevelOfBegin() {
+        return openCondition.equals(String.valueOf(branches.condition()));
+    }
+
+    private void modes(SourceItem item, SqlTokens sql) {
+        while (!sql.atEnd()) {
+            if (sql.accept("isolation level")) {
+                isolationLevels.put(item, isolationLevel(sql));
+            } else if (!sql.acceptAny(
+                    List.of("work", "transaction", ",", "read write", "read only", "not deferrable"))) {
+                requireEnd(sql);
+            }
+        }
+        item.exact();
+    }
+
+    private static String isolationLevel(SqlTokens sql) {
+        if (sql.accept("repeatable read")) {
+            return "repeatable-read";
+        }
+        if (sql.accept("read committed") || sql.accept("read uncommitted")) {
+            return "read-committed";
+        }
+        sql.expect("serializable");
+        return "serializable";
+    }
+
+    private static void requireEnd(SqlTokens sql) {
+        if (!sql.atEnd()) {
+            throw new UnsupportedSql("unexpected '" + sql.peek() + "'", "check for a missing semicolon");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dsqlsim.pgbench;
+
+import dsqlsim.pgbench.ImportItem.ImportFate;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** A statement or meta-command while it is being imported. Its fate can only get worse. */
+final class SourceItem {
+    final String file;
+    final int line;
+    /** The text without comments, with each run of white space reduced to one space. */
+    final String text;
+
+    private ImportFate fate = ImportFate.IRRELEVANT;
+    private final Set<String> reasons = new LinkedHashSet<>();
+
+    SourceItem(String file, int line, String text) {
+        this.file = file;
+        this.line = line;
+        this.text = text;
+    }
+
+    boolean isMetaCommand() {
+        return text.startsWith("\\");
+    }
+
+    boolean isUnsupported() {
+        return fate == ImportFate.UNSUPPORTED;
+    }
+
+    String location() {
+        return file + ":" + line;
+    }
+
+    void irrelevant(String reason) {
+        mark(ImportFate.IRRELEVANT, reason);
+    }
+
+    void exact() {
+        mark(ImportFate.EXACT, "");
+    }
+
+    void approximated(String assumption) {
+        mark(ImportFate.APPROXIMATED, assumption);
+    }
+
+    void unsupported(String reason) {
+        mark(ImportFate.UNSUPPORTED, reason);
+    }
+
+    private void mark(ImportFate next, String reason) {
+        if (next.compareTo(fate) > 0) {
+            fate = next;
+            reasons.clear();
+        }
+        if (next == fate) {
+            reasons.add(reason);
+        }
+    }
+
+    ImportItem result() {
+        return new ImportItem(file, line, text, fate, String.join("; ", reasons));
+    }
+}

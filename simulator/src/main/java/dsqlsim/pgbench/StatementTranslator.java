@@ -1,0 +1,241 @@
+package dsqlsim.pgbench;
+
+import static dsqlsim.pgbench.UnsupportedSql.WRITE_STEPS;
+
+import dsqlsim.pgbench.SqlTable.UniqueKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.sf.jsqlparser.expression.Expression;
+import net.sf.jsqlparser.schema.Column;
+import net.sf.jsqlparser.schema.Table;
+import net.sf.jsqlparser.statement.Statement;
+import net.sf.jsqlparser.statement.delete.Delete;
+import net.sf.jsqlparser.statement.insert.Insert;
+import net.sf.jsqlparser.statement.select.FromItem;
+import net.sf.jsqlparser.statement.select.Join;
+import net.sf.jsqlparser.statement.select.PlainSelect;
+import net.sf.jsqlparser.statement.select.Select;
+import net.sf.jsqlparser.statement.select.SelectItem;
+import net.sf.jsqlparser.statement.update.Update;
+
+/** Finds the rows that one SELECT, UPDATE, DELETE or INSERT touches. */
+final class StatementTranslator {
+    private static final String UNKNOWN_READ = "only rows with known keys are read";
+    private static final String ASSUMED_TRUE = "conditions besides the key are assumed to be true";
+
+    private final SqlSchema schema;
+    private final ScriptVariables variables;
+    private final SourceItem item;
+    private final List<String> tokens;
+    private final RowWrites writes;
+    private List<SelectItem<?>> output;
+
+    StatementTranslator(SqlSchema schema, ScriptVariables variables, SourceItem item) {
+        this.schema = schema;
+        this.variables = variables;
+        this.item = item;
+        writes = new RowWrites(schema, variables, item);
+        tokens = SqlTokens.of(item.text).rest();
+    }
+
+    /** Returns the accesses in the order of execution. An empty list is a round trip that touches no known row. */
+    List<RowAccess> translate() {
+        if (!List.of("select", "with", "(", "values", "update", "delete", "insert")
+                .contains(tokens.get(0))) {
+            throw new UnsupportedSql(item.text.split(" ", 2)[0] + " is not supported in a script", WRITE_STEPS);
+        }
+        rejectHiddenEffects();
+        Statement statement = SqlParser.parse(item.text, variables);
+        item.exact();
+        if (statement instanceof Select select) {
+            select(select);
+        } else if (statement instanceof Update update) {
+            update(update);
+        } else if (statement instanceof Delete delete) {
+            delete(delete);
+        } else if (statement instanceof Insert insert) {
+            output = insert.getReturningClause();
+            new InsertTranslator(writes, item).translate(insert);
+        } else {
+            throw new UnsupportedSql("this kind of statement is not supported", WRITE_STEPS);
+        }
+        if (tokens.lastIndexOf("select") > 0) {
+            item.approximated("the rows that a subquery reads are omitted");
+        }
+        return writes.accesses;
+    }
+
+    /** Returns the names of the result columns, which {@code \gset} assigns. Returns an empty list if one of them is not known. */
+    List<String> outputNames() {
+        List<String> names = new ArrayList<>();
+        for (SelectItem<?> each : output == null ? List.<SelectItem<?>>of() : output) {
+            if (each.getAlias() != null) {
+                names.add(SqlTokens.identifier(each.getAlias().getName()));
+            } else if (each.getExpression() instanceof Column column) {
+                names.add(SqlTokens.identifier(column.getColumnName()));
+            } else {
+                return List.of();
+            }
+        }
+        return names;
+    }
+
+    /** Rejects writes and locks anywhere but at the top level of the statement. */
+    private void rejectHiddenEffects() {
+        SqlTokens all = SqlTokens.of(item.text);
+        for (String option : List.of("skip locked", "nowait", "for share", "for no key update", "current of")) {
+            if (all.contains(option)) {
+                throw new UnsupportedSql(
+                        option.toUpperCase(Locale.ROOT) + " is not modelled",
+                        "use 'lock' or 'references' on a drawn key");
+            }
+        }
+        int depth = 0;
+        for (int i = 1; i < tokens.size(); i++) {
+            String token = tokens.get(i);
+            depth += token.equals("(") ? 1 : token.equals(")") ? -1 : 0;
+            boolean locks = token.equals("for")
+                    && i + 1 < tokens.size()
+                    && List.of("update", "key").contains(tokens.get(i + 1));
+            boolean modifies = List.of("insert", "update", "delete", "merge").contains(token)
+                    && !List.of("for", "do").contains(tokens.get(i - 1));
+            if (modifies || locks && (depth > 0 || !tokens.get(0).equals("select"))) {
+                throw new UnsupportedSql(
+                        "a write or lock inside another statement is not supported",
+                        "check for a missing semicolon, or split it into separate statements");
+            }
+        }
+    }
+
+    private void select(Select select) {
+        SqlTokens all = SqlTokens.of(item.text);
+        String verb = all.contains("for update")
+                ? RowAccess.LOCK
+                : all.contains("for key share") ? RowAccess.REFERENCES : RowAccess.READ;
+        if (all.contains("into")) {
+            throw new UnsupportedSql("SELECT INTO creates a table", "remove it");
+        }
+        PlainSelect plain = select instanceof PlainSelect each && each.getWithItemsList() == null ? each : null;
+        output = plain == null ? null : plain.getSelectItems();
+        if (verb.equals(RowAccess.READ)) {
+            read(plain);
+            return;
+        }
+        if (plain == null || plain.getJoins() != null || !(plain.getFromItem() instanceof Table table)) {
+            throw new UnsupportedSql(
+                    "a locking read of a join or subquery is not supported",
+                    "lock each table in a statement of its own");
+        }
+        RowAccess access = byKey(verb, table, plain.getWhere());
+        if (!isSingleRow(access)
+                && (plain.getLimit() != null || plain.getFetch() != null || plain.getOffset() != null)) {
+            throw new UnsupportedSql("LIMIT makes the locked rows depend on the data", "lock a drawn key");
+        }
+        if (!isSingleRow(access) && all.contains("desc")) {
+            item.approximated("rows are locked in ascending key order");
+        }
+    }
+
+    private void read(PlainSelect select) {
+        if (select == null) {
+            item.approximated(UNKNOWN_READ);
+            return;
+        }
+        List<FromItem> sources =
+                new ArrayList<>(Stream.ofNullable(select.getFromItem()).toList());
+        List<Expression> conditions =
+                new ArrayList<>(Stream.ofNullable(select.getWhere()).toList());
+        for (Join join : select.getJoins() == null ? List.<Join>of() : select.getJoins()) {
+            sources.add(join.getFromItem());
+            conditions.addAll(join.getOnExpressions());
+        }
+        for (FromItem source : sources) {
+            if (!(source instanceof Table table) || schema.views.contains(RowWrites.name(table))) {
+                item.approximated(UNKNOWN_READ);
+                continue;
+            }
+            KeyConditions known = conditions(table, conditions);
+            Optional<UnsupportedSql> obstacle = known.obstacle();
+            if (obstacle.isPresent() && obstacle.get().query != null) {
+                throw obstacle.get();
+            }
+            Optional<UniqueKey> key = known.bestKey().filter(each -> obstacle.isEmpty());
+            if (key.isEmpty() || sources.size() > 1) {
+                item.approximated(UNKNOWN_READ);
+            }
+            if (key.isPresent()) {
+                if (known.wholeKey().isPresent() && sources.size() == 1) {
+                    schema.table(RowWrites.name(table)).findBy(key.get());
+                }
+                writes.accesses.add(known.access(RowAccess.READ, key.get()));
+                if (sources.size() == 1
+                        && (known.filtersFurther(key.get())
+                                || select.getLimit() != null && !isSingleRow(writes.accesses.get(0)))) {
+                    item.approximated(ASSUMED_TRUE);
+                }
+            }
+        }
+    }
+
+    private void update(Update update) {
+        output = update.getReturningClause();
+        if (update.getFromItem() != null || update.getStartJoins() != null) {
+            throw new UnsupportedSql("UPDATE with FROM is not supported", "update each row by its key");
+        }
+        SqlTable table = writes.written(update.getTable(), "update");
+        Map<String, Expression> assigned = RowWrites.assignments(table, update.getUpdateSets());
+        RowAccess access = byKey(RowAccess.UPDATE, update.getTable(), update.getWhere());
+        writes.addReferences(table, assigned, access.values());
+    }
+
+    private void delete(Delete delete) {
+        output = delete.getReturningClause();
+        if (SqlTokens.of(item.text).contains("using") || delete.getJoins() != null) {
+            throw new UnsupportedSql("DELETE with USING is not supported", "delete each row by its key");
+        }
+        SqlTable table = writes.written(delete.getTable(), "delete");
+        if (schema.cascadesFrom(table)) {
+            throw new UnsupportedSql(
+                    "deleting from " + table.name + " cascades through a foreign key",
+                    "add a 'delete' of the dependent key range by hand");
+        }
+        byKey(RowAccess.DELETE, delete.getTable(), delete.getWhere());
+    }
+
+    /** Adds the access of a write or a lock, whose rows must be known. */
+    private RowAccess byKey(String verb, Table written, Expression where) {
+        KeyConditions known = conditions(written, Stream.ofNullable(where).toList());
+        Optional<UnsupportedSql> obstacle = known.obstacle();
+        if (obstacle.isPresent()) {
+            throw obstacle.get();
+        }
+        SqlTable table = schema.table(RowWrites.name(written));
+        UniqueKey key = known.bestKey()
+                .orElseThrow(() -> new UnsupportedSql(
+                        "the statement does not find rows of " + table.name + " by a primary or unique key",
+                        "write a step that names their keys"));
+        table.findBy(key);
+        if (known.filtersFurther(key)) {
+            item.approximated(ASSUMED_TRUE);
+        }
+        RowAccess access = known.access(verb, key);
+        writes.accesses.add(access);
+        return access;
+    }
+
+    private KeyConditions conditions(Table table, List<Expression> conditions) {
+        String alias = SqlTokens.identifier(
+                table.getAlias() == null ? table.getName() : table.getAlias().getName());
+        return new KeyConditions(schema.table(RowWrites.name(table)), alias, variables, item, conditions);
+    }
+
+    private static boolean isSingleRow(RowAccess access) {
+        return access.values().size() == access.key().columns().size()
+                && access.values().values().stream()
+                        .allMatch(each -> each.size() == 1 && each.get(0).count() == 1);
+    }
+}

@@ -1,0 +1,236 @@
+package dsqlsim.pgbench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dsqlsim.pgbench.ImportItem.ImportFate;
+import dsqlsim.pgbench.PgbenchImport.SqlFile;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PgbenchImportTest {
+    private static final ImportOptions CLOSED = new ImportOptions(2, Map.of("limit", "7"), 4, 0, 0, 1);
+    private static final String SCHEMA = """
+            SET statement_timeout = 0;
+            CREATE TABLE shop (id int PRIMARY KEY, code int UNIQUE, name text, "Total" numeric(9, 2) DEFAULT 0);
+            CREATE TABLE public.item (shop int REFERENCES shop, n int, qty int, CONSTRAINT item_key PRIMARY KEY (shop, n));
+            CREATE TABLE sale (id bigint NOT NULL, shop int, n int, coupon int, note text);
+            ALTER TABLE public.sale ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (SEQUENCE NAME s START WITH 1);
+            ALTER TABLE ONLY public.sale ADD CONSTRAINT sale_pkey PRIMARY KEY (id);
+            ALTER TABLE ONLY sale
+                ADD CONSTRAINT sale_item FOREIGN KEY (shop, n) REFERENCES item(shop, n) ON DELETE CASCADE;
+            CREATE UNIQUE INDEX ASYNC one_use ON sale (coupon);
+            CREATE INDEX ASYNC ON sale (shop);
+            CREATE TABLE audited (id int PRIMARY KEY, v int);
+            CREATE FUNCTION audit() RETURNS trigger AS $body$ BEGIN; RETURN NEW; END $body$ LANGUAGE plpgsql;
+            CREATE TRIGGER t AFTER UPDATE OF v ON audited FOR EACH ROW EXECUTE FUNCTION audit();
+            CREATE VIEW totals AS SELECT sum(qty) FROM item;
+            COPY shop (id) FROM stdin;
+            1
+            it's data
+            \\.
+            AWS IAM GRANT app TO 'arn:aws:iam::1:role/app';
+            """;
+    private static final String DRAWS = "\\set a random(1, 5 * :scale)\n\\set b random(1, 9)\n";
+
+    private static PgbenchImport of(String script, ImportOptions options) {
+        return new PgbenchImport(
+                List.of(new SqlFile("schema.sql", SCHEMA, 1)), List.of(new SqlFile("dir/t.sql", script, 1)), options);
+    }
+
+    private static PgbenchImport ofStatement(String statement) {
+        return of(DRAWS + "BEGIN;\n" + statement.replace("~", "\n") + ";\nCOMMIT;\n", CLOSED);
+    }
+
+    private static ImportItem at(PgbenchImport result, int line) {
+        return result.items().stream()
+                .filter(each -> each.file().equals("dir/t.sql") && each.line() == line)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the steps of a scenario on one line, without comments. */
+    private static String steps(PgbenchImport result) throws InvalidScenario {
+        String text = result.scenario("out.yaml", null)
+                .replaceFirst("(?s).*? steps:\n", "")
+                .replaceFirst("(?s)\ncaveats:.*", "");
+        return text.lines()
+                .map(String::strip)
+                .filter(each -> !each.startsWith("#"))
+                .collect(Collectors.joining(" "))
+                .strip();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            UPDATE shop SET name = 'x; y' WHERE id = :a                        | EXACT        | - update: shop(a)
+            update public.SHOP s set "Total" = 1 ~~~~ where (':a' = s.id)      | EXACT        | - update: shop(a)
+            UPDATE item SET qty = 0 WHERE n = :b::int AND shop = :a + :limit   | EXACT        | - update: item(a + 7, b)
+            UPDATE item SET qty = 0 WHERE (n, shop) = (:b, CAST(:a AS bigint)) | EXACT        | - update: item(a, b)
+            UPDATE shop SET name = E'it\\'s' /* a; /* b */ */ WHERE id = 3      | EXACT        | - update: shop(3)
+            UPDATE shop SET name = 'x' WHERE id = :a AND name <> 'x'           | APPROXIMATED | - update: shop(a)
+            UPDATE shop SET name = 'x' WHERE id IN (:a, :b)                    | EXACT        | - update: shop(least(a, b)), shop(greatest(a, b))
+            UPDATE shop SET name = 'x' WHERE id = 9 OR id = 2                  | EXACT        | - update: shop(2), shop(9)
+            UPDATE shop SET name = 'x' WHERE id >= :a AND id < :a + 3          | EXACT        | - update: shop(a..a + 3 - 1)
+            DELETE FROM sale WHERE id BETWEEN :a AND :a + 2 RETURNING note     | EXACT        | - delete: sale(a..a + 2)
+            SELECT name FROM shop WHERE id = :client_id FOR UPDATE             | EXACT        | - lock: shop(client_id)
+            SELECT 1 FROM shop WHERE code = :a FOR KEY SHARE                   | EXACT        | - references: shop(a)
+            SELECT count(*) FROM shop WHERE name = 'x'                         | APPROXIMATED | - read: none
+            SELECT * FROM totals                                               | APPROXIMATED | - read: none
+            SELECT 1                                                           | EXACT        | - read: none
+            SELECT 1 FROM shop s JOIN item i ON i.shop = s.id WHERE s.id = :a  | APPROXIMATED | - read: shop(a)
+            INSERT INTO sale (note) VALUES (md5(random()::text)), ('b')        | EXACT        | - insert: sale, sale
+            INSERT INTO sale (shop, n, coupon) VALUES (:a, :b, NULL)           | EXACT        | - insert: sale references: item(a, b)
+            INSERT INTO sale (coupon) VALUES (:a)                              | APPROXIMATED | - insert: sale, sale_coupon(a)
+            INSERT INTO item VALUES (:a, :b, 1)                                | APPROXIMATED | - insert: item(a, b) references: shop(a)
+            UPDATE sale SET shop = :a, n = 1 WHERE id = :b                     | EXACT        | - update: sale(b) references: item(a, 1)
+            INSERT INTO shop (code) VALUES (:a) ON CONFLICT (code) DO UPDATE SET name = 'x' | APPROXIMATED | - update: shop(a)
+            """)
+    void statementsBecomeSteps(String statement, ImportFate fate, String expected) throws InvalidScenario {
+        PgbenchImport result = ofStatement(statement);
+        assertThat(result.items()).noneMatch(each -> each.fate() == ImportFate.UNSUPPORTED);
+        assertThat(at(result, 4).fate()).isEqualTo(fate);
+        assertThat(steps(result)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            CALL new_order(:a)                                                   | CALL
+            SELECT public.new_order(:a)                                          | new_order()
+            UPDATE shop SET name = pg_sleep(1) WHERE id = :a                     | pg_sleep()
+            UPDATE shop SET name = 'x'                                           | primary or unique key
+            UPDATE shop SET name = 'x' WHERE id = :a OR name = 'y'               | primary or unique key
+            UPDATE shop SET name = 'x' WHERE id NOT IN (:a)                      | primary or unique key
+            UPDATE shop SET code = 1 WHERE id = :a                               | key column code
+            UPDATE shop SET name = 'x' WHERE id = (SELECT max(id) FROM shop)     | not an integer expression
+            UPDATE item SET qty = 0 WHERE shop = :a                              | range for every key column
+            UPDATE audited SET v = 1 WHERE id = :a                               | trigger
+            DELETE FROM item WHERE shop = :a AND n = 1                           | cascades
+            SELECT 1 FROM shop WHERE id = :a FOR UPDATE SKIP LOCKED              | SKIP LOCKED
+            SELECT 1 FROM shop WHERE id BETWEEN 1 AND 9 LIMIT 1 FOR UPDATE       | LIMIT
+            SELECT * FROM (SELECT 1 FROM shop WHERE id = :a FOR UPDATE) s        | inside another statement
+            WITH d AS (DELETE FROM shop WHERE id = :a RETURNING 1) SELECT * FROM d | inside another statement
+            INSERT INTO sale (note) SELECT name FROM shop                        | INSERT from a query
+            UPDATE shop_:a SET name = 'x' WHERE id = 1                           | part of a name
+            UPDATE shop SET name = 'x' WHERE id = :nowhere                       | not defined
+            UPDATE missing SET name = 'x' WHERE id = 1                           | not defined
+            UPDATE shop SET name = 'x' WHERE id = 1 oops oops                    | could not be parsed
+            SAVEPOINT s                                                          | SAVEPOINT
+            SET LOCAL lock_timeout = 5                                           | lock_timeout
+            ROLLBACK TO s                                                        | ROLLBACK
+            SELECT 'open                                                         | not closed
+            """)
+    void unsupportedStatementsAreNamed(String statement, String reason) {
+        ImportItem item = at(ofStatement(statement), 4);
+        assertThat(item.fate()).isEqualTo(ImportFate.UNSUPPORTED);
+        assertThat(item.reason()).contains(reason, "; ");
+    }
+
+    @Test
+    void anUnmentionedKeyColumnIsItsWholeRange() throws InvalidScenario {
+        assertThat(steps(ofStatement(
+                        "UPDATE item SET qty = 0 WHERE shop = :a; SELECT 1 FROM item WHERE shop = 1 AND n = :b")))
+                .isEqualTo("- update: item(a, 1..9) - read: item(1, b)");
+    }
+
+    @Test
+    void aTableThatIsAlsoFoundByKeyGetsATwinForGeneratedKeys() throws InvalidScenario {
+        assertThat(steps(ofStatement("INSERT INTO sale DEFAULT VALUES; DELETE FROM sale WHERE id = :a")))
+                .isEqualTo("- insert: sale_new - delete: sale(a)");
+    }
+
+    @Test
+    void findingRowsByTwoKeysIsUnsupported() {
+        assertThat(at(ofStatement("DELETE FROM sale WHERE id = :a;~DELETE FROM sale WHERE coupon = :a"), 5)
+                        .reason())
+                .contains("two keys");
+    }
+
+    @Test
+    void aQueryResultIsHarmlessUntilItReachesAKeyOrCondition() {
+        String query = "SELECT qty AS b FROM item WHERE shop = :a AND n = 1 \\gset~\\set c :b + 1~";
+        assertThat(ofStatement(query + "UPDATE shop SET name = :c WHERE id = :a")
+                        .items())
+                .noneMatch(each -> each.fate() == ImportFate.UNSUPPORTED);
+        assertThat(at(ofStatement(query + "UPDATE shop SET name = 'x' WHERE id = :c"), 6)
+                        .reason())
+                .contains("query result at dir/t.sql:4");
+        PgbenchImport branch = ofStatement(query + "\\if :c > 1~DELETE FROM sale WHERE id = 1;~\\endif~SELECT 1");
+        assertThat(at(branch, 6).fate()).isEqualTo(ImportFate.UNSUPPORTED);
+        assertThat(at(branch, 7).fate()).isEqualTo(ImportFate.UNSUPPORTED);
+    }
+
+    @Test
+    void branchesBecomeConditionsOnOneDraw() throws InvalidScenario {
+        PgbenchImport result = ofStatement(
+                "\\if random(1, 10) <= 3~\\set a 20~\\sleep :b ms~\\else~\\sleep 5ms~\\endif~DELETE FROM sale WHERE id = :a");
+        assertThat(steps(result))
+                .isEqualTo("- work: 1ms times: b when: condition - work: 5ms when: not condition - delete: sale(a_2)");
+        assertThat(result.scenario("out.yaml", null)).contains("condition: random(1, 10) <= 3", "sale: {key: [1..20]}");
+    }
+
+    @Test
+    void severalTransactionsOfAScriptScaleTheRate() throws InvalidScenario {
+        String script = DRAWS + "SELECT 1;\n\\sleep 1\nBEGIN;\nDELETE FROM sale WHERE id = :a;\nEND;\n";
+        assertThat(of(script, new ImportOptions(1, Map.of(), 3, 10, 5, 4)).scenario("out.yaml", null))
+                .contains("name: t-1", "name: t-2", "arrivals: 20/s", "duration: 5s", "attempts: 4", "dir/t.sql:3: ");
+        assertThat(of(script, CLOSED).scenario("out.yaml", null)).contains("clients: {count: 4, think: 500ms}");
+    }
+
+    @Test
+    void differingIsolationLevelsAndCarriedVariablesAreUnsupported() {
+        PgbenchImport result = of(
+                "BEGIN ISOLATION LEVEL SERIALIZABLE;\nSELECT 1;\nEND;\nSTART TRANSACTION ISOLATION LEVEL READ COMMITTED;\nEND;\n\\set limit :limit + 1\n",
+                CLOSED);
+        assertThat(at(result, 4).reason()).contains("one isolation level");
+        assertThat(at(result, 6).reason()).contains("from one transaction to the next");
+    }
+
+    @Test
+    void aBaseScenarioKeepsItsOtherSections() throws InvalidScenario {
+        PgbenchImport result =
+                of("BEGIN ISOLATION LEVEL REPEATABLE READ;\nDELETE FROM sale WHERE id = 1;\nEND;", CLOSED);
+        for (String name : List.of(
+                "region-isolation",
+                "retry-storm",
+                "global-database-failover",
+                "transfers-deadlock",
+                "detection-time")) {
+            assertThat(result.scenario("out.yaml", Library.bundled(name)))
+                    .contains("name: " + name, "name: pgbench", "engine.isolation: repeatable-read");
+        }
+        assertThat(result.scenario("out.yaml", "{\"dsqlsim\": 1, \"duration\": \"9s\", \"workload\": []}"))
+                .contains("9s", "name: pgbench");
+    }
+
+    @Test
+    void damagedInputIsReportedWithoutACrash() {
+        Random random = new Random(1);
+        String script = DRAWS
+                + "BEGIN;\n\\if :a > 1\nINSERT INTO item (shop, n) VALUES (:a, :b) ON CONFLICT (shop, n) DO UPDATE SET qty = 1;\n\\endif\nSELECT n FROM item i WHERE i.shop IN (:a, 2) AND n BETWEEN 1 AND :b FOR UPDATE \\gset\n\\sleep 3 ms\nUPDATE sale SET (shop, n) = (1, 2) WHERE id = :a;\nCOMMIT;\n";
+        for (int i = 0; i < Integer.getInteger("dsqlsim.import-runs", 300); i++) {
+            SqlFile schema = new SqlFile("s", i % 2 == 0 ? SCHEMA : damaged(SCHEMA, random), 1);
+            SqlFile file = new SqlFile("t", i % 2 == 0 ? damaged(script, random) : script, 1);
+            assertThatCode(() -> assertThat(new PgbenchImport(List.of(schema), List.of(file), CLOSED).items())
+                            .isNotEmpty()
+                            .allMatch(each -> each.fate() == ImportFate.EXACT
+                                    || !each.reason().isEmpty()))
+                    .as("%s%n%s", schema, file)
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    private static String damaged(String text, Random random) {
+        int at = random.nextInt(text.length());
+        return text.substring(0, at)
+                + "();,'\\:= \n".charAt(random.nextInt(10))
+                + text.substring(Math.min(text.length(), at + random.nextInt(12)));
+    }
+}
