@@ -21,6 +21,7 @@ import java.util.Objects;
  * @param differences the mean difference of each architecture from the first, per metric
  * @param objectives the objectives of the scenario; empty if it states none, and in older files
  * @param load offered transactions per second over all workloads; omitted unless all workloads are open loops
+ * @param primary the scenario's own architecture, whose verdict sets the exit status; omitted for {@code decide}, and if it did not run
  */
 @JsonPropertyOrder({
     "dsqlsim-comparison",
@@ -31,6 +32,7 @@ import java.util.Objects;
     "workload-fingerprint",
     "objectives",
     "load",
+    "primary",
     "worst",
     "designs",
     "left-out",
@@ -65,7 +67,8 @@ public record Comparison(
         @JsonProperty(required = true) String reproduce,
         @JsonProperty(required = true) List<RunResult> results,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StatedObjective> objectives,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Double load) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double load,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String primary) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -115,6 +118,30 @@ public record Comparison(
                 reproduce,
                 results,
                 List.of(),
+                null,
+                null);
+    }
+
+    /** Returns a copy in which no architecture is the scenario's own. */
+    public Comparison withoutPrimary() {
+        return new Comparison(
+                format,
+                scenario,
+                seed,
+                repeat,
+                version,
+                workloadFingerprint,
+                worst,
+                designs,
+                leftOut,
+                table,
+                promises,
+                differences,
+                warnings,
+                reproduce,
+                results,
+                objectives,
+                load,
                 null);
     }
 
@@ -173,7 +200,8 @@ public record Comparison(
                 command,
                 runs,
                 objectives,
-                load);
+                load,
+                primary);
     }
 
     /** The result of a design with the region struck whose loss hurts it most; it must have run. */

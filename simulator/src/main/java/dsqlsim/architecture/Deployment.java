@@ -26,6 +26,19 @@ public interface Deployment {
         return List.of();
     }
 
+    /** Reports pending deadlines and background work. {@code lastFaultChangeNanos} is the last time at which a fault began or ended. */
+    default Outlook outlook(long lastFaultChangeNanos) {
+        return Outlook.UNKNOWN;
+    }
+
+    /**
+     * Returns the age of a real backup if the deployment was restored from the empty backup that a run starts with. A system that has
+     * been in service loses the commits of that whole period, and not only those of the run.
+     */
+    default Optional<Outlook.BackupAge> restoredBackupAge() {
+        return Optional.empty();
+    }
+
     /** What its places hold for true at this moment, question by question. */
     default List<Belief> beliefs() {
         return List.of();

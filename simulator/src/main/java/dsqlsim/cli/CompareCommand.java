@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.DesignComparison;
+import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
@@ -21,26 +22,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The same scenario and draws against several designs, in one table. */
+/** Runs one scenario against several architectures and prints one table. */
 @Command(
         name = "compare",
         mixinStandardHelpOptions = true,
         description =
-                "Runs a scenario against several designs, with the same arrivals, keys and network draws, and puts"
-                        + " what came of it into one table, with what each design promises and where the differences come"
-                        + " from.",
+                "Run a scenario against several architectures with the same load and seed. Reports RTO, data loss, latency,"
+                        + " cost and guarantees for each, and explains the differences.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim compare region-isolation                    every design that fits",
+            "  dsqlsim compare region-isolation                    every architecture that fits",
             "  dsqlsim compare region-loss --architectures dsql,global",
             "  dsqlsim compare hot-key --repeat 20                 paired differences with confidence intervals",
-            "  dsqlsim compare staged-region-event --as-written    a story about one region",
+            "  dsqlsim compare staged-region-event --as-written    fail only the region that the file names",
             "  dsqlsim compare mine.yaml --json comparison.json --markdown comparison.md",
             "",
-            "Exit status: 0; 1 the scenario's own design misses an expectation or objective, 2 bad usage or bad",
-            "scenario, 3 a design broke a promise that the scenario did not expect to be broken, 70 no design could be"
-                    + " run.",
+            "Exit status: 0 success; 1 the scenario's own architecture misses an expectation or objective; 2 invalid usage or"
+                    + " scenario; 3 an architecture unexpectedly violated a guarantee; 70 no architecture could be simulated.",
         })
 public final class CompareCommand implements Callable<Integer> {
     private static final int MISSED = 1;
@@ -53,28 +52,33 @@ public final class CompareCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO",
             completionCandidates = ScenarioNames.class,
-            description = "A file, or the name of a bundled scenario.")
+            description = "A scenario file, or the name of a bundled scenario.")
     private String argument;
 
     @Option(
             names = "--architectures",
             paramLabel = "A,B",
             split = ",",
-            description = "Which designs, by name or a part of it; every one that fits the topology if left out.")
+            description = "Architectures, by name or part of a name. Default: all that fit the topology.")
     private List<String> architectures = List.of();
 
     @Option(
             names = "--repeat",
             paramLabel = "N",
-            description = "Replications of each design, paired by their seeds; the scenario's own number if left out.")
+            description = "Replications of each architecture, paired by seed. Default: the scenario's 'repeat'.")
     private Integer repeat;
 
     @Option(
             names = "--as-written",
             description =
-                    "Leaves the faults in the regions that the file names; else each full region is struck in turn,"
-                            + " and the worse result is the headline.")
+                    "Keep the faults in the regions that the file names. Default: fail each full region in turn and report the worst.")
     private boolean asWritten;
+
+    @Option(
+            names = "--full",
+            description = "Simulate every run to its end. Default: only the worst failed region of each"
+                    + " architecture; other runs end once they have settled.")
+    private boolean full;
 
     @Mixin
     private ScenarioOptions options;
@@ -91,12 +95,13 @@ public final class CompareCommand implements Callable<Integer> {
         List<Fit> fits = new NamedDesigns(options).fits(scenario, architectures);
         files.require();
         DesignComparison designs = new DesignComparison(
-                scenario,
-                fits,
-                options.seed(scenario),
-                repeat == null ? scenario.repeat() : repeat,
-                asWritten,
-                Options.STANDARD);
+                        scenario,
+                        fits,
+                        options.seed(scenario),
+                        repeat == null ? scenario.repeat() : repeat,
+                        asWritten,
+                        Options.STANDARD)
+                .at(full ? Depth.FULL : Depth.WORST_IN_FULL);
         Progress progress = options.progress(scenario.name());
         Comparison comparison;
         try {
@@ -104,11 +109,9 @@ public final class CompareCommand implements Callable<Integer> {
         } finally {
             progress.close();
         }
-        tell(scenario, comparison);
+        tell(scenario, full ? comparison.reproducedBy(comparison.reproduce() + " --full") : comparison);
         return status(scenario, comparison);
     }
-
-    // ---- what is said
 
     private void tell(Scenario scenario, Comparison comparison) throws UnwritableOutputException {
         Output out = new Output(spec);

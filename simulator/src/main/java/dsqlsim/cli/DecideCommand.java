@@ -3,21 +3,26 @@ package dsqlsim.cli;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.DecisionFile;
 import dsqlsim.compare.DesignComparison;
+import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.ledger.AwsRegion;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
+import dsqlsim.report.Figures;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.report.WorstCase;
 import dsqlsim.risk.LostRegions;
 import dsqlsim.run.Options;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.yaml.Shape;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,22 +31,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The choice of a design for given regions, load and objectives: a comparison that needs no file. */
+/** Recommends an architecture for given regions, load and objectives. It is a comparison that needs no scenario file. */
 @Command(
         name = "decide",
         mixinStandardHelpOptions = true,
         description =
-                "Says which design loses what when a region is lost, for how long users are away, at which latency and"
-                        + " cost, and what of that is a guess. Needs no file; writes the one that it runs if asked to.",
+                "Recommend an architecture for your regions, load and objectives. Fails each region in turn and reports RTO,"
+                        + " data loss, latency and cost. Needs no scenario file.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim decide --regions us-east-1,us-east-2 --load 500/s --rto 60s --rpo 0s",
-            "  dsqlsim decide --load 2000/s --set compare.decision-time=15m    nobody is on call",
-            "  dsqlsim decide --load 500/s --share answer                       a picture and a note to paste",
+            "  dsqlsim decide --load 2000/s --set compare.decision-time=15m    operators react after 15 min",
+            "  dsqlsim decide --load 500/s --share answer                      a picture and a short summary",
             "  dsqlsim decide --load 500/s --save mine.yaml                    then: dsqlsim risk mine.yaml",
             "",
-            "Exit status: 0; 1 no design meets the objectives, 2 bad usage, 70 no design could be run.",
+            "Exit status: 0 success; 1 no architecture meets the objectives; 2 invalid usage; 70 no architecture could be simulated.",
         })
 public final class DecideCommand implements Callable<Integer> {
     private static final int MISSED = 1;
@@ -53,26 +58,41 @@ public final class DecideCommand implements Callable<Integer> {
             names = "--regions",
             paramLabel = "A,B",
             split = ",",
-            description = "Where users are, and copies may be: two or more. Virginia and Ohio if left out.")
+            description = "Two or more regions that have clients and can hold replicas. Default: us-east-1,us-east-2.")
     private List<String> regions = List.of("us-east-1", "us-east-2");
 
     @Option(
             names = "--load",
             paramLabel = "RATE",
-            description = "Transactions of all regions together, such as 500/s; 100/s if left out.")
+            description = "Transaction rate of all regions together, such as 500/s. Default: 100/s.")
     private String load = "100/s";
 
-    @Option(names = "--rto", paramLabel = "TIME", description = "For how long users may be away, such as 60s.")
+    @Option(
+            names = "--rto",
+            paramLabel = "TIME",
+            description = "Recovery time objective: the longest acceptable downtime, such as 60s.")
     private String rto;
 
-    @Option(names = "--rpo", paramLabel = "TIME", description = "How much may be lost, such as 0s.")
+    @Option(
+            names = "--rpo",
+            paramLabel = "TIME",
+            description = "Recovery point objective: the longest acceptable span of lost commits, such as 0s.")
     private String rpo;
 
-    @Option(names = "--save", paramLabel = "F", description = "Writes the scenario, to be changed and compared again.")
+    @Option(
+            names = "--save",
+            paramLabel = "F",
+            description = "Write the generated scenario, for editing or for other commands.")
     private Path save;
 
     @Option(names = "--force", description = "With --save: replace a file that holds a different scenario.")
     private boolean force;
+
+    @Option(
+            names = "--full",
+            description =
+                    "Simulate every run to its end and report all metrics. Default: end each run once it has settled.")
+    private boolean full;
 
     @Mixin
     private ScenarioOptions options;
@@ -92,39 +112,64 @@ public final class DecideCommand implements Callable<Integer> {
             FileOutput.write(save, file.text().getBytes(StandardCharsets.UTF_8));
         }
         DesignComparison designs = new DesignComparison(
-                scenario,
-                Fit.all(scenario),
-                options.seed(scenario),
-                scenario.repeat(),
-                false,
-                Options.STANDARD.withoutChecks());
+                        scenario,
+                        Fit.all(scenario),
+                        options.seed(scenario),
+                        scenario.repeat(),
+                        false,
+                        Options.STANDARD.withoutChecks())
+                .at(full ? Depth.FULL : Depth.HEADLINE)
+                .followingLongRecoveries();
         Output out = new Output(spec);
-        Comparison comparison = run(designs, scenario, out).reproducedBy(again(scenario));
+        Comparison comparison = run(designs, scenario, out).withoutPrimary().reproducedBy(again(scenario));
         if (!options.quiet()) {
             out.line("");
             out.report(ComparisonReport.certainty(comparison), scenario);
         }
         files.write(comparison, LabAddress.link(scenario, options.seed(scenario)), out);
         if (save != null) {
-            out.line("wrote " + save);
+            out.wrote(save);
         }
         return comparison.isOutOfReach() ? MISSED : 0;
     }
 
-    /** Says what the first draw of chance says as soon as that is known; what comes after it is how sure that is. */
+    /** Prints the table before the parameter ranges are computed, because they take longer and do not change it. */
     private Comparison run(DesignComparison designs, Scenario scenario, Output out) throws InterruptedException {
         Progress progress = options.progress("decision");
+        Comparison comparison;
         try {
-            Comparison comparison = designs.run(options.threads(), options.watched(progress), first -> {
+            comparison = designs.run(options.threads(), options.watched(progress), first -> {
                 progress.close();
-                if (!options.quiet()) {
-                    out.report(ComparisonReport.headline(LostRegions.costing(first, scenario)));
-                }
+                preliminary(first, scenario);
             });
-            return LostRegions.costing(designs.ranged(comparison, options.threads()), scenario);
         } finally {
             progress.close();
         }
+        comparison = LostRegions.costing(comparison, scenario).withoutPrimary();
+        if (!options.quiet()) {
+            out.report(ComparisonReport.headline(comparison));
+        }
+        return designs.ranged(comparison, options.threads());
+    }
+
+    /** Shows the first replication on standard error, as progress. Standard output carries only final figures. */
+    private void preliminary(Comparison first, Scenario scenario) {
+        if (options.quiet() || scenario.repeat() == 1) {
+            return;
+        }
+        PrintWriter err = spec.commandLine().getErr();
+        Output.error(err, "Preliminary figures from run 1 of " + scenario.repeat() + ":");
+        for (WorstCase each : first.worst()) {
+            if (each.ran()) {
+                String rto = !each.recovered()
+                        ? "not recovered"
+                        : each.rto() == null ? "unknown" : Figures.duration(each.rto());
+                String rpo = each.allUnavailable() ? "all data unavailable" : Figures.duration(each.rpo());
+                Output.error(
+                        err, String.format(Locale.ROOT, "  %-20s RTO %-14s RPO %s", each.architecture(), rto, rpo));
+            }
+        }
+        Output.error(err, "");
     }
 
     private DecisionFile file() {
@@ -139,7 +184,11 @@ public final class DecideCommand implements Callable<Integer> {
         duration("--rpo", rpo);
         Optional<Double> rate = Shape.RATE.read().apply(load);
         options.require(rate.isPresent(), "--load: expected " + Shape.RATE.expected() + ", not '" + load + "'");
-        return new DecisionFile(regions, rate.orElseThrow(), rto, rpo);
+        return new DecisionFile(regions, rate.orElseThrow(), trimmed(rto), trimmed(rpo));
+    }
+
+    private static String trimmed(String text) {
+        return text == null ? null : text.strip();
     }
 
     private void duration(String option, String text) {
@@ -153,6 +202,7 @@ public final class DecideCommand implements Callable<Integer> {
         line.append(" --load ").append(Reproduction.quoted(load.replace(" ", "")));
         line.append(rto == null ? "" : " --rto " + Reproduction.quoted(rto));
         line.append(rpo == null ? "" : " --rpo " + Reproduction.quoted(rpo));
+        line.append(full ? " --full" : "");
         line.append(" --seed ").append(options.seed(scenario));
         scenario.source().overrides().forEach(each -> line.append(" --set ").append(Reproduction.quoted(each)));
         return line.toString();

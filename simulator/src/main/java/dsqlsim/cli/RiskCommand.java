@@ -10,11 +10,17 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RiskPage;
 import dsqlsim.report.RiskReport;
 import dsqlsim.report.RiskResult;
+import dsqlsim.risk.RiskFolder;
+import dsqlsim.risk.RiskFolder.RiskPlan;
 import dsqlsim.risk.RiskStudy;
+import dsqlsim.run.Reproduction;
 import dsqlsim.run.Workers;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.Shape;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,24 +34,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Minutes away and commits lost in a year, from how often things fail. */
+/** Estimates annual downtime and data loss from failure rates. */
 @Command(
         name = "risk",
         mixinStandardHelpOptions = true,
         description =
-                "Says what a year costs on each design: for how long users are away, what is lost, and how likely a"
-                        + " long outage is, from how often things fail (the scenario's 'risk', else the ledger) and runs"
-                        + " of what users then have.",
+                "Estimate the annual downtime, availability and data loss of each architecture, and the probability of a long"
+                        + " outage. Failure rates come from the scenario's 'risk' section, or else from the risk.* parameters.",
         footer = {
             "",
             "Examples:",
-            "  dsqlsim risk region-loss                            every design that fits, under the load of that"
-                    + " scenario",
+            "  dsqlsim risk region-loss                            every architecture, under this scenario's load",
             "  dsqlsim risk mine.yaml --longer-than 1m,1h --html risk.html",
             "  dsqlsim risk region-loss --set risk.region-outages=0.2 --architectures dsql,global",
-            "  dsqlsim risk mine.yaml --runs 1000                  narrower bounds",
+            "  dsqlsim risk mine.yaml --runs 1000 --out year       narrower bounds; resumes after an interruption",
             "",
-            "Exit status: 0; 2 bad usage or bad scenario, 70 no design could be run.",
+            "Exit status: 0 success, whatever the verdicts; 2 invalid usage or scenario; 70 no architecture could be simulated.",
         })
 public final class RiskCommand implements Callable<Integer>, DistributedWork {
     private static final int RUNS_MAX = 1_000_000;
@@ -56,36 +60,48 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
     @Parameters(
             paramLabel = "SCENARIO",
             completionCandidates = ScenarioNames.class,
-            description = "A file, or the name of a bundled scenario. Of its faults none happens.")
+            description = "A scenario file, or the name of a bundled scenario. Its faults are ignored.")
     private String argument;
 
     @Option(
             names = "--architectures",
             paramLabel = "A,B",
             split = ",",
-            description = "Which designs, by name or a part of it; every one that fits the topology if left out.")
+            description = "Architectures, by name or part of a name. Default: all that fit the topology.")
     private List<String> architectures = List.of();
 
     @Option(
             names = "--longer-than",
             paramLabel = "TIME,..",
             split = ",",
-            description = "How likely is it that users are away for longer, once a year or more? 10m,4h if left out.")
+            description = "Report the annual probability of at least one outage longer than TIME. Default: 10m,4h.")
     private List<String> longerThan = List.of("10m", "4h");
 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "Runs of each design; ten times as many exclude what is ten times as rare. 40 if left out.")
+            description = "Runs per architecture. More runs narrow the confidence bounds. Default: 40.")
     private int runs = 40;
 
-    @Option(names = "--json", paramLabel = "F", description = "Writes all figures as JSON.")
+    @Option(
+            names = "--full",
+            description =
+                    "Simulate every run at full load and length. Default: skip time in which no figure can change.")
+    private boolean full;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Store every run and the reports in DIR. The same command resumes after an interruption.")
+    private Path folder;
+
+    @Option(names = "--json", paramLabel = "F", description = "Write all figures as JSON.")
     private Path json;
 
-    @Option(names = "--html", paramLabel = "F", description = "Writes one self-contained page with pictures.")
+    @Option(names = "--html", paramLabel = "F", description = "Write a self-contained HTML report.")
     private Path html;
 
-    @Option(names = "--markdown", paramLabel = "F", description = "Writes the tables in Markdown.")
+    @Option(names = "--markdown", paramLabel = "F", description = "Write the tables as Markdown.")
     private Path markdown;
 
     @Mixin
@@ -103,8 +119,11 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
         Scenario scenario = options.load(argument);
         options.require(runs >= 1 && runs <= RUNS_MAX, "--runs: expected a whole number from 1 to " + RUNS_MAX);
-        options.require(scenario.stopAttempts() == 0, "a scenario that ends by count (stop) says nothing of a year");
-        options.require(!scenario.failures().isEmpty(), "nothing fails: 'risk' and the ledger (risk.*) say never");
+        options.require(
+                scenario.stopAttempts() == 0, "risk cannot use a scenario with 'stop'; remove it and set 'duration'");
+        options.require(
+                !scenario.failures().isEmpty(),
+                "every failure rate is 0; set a rate in the scenario's 'risk' section or in a risk.* parameter");
         List<Double> times = times();
         List<Fit> fits = new NamedDesigns(options).fits(scenario, architectures);
         for (Path each : new Path[] {json, html, markdown}) {
@@ -113,10 +132,18 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
             }
         }
         RiskStudy study = new RiskStudy(scenario, options.seed(scenario), runs, times).by(workers);
+        if (full) {
+            study.inFull();
+        }
+        if (folder != null) {
+            study.storedIn(open(study.plan(fits)));
+        }
         Progress progress = options.progress(scenario.name());
         RiskResult result;
         try {
             result = study.run(fits, again(), options.threads(), options.watched(progress));
+        } catch (UncheckedIOException e) {
+            throw UnwritableOutputException.of(folder, e.getCause());
         } finally {
             progress.close();
         }
@@ -124,10 +151,29 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
         return result.designs().stream().allMatch(each -> each.error() != null) ? Main.INTERNAL_ERROR : 0;
     }
 
+    private RiskFolder open(RiskPlan plan) throws InvalidScenario, UnwritableOutputException {
+        Optional<String> refusal = RiskFolder.refusal(folder, plan);
+        if (refusal.isPresent()) {
+            throw new InvalidScenario(List.of(new Problem("--out " + folder, 0, 0, refusal.get())));
+        }
+        try {
+            RiskFolder store = RiskFolder.open(folder, plan);
+            long stored = store.storedRuns();
+            if (stored > 0 && !options.quiet()) {
+                Output.error(spec.commandLine().getErr(), "resuming: " + stored + " runs are in " + folder);
+            }
+            return store;
+        } catch (IOException e) {
+            throw UnwritableOutputException.of(folder, e);
+        }
+    }
+
     private String again() {
         return " --runs " + runs
-                + (architectures.isEmpty() ? "" : " --architectures " + String.join(",", architectures))
-                + " --longer-than " + String.join(",", longerThan);
+                + (architectures.isEmpty()
+                        ? ""
+                        : " --architectures " + Reproduction.quoted(String.join(",", architectures)))
+                + " --longer-than " + Reproduction.quoted(String.join(",", longerThan)) + (full ? " --full" : "");
     }
 
     private List<Double> times() {
@@ -149,12 +195,17 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
         write(json, ResultJson.text(result), out);
         write(html, RiskPage.render(result, times), out);
         write(markdown, MarkdownReport.render(RiskReport.of(result, times)), out);
+        if (folder != null) {
+            write(folder.resolve("risk.json"), ResultJson.text(result), out);
+            write(folder.resolve("risk.html"), RiskPage.render(result, times), out);
+            write(folder.resolve("risk.md"), MarkdownReport.render(RiskReport.of(result, times)), out);
+        }
     }
 
     private static void write(Path file, String text, Output out) throws UnwritableOutputException {
         if (file != null) {
             FileOutput.write(file, text.getBytes(StandardCharsets.UTF_8));
-            out.line("wrote " + file);
+            out.wrote(file);
         }
     }
 }

@@ -2,31 +2,38 @@ package dsqlsim.compare;
 
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Better;
+import dsqlsim.measure.Metric.Topic;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Comparison.ComparisonRow;
 import dsqlsim.report.Comparison.ComparisonRow.Cell;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.WorstCase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** The table that a reader of a comparison looks at first: a row per metric, the best value marked, and why. */
+/** The metrics of a comparison: one row each, with the worst value over the replications of every architecture. */
 final class ComparisonTable {
     private final List<DesignRuns> designs;
     private final Reasons why;
     private final List<ComparisonRow> rows = new ArrayList<>();
 
-    ComparisonTable(List<DesignRuns> designs) {
+    /** False if runs were shortened, so that totals over a whole run cannot be compared. */
+    private final boolean wholeRuns;
+
+    ComparisonTable(List<DesignRuns> designs, boolean wholeRuns) {
+        this.wholeRuns = wholeRuns;
         this.designs = designs;
-        this.why = new Reasons(designs);
+        this.why = new Reasons(designs, wholeRuns);
     }
 
     /** A row for each metric of the catalogue that has a title, and for each region where it is one's own. */
     List<ComparisonRow> rows() {
         for (Metric metric : MetricCatalog.all()) {
-            switch (metric.topic()) {
+            switch (wholeRuns || holdsWhenShortened(metric) ? metric.topic() : Topic.NONE) {
                 case NONE -> {}
                 case LOSS -> loss(metric);
                 case RECOVERY -> recovery(metric);
@@ -37,20 +44,34 @@ final class ComparisonTable {
         return rows;
     }
 
+    /** True if a metric has the same value in a shortened run as in a full one. */
+    static boolean holdsWhenShortened(Metric metric) {
+        return List.of(Topic.LOSS, Topic.RECOVERY, Topic.COST).contains(metric.topic())
+                || metric.name().equals(DesignRun.AVAILABILITY_TIME);
+    }
+
     // ---- the rows
 
-    /** Adds a row for losses: commits that nobody can read are worse than lost ones, however few they are. */
+    /** Adds a row for data loss. Unavailable commits never rank as best. */
     private void loss(Metric metric) {
-        if (designs.get(0).result().faults().isEmpty()) {
-            return;
+        if (!designs.get(0).result().faults().isEmpty()) {
+            add(metric, new Cut("", ""), each -> loss(metric, each), why.about(metric.topic(), null, null));
         }
-        add(
-                metric,
-                new Cut("", ""),
-                each -> each.worst().unavailable() == 0
-                        ? plain(each.mean(metric.name()), metric)
-                        : new Value(null, each.worst().allUnavailable() ? "all" : "out of reach", true),
-                why.about(metric.topic(), null, null));
+    }
+
+    private static Value loss(Metric metric, DesignRuns design) {
+        WorstCase worst = design.worst();
+        if (worst.allUnavailable()) {
+            return new Value(null, "all unavailable", true);
+        }
+        if (!metric.name().equals("lost")) {
+            return plain(metric.name().equals("rpo") ? worst.rpo() : design.worstValue(metric.name(), true), metric);
+        }
+        Value lost = plain((double) worst.lost(), metric);
+        return worst.unavailable() == 0
+                ? lost
+                : new Value(
+                        lost.value(), lost.text() + " (" + Phrases.count(worst.unavailable()) + " unavailable)", true);
     }
 
     private void recovery(Metric metric) {
@@ -61,7 +82,7 @@ final class ComparisonTable {
                     add(
                             metric,
                             cut,
-                            each -> recovered(each, metric.name() + cut.arguments, region, operation),
+                            each -> recovered(each, region, operation),
                             why.about(metric.topic(), region, operation));
                 }
             }
@@ -74,7 +95,7 @@ final class ComparisonTable {
         add(
                 metric,
                 cut,
-                each -> plain(each.mean(metric.name() + cut.arguments), metric),
+                each -> plain(each.worstValue(metric.name() + cut.arguments, metric.better() != Better.HIGHER), metric),
                 why.about(metric.topic(), region, null));
     }
 
@@ -88,17 +109,17 @@ final class ComparisonTable {
                         .anyMatch(each -> !times(each, region, operation).isEmpty());
     }
 
-    /** The worst over all faults; with replications the mean of those that recovered. */
-    private Value recovered(DesignRuns design, String name, String region, String operation) {
+    /** Returns the longest RTO over all faults and replications. */
+    private static Value recovered(DesignRuns design, String region, String operation) {
         List<RecoveryTime> times = times(design, region, operation);
         if (times.stream().anyMatch(Reasons::away)) {
             return new Value(null, "not recovered", true);
         }
-        Double value = design.mean(name);
-        long having = design.having(name);
-        int runs = design.scalars().size();
-        String some = value == null || having == runs ? "" : " (" + having + " of " + runs + ")";
-        return new Value(value, Figures.duration(value) + some, having < runs && value != null);
+        Double value = times.stream()
+                .map(RecoveryTime::seconds)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        return new Value(value, Figures.duration(value), false);
     }
 
     // ---- building them
@@ -163,7 +184,7 @@ final class ComparisonTable {
     }
 
     static List<RecoveryTime> times(DesignRuns design, String region, String operation) {
-        return design.result().faults().stream()
+        return design.faults().stream()
                 .flatMap(each -> each.rto().stream())
                 .filter(each -> each.region().equals(region) && each.operation().equals(operation))
                 .toList();

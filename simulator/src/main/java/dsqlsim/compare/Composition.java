@@ -1,44 +1,49 @@
 package dsqlsim.compare;
 
+import dsqlsim.compare.DesignComparison.Depth;
+import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.Comparison.ComparedDesign;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorstCase;
+import dsqlsim.report.WorstCase.CaseDetail;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Repetition;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** The making of one comparison from the runs of several designs. */
+/** Builds a comparison from the runs of several architectures. */
 final class Composition {
     private final Scenario scenario;
     private final List<Fit> fits;
     private final long seed;
     private final boolean asWritten;
+    private final Depth depth;
 
-    Composition(Scenario scenario, List<Fit> fits, long seed, boolean asWritten) {
+    Composition(Scenario scenario, List<Fit> fits, long seed, boolean asWritten, Depth depth) {
         this.scenario = scenario;
         this.fits = fits;
         this.seed = seed;
         this.asWritten = asWritten;
+        this.depth = depth;
     }
 
-    /** Of all runs, each design and region with so many replications in their order. Throws if every design failed. */
+    /** Combines all runs, which are in the order of their replications. Throws if the simulation of every architecture failed. */
     Comparison of(List<DesignRun> all, int repeat) {
         List<DesignRuns> designs = new ArrayList<>();
         List<WorstCase> worst = new ArrayList<>();
         for (Fit fit : fits) {
-            List<DesignRun> its = all.stream()
-                    .filter(each -> each.task().fit().architecture().equals(fit.architecture()))
-                    .toList();
+            List<DesignRun> its =
+                    all.stream().filter(each -> each.task().fit() == fit).toList();
             Optional<DesignRun> failed = its.stream().filter(DesignRun::failed).findFirst();
             if (failed.isPresent()) {
                 worst.add(WorstCase.failed(
@@ -52,7 +57,46 @@ final class Composition {
         if (designs.isEmpty()) {
             throw all.get(0).thrown();
         }
-        return comparison(designs, worst, repeat);
+        List<String> warnings = new ArrayList<>();
+        String fingerprint = fingerprint(all, designs, warnings);
+        boolean wholeRuns = depth != Depth.HEADLINE || all.stream().noneMatch(DesignRun::shortened);
+        return new Comparison(
+                Comparison.FORMAT,
+                designs.get(0).result().scenario(),
+                seed,
+                repeat,
+                ProgramVersion.NUMBER,
+                fingerprint,
+                worst,
+                designs.stream().map(Composition::design).toList(),
+                fits.stream()
+                        .filter(each -> !each.fits())
+                        .map(each -> new Comparison.LeftOut(each.architecture().name(), each.reason()))
+                        .toList(),
+                new ComparisonTable(designs, wholeRuns).rows(),
+                designs.stream()
+                        .flatMap(each -> PromiseFindings.of(each).stream())
+                        .toList(),
+                differences(designs, wholeRuns),
+                warnings,
+                reproduce(fits, repeat),
+                designs.stream().flatMap(each -> each.results().stream()).toList(),
+                Objectives.stated(scenario),
+                load(),
+                designs.stream()
+                        .map(DesignRuns::name)
+                        .filter(scenario.topology().design().name()::equals)
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    /** Returns the worst figures over the runs of one architecture. */
+    static WorstCase worst(List<DesignRun> runs) {
+        boolean tested = runs.stream().anyMatch(each -> each.figures().base().affected());
+        return runs.stream()
+                .map(each -> each.figures().headline(tested))
+                .reduce(WorstCase::orWorse)
+                .orElseThrow();
     }
 
     private DesignRuns design(Fit fit, List<DesignRun> runs, int repeat) {
@@ -60,50 +104,43 @@ final class Composition {
         for (DesignRun first : runs) {
             if (first.task().replication() == 0) {
                 StruckScenario strike = first.task().strike();
-                List<Repetition.Kept> kept = runs.stream()
-                        .filter(each -> Objects.equals(each.task().strike().region(), strike.region()))
-                        .map(DesignRun::kept)
+                List<DesignRun> same = runs.stream()
+                        .filter(each -> each.task().strike() == strike)
                         .toList();
-                RunResult result = strike.in(Repetition.merged(kept));
+                RunResult result = strike.in(
+                        Repetition.merged(same.stream().map(DesignRun::kept).toList()));
+                List<String> warnings = new ArrayList<>(result.warnings());
+                if (same.stream().anyMatch(DesignRun::shortened)) {
+                    warnings.add(
+                            "the run was shortened after it had settled, so its totals do not cover the whole scenario (see --full)");
+                }
+                List<FaultResult> faults = new ArrayList<>();
+                same.forEach(each -> faults.addAll(each.figures().faults()));
                 struck.add(new DesignRuns.Struck(
                         strike,
                         result.with(
                                 result.run().reproducedBy(reproduce(List.of(fit), repeat)),
                                 result.verdict(),
                                 result.replications(),
-                                result.warnings()),
-                        kept.stream().map(Repetition.Kept::scalars).toList(),
-                        kept.get(0).first().idle()));
+                                warnings),
+                        same.stream().map(DesignRun::scalars).toList(),
+                        faults,
+                        first.kept().first().idle()));
             }
         }
-        WorstCase worst =
-                runs.stream().map(DesignRun::figures).reduce(WorstCase::orWorse).orElseThrow();
-        return new DesignRuns(fit, struck, worst);
+        return new DesignRuns(fit, struck, worst(runs));
     }
 
-    private Comparison comparison(List<DesignRuns> designs, List<WorstCase> worst, int repeat) {
-        List<String> warnings = new ArrayList<>();
-        return new Comparison(
-                Comparison.FORMAT,
-                designs.get(0).result().scenario(),
-                seed,
-                repeat,
-                ProgramVersion.NUMBER,
-                fingerprint(designs, warnings),
-                worst,
-                designs.stream().map(Composition::design).toList(),
-                fits.stream()
-                        .filter(each -> !each.fits())
-                        .map(each -> new Comparison.LeftOut(each.architecture().name(), each.reason()))
-                        .toList(),
-                new ComparisonTable(designs).rows(),
-                designs.stream()
-                        .flatMap(each -> PromiseFindings.of(each).stream())
-                        .toList(),
-                differences(designs),
-                warnings,
-                reproduce(fits, repeat),
-                designs.stream().flatMap(each -> each.results().stream()).toList());
+    /** Returns the offered transactions per second; null unless all workloads are open loops. */
+    private Double load() {
+        double sum = 0;
+        for (WorkloadSpec each : scenario.workloads()) {
+            if (!(each.arrivals() instanceof ArrivalsSpec.OpenLoop open)) {
+                return null;
+            }
+            sum += open.ratePerSecond();
+        }
+        return sum;
     }
 
     private String reproduce(List<Fit> some, int repeat) {
@@ -111,46 +148,69 @@ final class Composition {
                 some.stream().map(each -> each.architecture().name()).toList();
         return Reproduction.of("compare", scenario, seed)
                 + " --architectures " + String.join(",", names)
-                + (repeat == 1 ? "" : " --repeat " + repeat)
+                + (repeat == 1 && scenario.repeat() == 1 ? "" : " --repeat " + repeat)
                 + (asWritten ? " --as-written" : "");
     }
 
-    /** Of what all were asked; null if that was not the same. */
-    private String fingerprint(List<DesignRuns> designs, List<String> warnings) {
-        // Streams of browsers' Java do not find equals behind a flatMap.
-        Set<String> all = new LinkedHashSet<>();
-        for (DesignRuns each : designs) {
-            each.results().forEach(result -> all.add(result.run().workloadFingerprint()));
+    /** Returns the fingerprint of the load, up to the first fault if any run was shortened. Null if the architectures' loads differed. */
+    private String fingerprint(List<DesignRun> runs, List<DesignRuns> designs, List<String> warnings) {
+        Set<String> all = new LinkedHashSet<>(); // TeaVM's distinct() does not work after a flatMap.
+        if (runs.stream().anyMatch(DesignRun::shortened)) {
+            runs.stream()
+                    .filter(each -> !each.failed() && each.task().replication() == 0)
+                    .forEach(each -> all.add(each.loadBeforeFault()));
+        } else {
+            designs.forEach(design ->
+                    design.results().forEach(each -> all.add(each.run().workloadFingerprint())));
         }
+        boolean closed = scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Closed);
         if (all.size() == 1) {
             return all.iterator().next();
         }
-        boolean closed = scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Closed);
-        warnings.add(
-                closed
-                        ? "the designs were not asked the same at the same times: in a closed loop a client asks on"
-                                + " when it was answered, so a faster design is asked more"
-                        : "the designs were not asked the same");
+        warnings.add("the architectures did not receive the same load"
+                + (closed ? ": closed-loop clients send more requests to a faster architecture" : ""));
         return null;
     }
 
     private static ComparedDesign design(DesignRuns design) {
-        List<String> adaptations = new ArrayList<>(design.fit().changes());
-        adaptations.addAll(design.decisions());
+        List<String> notes = new ArrayList<>(design.fit().changes());
+        notes.addAll(design.decisions());
+        CaseDetail detail = design.worst().detail();
+        if (detail.extended()) {
+            notes.add(
+                    "takes longer to recover than the scenario lasts, so its RTO and data loss come from a longer run");
+        }
+        if (detail.restoredFromBackup()) {
+            notes.add(
+                    "loses every commit since its last backup; the figure assumes a failure just before the next backup completes");
+        }
+        long byFaults = design.result().faults().stream()
+                .mapToLong(each -> each.rpo().overwritten())
+                .sum();
+        long otherwise = design.result().overwritten() - byFaults;
+        if (otherwise > 0) {
+            notes.add("silently overwrote " + Phrases.counted(otherwise, "update", "updates")
+                    + " in normal operation (first run); these do not count towards the RPO");
+        }
         return new ComparedDesign(
                 design.name(),
-                adaptations,
+                notes,
                 design.idle().stream()
                         .map(each -> new ComparedDesign.Meaningless(each.fault(), each.reason()))
-                        .toList());
+                        .toList(),
+                Phrases.description(design.fit().architecture()));
     }
 
-    private static List<MetricDifference> differences(List<DesignRuns> designs) {
+    private static List<MetricDifference> differences(List<DesignRuns> designs, boolean wholeRuns) {
         DesignRuns first = designs.get(0);
-        return designs.stream()
-                .skip(1)
-                .flatMap(each -> new PairedDifferences(first.scalars(), each.scalars())
-                        .differences(each.name(), first.name()).stream())
-                .toList();
+        List<MetricDifference> all = new ArrayList<>();
+        for (DesignRuns each : designs.subList(1, designs.size())) {
+            all.addAll(new PairedDifferences(first.scalars(), each.scalars()).differences(each.name(), first.name()));
+        }
+        all.removeIf(each -> !wholeRuns
+                && !MetricCatalog.ofValue(each.name())
+                        .map(ComparisonTable::holdsWhenShortened)
+                        .orElse(false));
+        return all;
     }
 }

@@ -96,12 +96,17 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
         return (int) Math.min(10_000, Math.max(20, Math.ceil(Math.min(perSecond, limit))));
     }
 
+    /** Quotes a value that would end a YAML flow mapping's entry, such as {@code 1,000 ms}. */
+    private static String scalar(String text) {
+        return text.contains(",") || text.contains(":") ? "'" + text + "'" : text;
+    }
+
     private String objectives() {
         if (rto == null && rpo == null) {
             return "";
         }
         String both = rto == null || rpo == null ? "" : ", ";
-        return "\nobjectives:\n  region: {" + (rto == null ? "" : "rto: " + rto) + both
-                + (rpo == null ? "" : "rpo: " + rpo) + "}\n";
+        return "\nobjectives:\n  region: {" + (rto == null ? "" : "rto: " + scalar(rto)) + both
+                + (rpo == null ? "" : "rpo: " + scalar(rpo)) + "}\n";
     }
 }

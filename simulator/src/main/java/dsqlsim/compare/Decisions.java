@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The decisions of people in a scenario on a design that only they bring back when its home is gone: the way out that its
- * documentation names. They take {@code compare.decision-time}, unless the file says what is decided.
+ * Adds the manual failover or restore that an architecture needs after it loses its primary region. The operator acts after
+ * {@code compare.decision-time}, unless the scenario states its own operations.
  *
  * @param notes what the file does not say, a sentence each without its subject
  */
@@ -114,14 +114,14 @@ public record Decisions(Scenario scenario, List<String> notes) {
                 .findFirst()
                 .map(Decisions::decidedAt)
                 .orElse(loss.get().atNanos() + patience(scenario));
-        return decided(scenario, at, new Order("restore", Map.of()), "is restored elsewhere");
+        return decided(scenario, at, new Order("restore", Map.of()), "is restored from a standby or backup");
     }
 
     private static Decisions decided(Scenario scenario, long at, Order order, String what) {
         List<ScheduledOrder> orders = new ArrayList<>(scenario.around().operations());
         orders.add(new ScheduledOrder(at, order, 0));
-        String note = what + ", as somebody decides " + scenario.settings().text("compare.decision-time")
-                + " after its home is lost (compare.decision-time)";
+        String note = what + "; an operator decides this " + scenario.settings().text("compare.decision-time")
+                + " after the primary fails (compare.decision-time)";
         long shown = Math.max(scenario.durationNanos(), at + OUTCOME_NANOS);
         return new Decisions(scenario.answered(orders).lasting(shown), List.of(note));
     }

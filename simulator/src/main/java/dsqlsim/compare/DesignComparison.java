@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.FaultResult.RecoveryRange;
@@ -12,16 +13,30 @@ import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * One scenario against several designs, with the same seed for each, so that all are asked the same. Its faults strike each full region
- * in turn: which of them a file names says nothing about a design that has its home there.
+ * Runs one scenario against several architectures with the same seeds, so that all receive the same load. The faults fail each full
+ * region in turn, because the result of an architecture with a home region depends on which region fails.
  */
 public final class DesignComparison {
+    /** The share of a comparison's runs that is simulated to the end. Verdicts, RTOs and losses are the same at every depth. */
+    public enum Depth {
+        /** Every run covers the whole scenario. */
+        FULL,
+
+        /** The worst failed region of each architecture covers the whole scenario. Other runs end once they have settled. */
+        WORST_IN_FULL,
+
+        /** Every run ends once it has settled. Metrics that depend on the length of a run are left out. */
+        HEADLINE
+    }
+
     private final Scenario scenario;
     private final List<Fit> fits;
     private final long seed;
@@ -29,10 +44,14 @@ public final class DesignComparison {
     private final boolean asWritten;
     private final Options options;
     private final long longest;
+    private Depth depth = Depth.FULL;
+    private boolean extend;
 
     /**
-     * {@code fits} in the order of the comparison: differences are taken to the first that fits. {@code asWritten} leaves the faults where
-     * the file has them.
+     * Prepares a comparison at full depth.
+     *
+     * @param fits the architectures in the order of the comparison; differences refer to the first that fits
+     * @param asWritten true to leave the faults in the regions that the scenario names
      */
     public DesignComparison(
             Scenario scenario, List<Fit> fits, long seed, int repeat, boolean asWritten, Options options) {
@@ -49,29 +68,67 @@ public final class DesignComparison {
                 .orElse(scenario.durationNanos());
     }
 
-    /** Runs all of them on so many threads, which never shows in what comes of it. Throws only if no design can be run. */
+    /** Sets the depth and returns this comparison. */
+    public DesignComparison at(Depth wanted) {
+        depth = wanted;
+        return this;
+    }
+
+    /** Follows recoveries that outlast the scenario, such as a restore from backup, to their end. Returns this comparison. */
+    public DesignComparison followingLongRecoveries() {
+        extend = true;
+        return this;
+    }
+
+    /** Runs the comparison. The number of threads does not affect the result. Throws only if no architecture can be run. */
     public Comparison run(int threads, DoubleConsumer progress) throws InterruptedException {
         return run(threads, progress, null);
     }
 
-    /** The same; {@code early} is told what the first replications say as soon as they are over, and may be null. */
+    /** Runs the comparison. {@code early} receives the result of the first replication as soon as it is known, and may be null. */
     public Comparison run(int threads, DoubleConsumer progress, Consumer<Comparison> early)
             throws InterruptedException {
         return run(Parallel.on(threads), progress, early);
     }
 
-    /** The same by whoever carries it out. */
+    /** Runs the comparison on the given executor. */
     public Comparison run(Tasks by, DoubleConsumer progress, Consumer<Comparison> early) throws InterruptedException {
-        List<DesignRun> all = new ArrayList<>(run(0, 1, by, progress));
-        Composition composition = new Composition(scenario, fits, seed, asWritten);
-        if (early != null) {
-            early.accept(composition.of(all, 1));
+        List<RunPlanner> planners = fits.stream()
+                .map(each -> new RunPlanner(each, strikes(each), depth, extend))
+                .toList();
+        double planned = depth == Depth.WORST_IN_FULL ? 0.5 : 1;
+        List<Task> tasks = new ArrayList<>();
+        for (RunPlanner each : planners) {
+            tasks.addAll(each.first());
         }
-        all.addAll(run(1, repeat, by, progress));
+        List<DesignRun> first = run(tasks, by, progress, 0, planned / repeat);
+        Composition composition = new Composition(scenario, fits, seed, asWritten, depth);
+        if (early != null) {
+            early.accept(composition.of(first, 1));
+        }
+
+        tasks = new ArrayList<>();
+        for (int replication = 1; replication < repeat; replication++) {
+            for (RunPlanner each : planners) {
+                tasks.addAll(each.later(replication, first));
+            }
+        }
+        List<DesignRun> all = new ArrayList<>(first);
+        all.addAll(run(tasks, by, progress, planned / repeat, planned));
+
+        List<DesignRun> incomplete = new ArrayList<>();
+        planners.forEach(each -> incomplete.addAll(each.toComplete(all)));
+        List<DesignRun> complete =
+                run(incomplete.stream().map(each -> each.task().inFull()).toList(), by, progress, planned, 1);
+        Map<DesignRun, DesignRun> replacements = new IdentityHashMap<>(); // Looked up, never iterated.
+        for (int i = 0; i < complete.size(); i++) {
+            replacements.put(incomplete.get(i), complete.get(i));
+        }
+        all.replaceAll(each -> replacements.getOrDefault(each, each));
         return composition.of(all, repeat);
     }
 
-    /** A design with each region struck, all for as long as the slowest way out of any design takes. */
+    /** Returns an architecture's scenario for each failed region. All last as long as the slowest failover of any architecture needs. */
     private List<StruckScenario> strikes(Fit fit) {
         return strikesOf(fit).stream().map(each -> each.lasting(longest)).toList();
     }
@@ -80,21 +137,14 @@ public final class DesignComparison {
         return fit.fits() ? StruckScenario.of(fit, asWritten) : List.of();
     }
 
-    /** Runs the replications from one to before another, of every design with every region struck. */
-    private List<DesignRun> run(int from, int to, Tasks by, DoubleConsumer progress) throws InterruptedException {
-        List<DesignRun.Task> tasks = new ArrayList<>();
-        for (int replication = from; replication < to; replication++) {
-            for (Fit fit : fits) {
-                for (StruckScenario strike : strikes(fit)) {
-                    tasks.add(new DesignRun.Task(fit, strike, replication));
-                }
-            }
-        }
-        DoubleConsumer share = progress == null ? null : done -> progress.accept((from + done * (to - from)) / repeat);
+    /** Runs tasks that take the progress from one share to another. */
+    private List<DesignRun> run(List<Task> tasks, Tasks by, DoubleConsumer progress, double from, double to)
+            throws InterruptedException {
+        DoubleConsumer share = progress == null ? null : done -> progress.accept(from + done * (to - from));
         return by.map(tasks.size(), i -> DesignRun.of(tasks.get(i), seed, options), share);
     }
 
-    /** The comparison of {@link #run}, with the range of each RTO that rests on constants that nobody has published. */
+    /** Returns a comparison with the range of each RTO that depends on unpublished parameters. */
     public Comparison ranged(Comparison done, int threads) throws InterruptedException {
         List<Guess> guesses = done.worst().stream()
                 .filter(each -> each.ran() && each.recovered() && each.rto() != null && each.rto() > 0)
@@ -110,21 +160,21 @@ public final class DesignComparison {
                 ends.size(),
                 threads,
                 i -> ends.get(i)
-                        .run(whose.get(i).fit().architecture(), whose.get(i).seed()),
+                        .run(whose.get(i).fit().architecture(), whose.get(i).seed(), depth != Depth.FULL),
                 null);
         List<WorstCase> ranged = new ArrayList<>(done.worst());
         int from = 0;
         for (Guess guess : guesses) {
             int to = from + guess.ends().size();
             RecoveryRange range = RecoveryRanges.of(
-                    guess.of().rto(), guess.ends(), runs.subList(from, to), ComparisonSummary::longestOutage);
+                    guess.of().rto(), guess.ends(), runs.subList(from, to), RecoveryRanges::longestOutage);
             ranged.replaceAll(each -> each.equals(guess.of()) ? each.ranging(range) : each);
             from = to;
         }
         return done.with(ranged);
     }
 
-    /** An RTO to be ranged: by the draws that made it the worst. */
+    /** An RTO, the seed that gave it, and the parameter values to try. */
     private record Guess(WorstCase of, Fit fit, long seed, List<RecoveryRanges.Extreme> ends) {}
 
     private Guess guess(Comparison done, WorstCase worst) {
@@ -142,6 +192,7 @@ public final class DesignComparison {
                 worst,
                 fit,
                 Experiment.seedOf(seed, replication),
-                RecoveryRanges.ends(strike.scenario(), List.of(worst.parts())));
+                RecoveryRanges.ends(
+                        strike.scenario(), List.of(worst.parts()), RecoveryRanges.firedTimers(done.hardest(worst))));
     }
 }

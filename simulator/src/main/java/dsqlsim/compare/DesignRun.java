@@ -1,171 +1,108 @@
 package dsqlsim.compare;
 
-import dsqlsim.report.ComparisonSummary;
-import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.ObjectiveResult;
-import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.architecture.Architecture;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.RunResult.PhaseResult;
-import dsqlsim.report.Verdict;
-import dsqlsim.report.WorkloadResult.LatencyStats;
-import dsqlsim.report.WorstCase;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
+import dsqlsim.run.ShortRun;
+import dsqlsim.run.Shortening;
 import dsqlsim.run.Trial;
+import dsqlsim.scenario.Scenario;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * One run of a contest.
+ * One run of a comparison. If the simulation failed, only {@code task} and {@code failure} are set.
  *
- * @param kept null if it failed, and so are the figures
- * @param failure null if it did not
+ * @param scalars the run's metrics, with availability by time taken over the planned duration
+ * @param shortened true if the run ended early or ran at reduced load
+ * @param loadBeforeFault the workload fingerprint at the first fault
+ * @param failure null unless the simulation failed
  */
-record DesignRun(Task task, Repetition.Kept kept, WorstCase figures, Throwable failure) {
-    /** A design, where the faults strike, and which replication. */
-    record Task(Fit fit, StruckScenario strike, int replication) {}
+record DesignRun(
+        Task task,
+        Repetition.Kept kept,
+        Map<String, Double> scalars,
+        CaseFigures figures,
+        boolean shortened,
+        String loadBeforeFault,
+        Throwable failure) {
 
-    /** Runs it. A mistake in one design must cost the others nothing, so whatever fails is kept. */
+    static final String AVAILABILITY_TIME = "availability-time";
+
+    /**
+     * An architecture, a failed region and a replication.
+     *
+     * @param shorten true if the run may end once it has settled
+     * @param extend true if a recovery that outlasts the scenario is followed to its end in a second run
+     */
+    record Task(Fit fit, StruckScenario strike, int replication, boolean shorten, boolean extend) {
+        Task inFull() {
+            return new Task(fit, strike, replication, false, extend);
+        }
+    }
+
+    /** Runs a task. An internal error is kept as the result, so that it does not affect the other architectures. */
     static DesignRun of(Task task, long seed, Options options) {
         try {
-            Trial trial = Experiment.trial(
-                    task.strike().scenario(),
-                    task.fit().architecture(),
-                    Experiment.seedOf(seed, task.replication()),
-                    options);
-            int faults = task.strike().scenario().faults().size();
-            boolean spared = faults > 0 && trial.idle().size() == faults;
-            WorstCase figures = CaseFigures.of(task.strike().in(trial.result()), !spared);
-            return new DesignRun(task, Repetition.Kept.of(task.replication(), trial), figures, null);
+            return simulate(task, Experiment.seedOf(seed, task.replication()), options);
+        } catch (OutOfMemoryError e) {
+            throw e;
         } catch (RuntimeException | Error e) {
-            return new DesignRun(task, null, null, e);
+            return new DesignRun(task, null, null, null, false, null, e);
         }
+    }
+
+    private static DesignRun simulate(Task task, long seed, Options options) {
+        Scenario scenario = task.strike().scenario();
+        Architecture architecture = task.fit().architecture();
+        ShortRun run = ShortRun.of(
+                scenario, architecture, seed, options, task.shorten() ? Shortening.SETTLED : Shortening.NONE);
+        Trial trial = run.trial();
+        RunResult result = task.strike().in(trial.result());
+        Map<String, Double> scalars = run.shortened() ? overPlannedDuration(run, scenario) : trial.scalars();
+        boolean affected = scenario.faults().isEmpty()
+                || trial.idle().size() < scenario.faults().size();
+        CaseFigures figures = CaseFigures.of(result, affected, scalars.get(AVAILABILITY_TIME));
+        if (task.extend() && !figures.recovered() && ShortRun.canExtend(scenario)) {
+            if (run.recovering()) {
+                figures = figures.extended(ShortRun.untilRecovered(scenario, architecture, seed));
+            } else if (run.down() && scenario.faults().stream().allMatch(each -> each.lasts())) {
+                figures = figures.downForGood();
+            }
+        }
+        return new DesignRun(
+                task,
+                Repetition.Kept.of(task.replication(), trial),
+                scalars,
+                figures,
+                run.shortened(),
+                run.loadBeforeFault(),
+                null);
+    }
+
+    /** A run that settled would have served all clients for the rest of its planned duration. */
+    private static Map<String, Double> overPlannedDuration(ShortRun run, Scenario scenario) {
+        double warmup = scenario.warmupNanos() / 1e9;
+        double simulated =
+                (run.trial().result().run().simulated() - warmup) / (scenario.durationNanos() / 1e9 - warmup);
+        Map<String, Double> scalars = new LinkedHashMap<>(run.trial().scalars());
+        scalars.replaceAll((name, value) -> name.startsWith(AVAILABILITY_TIME) && value != null
+                ? Double.valueOf(1 - (1 - value) * simulated)
+                : value);
+        return scalars;
     }
 
     boolean failed() {
         return failure != null;
     }
 
-    /** Throws what it failed with. */
+    /** Throws the error that the simulation failed with. */
     RuntimeException thrown() {
         if (failure instanceof Error error) {
             throw error;
         }
         throw (RuntimeException) failure;
-    }
-
-    /** The headline figures of one run of one design. */
-    static final class CaseFigures {
-        private final RunResult result;
-        private final boolean struck;
-
-        private CaseFigures(RunResult result, boolean struck) {
-            this.result = result;
-            this.struck = struck;
-        }
-
-        /** {@code struck} tells whether any fault hit a part of the design. */
-        static WorstCase of(RunResult result, boolean struck) {
-            return new CaseFigures(result, struck).figures();
-        }
-
-        private WorstCase figures() {
-            RecoveryTime longest = result.faults().stream()
-                    .flatMap(each -> each.rto().stream())
-                    .filter(each -> Reasons.away(each) || each.seconds() != null)
-                    .reduce(CaseFigures::longer)
-                    .orElse(null);
-            long lost = result.faults().stream()
-                    .mapToLong(each -> each.rpo().lost())
-                    .sum();
-            long unavailable = unavailable();
-            return new WorstCase(
-                    result.run().architecture(),
-                    struck ? result.run().struck() : null,
-                    verdict(unavailable, result.overwritten()),
-                    lost,
-                    unavailable,
-                    result.faults().stream().anyMatch(each -> each.rpo().allUnavailable()),
-                    result.faults().stream()
-                            .mapToDouble(each -> each.rpo().seconds())
-                            .max()
-                            .orElse(0),
-                    longest != null ? longest.seconds() : ComparisonSummary.knowsOutages(result) ? (Double) 0.0 : null,
-                    longest == null || !Reasons.away(longest),
-                    longest == null ? Map.of() : longest.parts(),
-                    result.overwritten(),
-                    commits("before"),
-                    commits(result.faults().stream()
-                            .filter(each -> each.disruption().equals("region"))
-                            .map(FaultResult::id)
-                            .findFirst()
-                            .orElse("")),
-                    result.cost() == null ? null : (Double) result.cost().total(),
-                    null,
-                    null,
-                    null);
-        }
-
-        private static RecoveryTime longer(RecoveryTime one, RecoveryTime other) {
-            if (Reasons.away(one) || Reasons.away(other)) {
-                return Reasons.away(one) ? one : other;
-            }
-            return one.seconds() >= other.seconds() ? one : other;
-        }
-
-        /**
-         * The commits that were out of reach and did not come back: an audit counts them again for whichever fault came last, so the
-         * most is all.
-         */
-        private long unavailable() {
-            boolean lasting = result.faults().stream()
-                    .anyMatch(each -> each.healed() == null
-                            || each.healed() >= result.run().simulated());
-            return !lasting
-                    ? 0
-                    : result.faults().stream()
-                            .mapToLong(each -> each.rpo().unavailable())
-                            .max()
-                            .orElse(0);
-        }
-
-        /**
-         * The verdict on loss. Commits that nobody can read any more, or that were replaced unseen, count too; a fault that did not
-         * strike a design proves nothing of it.
-         */
-        private Verdict verdict(long unavailable, long overwritten) {
-            List<ObjectiveResult> objectives = result.faults().stream()
-                    .map(FaultResult::objective)
-                    .filter(Objects::nonNull)
-                    .toList();
-            if (objectives.isEmpty()) {
-                return null;
-            }
-            boolean loss = objectives.stream().anyMatch(each -> each.rpo() != null) && unavailable + overwritten > 0;
-            if (loss || objectives.stream().anyMatch(each -> each.verdict() == Verdict.MISSED)) {
-                return Verdict.MISSED;
-            }
-            boolean met = struck && objectives.stream().allMatch(each -> each.verdict() == Verdict.MET);
-            return met ? Verdict.MET : Verdict.UNKNOWN;
-        }
-
-        /** The median of commits in a phase, by region of origin. */
-        private Map<String, Double> commits(String phase) {
-            Map<String, Double> medians = new LinkedHashMap<>();
-            for (PhaseResult each : result.phases()) {
-                if (each.name().equals(phase)) {
-                    each.regions().forEach(region -> {
-                        LatencyStats commit = region.latency().get("commit");
-                        if (commit != null && commit.p50() != null) {
-                            medians.put(region.name(), commit.p50());
-                        }
-                    });
-                }
-            }
-            return medians;
-        }
     }
 }

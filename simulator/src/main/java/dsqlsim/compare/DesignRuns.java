@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorstCase;
 import dsqlsim.run.Trial;
@@ -22,9 +23,15 @@ record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst) {
      *
      * @param result of replication 0, with the distributions of all
      * @param scalars of each replication, by name
+     * @param faults RTO and RPO of every fault in every replication
      * @param idle faults that did nothing to the design
      */
-    record Struck(StruckScenario strike, RunResult result, List<Map<String, Double>> scalars, List<Trial.Idle> idle) {
+    record Struck(
+            StruckScenario strike,
+            RunResult result,
+            List<Map<String, Double>> scalars,
+            List<FaultResult> faults,
+            List<Trial.Idle> idle) {
         Struck {
             scalars = List.copyOf(scalars);
             idle = List.copyOf(idle);
@@ -65,6 +72,11 @@ record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst) {
         return hardest().scalars();
     }
 
+    /** Returns the faults of every replication in which the worst region failed. */
+    List<FaultResult> faults() {
+        return hardest().faults();
+    }
+
     /** The faults that did nothing to the design even there. */
     List<Trial.Idle> idle() {
         return hardest().idle();
@@ -82,25 +94,12 @@ record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst) {
         return struck.stream().map(Struck::result).toList();
     }
 
-    /** The mean over the replications that have a value; null if none has. */
-    Double mean(String scalar) {
-        double sum = 0;
-        int count = 0;
-        for (Map<String, Double> each : scalars()) {
-            Double value = each.get(scalar);
-            if (value != null) {
-                sum += value;
-                count++;
-            }
-        }
-        return count == 0 ? null : (Double) (sum / count);
-    }
-
-    /** In how many replications a scalar has a value. */
-    long having(String scalar) {
+    /** Returns the worst value of a metric over the replications; null if none has a value. */
+    Double worstValue(String scalar, boolean lowerIsBetter) {
         return scalars().stream()
                 .map(each -> each.get(scalar))
                 .filter(Objects::nonNull)
-                .count();
+                .reduce((one, other) -> lowerIsBetter == one > other ? one : other)
+                .orElse(null);
     }
 }

@@ -38,11 +38,12 @@ public record Fit(Architecture architecture, Scenario scenario, List<String> cha
             return refused(architecture, "it needs " + regions(span.least()) + "; the scenario has " + regions);
         }
         if (regions > span.most() && span.most() > 1) {
-            return refused(architecture, "it takes at most " + regions(span.most()) + "; the scenario has " + regions);
+            return refused(
+                    architecture, "it supports at most " + regions(span.most()) + "; the scenario has " + regions);
         }
         Topology own = topology.on(architecture);
         if (span.witness() && own.places().witness() < 0) {
-            return refused(architecture, "it needs a witness, and no region is known that could be it");
+            return refused(architecture, "it needs a witness, and no suitable region is known");
         }
         boolean alone = span.most() == 1 && regions > 1;
         List<WorkloadSpec> workloads = alone ? atHome(scenario) : scenario.workloads();
@@ -78,15 +79,14 @@ public record Fit(Architecture architecture, Scenario scenario, List<String> cha
         List<String> changes = new ArrayList<>();
         List<String> names = scenario.topology().places().fullRegionNames();
         if (span.most() == 1 && names.size() > 1) {
-            changes.add("lives in " + names.get(0)
-                    + "; clients elsewhere connect to it across regions, and have no other" + " endpoint");
+            changes.add("runs only in " + names.get(0) + "; clients in other regions connect across regions");
         }
         String witness = scenario.topology().places().witnessName();
         String itsWitness = adapted.topology().places().witnessName();
         if (witness == null && itsWitness != null) {
-            changes.add("has " + itsWitness + " as its witness, which the scenario does not name");
+            changes.add("uses " + itsWitness + " as its witness, because the scenario names none");
         } else if (witness != null && !span.witness()) {
-            changes.add("has no use for the witness " + witness);
+            changes.add("does not use the witness " + witness);
         }
         return changes;
     }

@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import dsqlsim.architecture.Architecture;
 import dsqlsim.report.Figures;
 import java.util.List;
 
@@ -13,6 +14,24 @@ final class Phrases {
 
     static String counted(long count, String one, String many) {
         return Figures.count(count) + " " + (count == 1 ? one : many);
+    }
+
+    /** Describes an architecture in one line; null for one that is not bundled. */
+    static String description(Architecture architecture) {
+        boolean several = architecture.span().several();
+        return switch (architecture.family()) {
+            case DSQL ->
+                several
+                        ? "Aurora DSQL in two active regions and a witness, with synchronous commits"
+                        : "Aurora DSQL in three zones of one region";
+            case AURORA ->
+                several
+                        ? "Aurora Global Database: one writer region, asynchronous replication, manual failover"
+                        : "Aurora in one region: one writer, automatic failover between zones";
+            case SELF_MANAGED -> "A database on your own machine, recovered from a standby or a backup";
+            case ACTIVE_ACTIVE -> "Every region accepts writes and replicates asynchronously; the last writer wins";
+            case OTHER -> null;
+        };
     }
 
     /** {@code a, b and c}. */

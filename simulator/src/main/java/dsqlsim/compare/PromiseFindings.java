@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The promises of a design beside the findings: its safety checks, and loss and outage after each type of disruption. */
@@ -56,9 +57,8 @@ final class PromiseFindings {
 
     private void bounds() {
         Set<String> idle = runs.idle().stream().map(Trial.Idle::fault).collect(Collectors.toSet());
-        List<FaultResult> faults = runs.result().faults().stream()
-                .filter(each -> !idle.contains(each.id()))
-                .toList();
+        List<FaultResult> faults =
+                runs.faults().stream().filter(each -> !idle.contains(each.id())).toList();
         faults.stream().map(FaultResult::disruption).distinct().forEach(disruption -> {
             List<FaultResult> those = faults.stream()
                     .filter(each -> each.disruption().equals(disruption))
@@ -68,17 +68,29 @@ final class PromiseFindings {
         });
     }
 
+    /** Only lost commits violate a bound. While commits are unavailable, the run cannot tell whether they are lost. */
     private void loss(String disruption, List<FaultResult> faults) {
-        FaultResult worst = faults.stream()
-                .max(Comparator.comparingDouble((FaultResult each) -> each.rpo().seconds())
-                        .thenComparingLong(each -> each.rpo().lost()))
-                .orElseThrow();
-        double seconds = worst.rpo().seconds();
-        long lost = worst.rpo().lost();
-        String text = lost == 0
-                ? "no acknowledged commit lost"
-                : Phrases.counted(lost, "commit", "commits") + " lost, " + Figures.duration(seconds);
-        bound("rpo", disruption, text, bound -> lost == 0 || bound > 0 && seconds <= bound);
+        long lost = faults.stream().mapToLong(each -> each.rpo().lost()).max().orElse(0);
+        long unavailable = faults.stream()
+                .mapToLong(each -> each.rpo().stillUnavailable())
+                .max()
+                .orElse(0);
+        boolean allUnavailable = faults.stream().anyMatch(each -> each.rpo().allUnavailable());
+        double seconds = faults.stream()
+                .mapToDouble(each -> each.rpo().lostSeconds())
+                .max()
+                .orElse(0);
+        String text = lost > 0
+                ? Phrases.counted(lost, "commit", "commits") + " lost, " + Figures.duration(seconds)
+                : allUnavailable
+                        ? "all data unavailable"
+                        : unavailable > 0
+                                ? Phrases.counted(unavailable, "commit", "commits") + " unavailable"
+                                : "no acknowledged commit lost";
+        bound("rpo", disruption, text, bound -> {
+            boolean kept = lost == 0 || bound > 0 && seconds <= bound;
+            return kept && (allUnavailable || unavailable > 0) ? PromiseVerdict.UNKNOWN : holds(kept);
+        });
     }
 
     private void outage(String disruption, List<FaultResult> faults) {
@@ -87,7 +99,7 @@ final class PromiseFindings {
                 .filter(each -> !each.operation().equals("connect"))
                 .toList();
         if (times.stream().anyMatch(Reasons::away)) {
-            bound("rto", disruption, "not recovered", bound -> false);
+            bound("rto", disruption, "not recovered", bound -> PromiseVerdict.VIOLATED);
             return;
         }
         Optional<Double> worst = times.stream()
@@ -95,21 +107,19 @@ final class PromiseFindings {
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder());
         worst.ifPresent(seconds ->
-                bound("rto", disruption, "RTO at most " + Figures.duration(seconds), bound -> seconds <= bound));
+                bound("rto", disruption, "RTO at most " + Figures.duration(seconds), bound -> holds(seconds <= bound)));
     }
 
-    private interface Test {
-        boolean holds(double bound);
+    private static PromiseVerdict holds(boolean holds) {
+        return holds ? PromiseVerdict.HOLDS : PromiseVerdict.VIOLATED;
     }
 
-    private void bound(String metric, String disruption, String text, Test test) {
+    private void bound(String metric, String disruption, String text, Function<Double, PromiseVerdict> test) {
         Optional<Guarantees.Bound> bound = guarantees.bounds().stream()
                 .filter(each ->
                         each.metric().equals(metric) && each.disruption().equals(disruption))
                 .findFirst();
-        PromiseVerdict verdict = bound.map(
-                        each -> test.holds(each.seconds()) ? PromiseVerdict.HOLDS : PromiseVerdict.VIOLATED)
-                .orElse(PromiseVerdict.NOT_PROMISED);
+        PromiseVerdict verdict = bound.map(each -> test.apply(each.seconds())).orElse(PromiseVerdict.NOT_PROMISED);
         found.add(new PromiseResult(
                 design.name(),
                 metric + " after " + disruption,
@@ -134,12 +144,12 @@ final class PromiseFindings {
                 null,
                 verdict,
                 anomalies(check) + (check.expected() ? ", as expected" : ""),
-                verdict == PromiseVerdict.NOT_PROMISED ? "" : "the design's model"));
+                verdict == PromiseVerdict.NOT_PROMISED ? "" : "the architecture's model"));
     }
 
     private static String anomalies(SafetyResult check) {
         if (check.anomalies().isEmpty()) {
-            return "nothing found, " + Phrases.count(check.examined()) + " examined";
+            return "no violation, " + Phrases.count(check.examined()) + " examined";
         }
         return check.anomalies().entrySet().stream()
                 .map((Map.Entry<String, Long> each) -> Phrases.count(each.getValue()) + " " + each.getKey())

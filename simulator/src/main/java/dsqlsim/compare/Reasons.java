@@ -2,8 +2,6 @@ package dsqlsim.compare;
 
 import dsqlsim.measure.Metric.Topic;
 import dsqlsim.report.CostEstimate;
-import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageParts;
@@ -12,6 +10,7 @@ import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.Aborts;
 import dsqlsim.report.WorkloadResult.Failures;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.WorstCase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,11 +19,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The reasons for the differences of a row, told by the runs' own counts, waits and parts. */
+/** Explains the differences in each row of a comparison from the runs' counts, waits and recovery phases. */
 final class Reasons {
     private final List<DesignRuns> designs;
 
-    Reasons(List<DesignRuns> designs) {
+    private final boolean wholeRuns;
+
+    Reasons(List<DesignRuns> designs, boolean wholeRuns) {
+        this.wholeRuns = wholeRuns;
         this.designs = designs;
     }
 
@@ -39,7 +41,8 @@ final class Reasons {
             case NONE -> "";
             case LOSS -> loss();
             case RECOVERY -> recovery(region, operation);
-            case AVAILABILITY -> availability(region);
+            case AVAILABILITY ->
+                wholeRuns ? availability(region) : "Share of the planned run in which clients were served.";
             case CONFLICTS -> aborts();
             case ANOMALIES -> anomalies();
             case FAILURES -> failures();
@@ -56,23 +59,23 @@ final class Reasons {
         List<String> parts = new ArrayList<>();
         List<String> whole = new ArrayList<>();
         for (DesignRuns each : designs) {
-            Optional<RecoveryPoint> worst = each.result().faults().stream()
-                    .map(FaultResult::rpo)
-                    .max(Comparator.comparingLong((RecoveryPoint point) -> point.lost())
-                            .thenComparingLong(RecoveryPoint::unavailable));
-            RecoveryPoint point = worst.orElseThrow();
-            if (point.lost() > 0) {
-                parts.add(each.name() + " lost " + commits(point.lost()) + " that no surviving part has, from "
-                        + Figures.duration(point.seconds()) + " on");
-            } else if (point.unavailable() > 0) {
-                parts.add(each.name() + " lost none, but " + commits(point.unavailable())
-                        + " can be had only once the failed part is back");
+            WorstCase worst = each.worst();
+            if (worst.lost() > 0) {
+                parts.add(each.name() + " lost " + commits(worst.lost()) + " of the last "
+                        + Figures.duration(worst.rpo()));
+            } else if (worst.allUnavailable()) {
+                parts.add("all data in " + each.name() + " is unavailable until the fault ends");
+            } else if (worst.unavailable() > 0) {
+                parts.add(each.name() + " has " + commits(worst.unavailable()) + " unavailable until the fault ends");
+            } else if (worst.overwritten() > 0) {
+                parts.add(each.name() + " silently overwrote "
+                        + Phrases.counted(worst.overwritten(), "update", "updates"));
             } else {
                 whole.add(each.name());
             }
         }
         if (!whole.isEmpty()) {
-            parts.add("what survived in " + Phrases.and(whole) + " holds every acknowledged commit");
+            parts.add(Phrases.and(whole) + " kept every acknowledged commit");
         }
         return Phrases.sentences(parts);
     }
@@ -92,7 +95,7 @@ final class Reasons {
                     .filter(time -> time.seconds() != null)
                     .max(Comparator.comparingDouble(RecoveryTime::seconds));
             if (times.stream().anyMatch(Reasons::away)) {
-                parts.add(each.name() + " was still away when the run ended");
+                parts.add(each.name() + " had not recovered when the run ended");
             } else if (worst.isPresent() && worst.get().seconds() > 0) {
                 parts.add(each.name() + ": " + spent(each, worst.get()));
             } else if (worst.isPresent()) {
@@ -100,16 +103,16 @@ final class Reasons {
             }
         }
         if (!calm.isEmpty()) {
-            parts.add(Phrases.and(calm) + ": no interruption that counts");
+            parts.add(Phrases.and(calm) + ": no outage");
         }
         return Phrases.sentences(parts);
     }
 
     private static String spent(DesignRuns design, RecoveryTime time) {
-        boolean healed = design.result().faults().stream()
+        boolean healed = design.faults().stream()
                 .filter(each -> each.rto().contains(time) && each.healed() != null)
                 .anyMatch(each -> time.seconds() >= each.healed() - each.at());
-        String until = healed ? "only after the fault had healed" : "";
+        String until = healed ? "recovered only after the fault ended" : "";
         String parts = OutageParts.sum(time);
         return parts.isEmpty()
                 ? (healed ? until : Figures.duration(time.seconds()))
@@ -134,10 +137,10 @@ final class Reasons {
             String failures = counts.failures();
             if (counts.gaveUp() > 0 || !failures.isEmpty()) {
                 parts.add(each.name() + ": " + Phrases.count(counts.gaveUp()) + " of " + Phrases.count(counts.offered())
-                        + " gave up" + (failures.isEmpty() ? "" : "; attempts failed: " + failures));
+                        + " transactions failed" + (failures.isEmpty() ? "" : "; failed attempts: " + failures));
             }
         }
-        return parts.isEmpty() ? "Nothing failed in any." : String.join(". ", parts) + ".";
+        return parts.isEmpty() ? "No transaction failed." : String.join(". ", parts) + ".";
     }
 
     // ---- conflicts
@@ -149,13 +152,13 @@ final class Reasons {
             LatencyStats locks = each.result().waits().get("lock-wait");
             List<String> said = new ArrayList<>();
             if (counts.conflicts() > 0) {
-                said.add(Phrases.counted(counts.conflicts(), "attempt", "attempts") + " met a newer commit of a row");
+                said.add(Phrases.counted(counts.conflicts(), "attempt", "attempts") + " aborted on a write conflict");
             }
             if (counts.deadlocks() > 0) {
-                said.add(Phrases.counted(counts.deadlocks(), "attempt", "attempts") + " closed a cycle of waits");
+                said.add(Phrases.counted(counts.deadlocks(), "attempt", "attempts") + " aborted in a deadlock");
             }
             if (counts.otherAborts() > 0) {
-                said.add(Phrases.count(counts.otherAborts()) + " exceeded a limit or read too old a snapshot");
+                said.add(Phrases.count(counts.otherAborts()) + " exceeded a limit or used an expired snapshot");
             }
             if (locks != null) {
                 said.add(Phrases.counted(locks.count(), "statement", "statements") + " waited for a row lock, p99 "
@@ -165,20 +168,20 @@ final class Reasons {
                 parts.add(each.name() + ": " + String.join(", ", said));
             }
         }
-        return parts.isEmpty() ? "No two transactions were in each other's way." : Phrases.sentences(parts);
+        return parts.isEmpty() ? "No transactions conflicted." : Phrases.sentences(parts);
     }
 
     private String anomalies() {
         List<String> parts = new ArrayList<>();
         for (DesignRuns each : designs) {
-            add(parts, each, "lost-updates", "acknowledged writes replaced unseen");
-            add(parts, each, "stale-reads", "reads that missed a commit acknowledged before");
+            add(parts, each, "lost-updates", "silently overwritten updates");
+            add(parts, each, "stale-reads", "stale reads");
         }
-        return parts.isEmpty() ? "None in any." : Phrases.sentences(parts);
+        return parts.isEmpty() ? "No anomalies." : Phrases.sentences(parts);
     }
 
     private static void add(List<String> parts, DesignRuns design, String scalar, String what) {
-        Double value = design.mean(scalar);
+        Double value = design.worstValue(scalar, true);
         if (value != null && value > 0) {
             parts.add(design.name() + ": " + Figures.digits(value) + " " + what);
         }
@@ -187,12 +190,12 @@ final class Reasons {
     // ---- latency
 
     private String reads() {
-        String waits = waits("read-wait", "waited for storage to be complete");
+        String waits = waits("read-wait", "waited for storage to catch up,");
         return waits.isEmpty() ? distance() : waits + " " + distance();
     }
 
     private String commits() {
-        String waits = waits("quorum-wait", "waited for its quorum");
+        String waits = waits("quorum-wait", "waited for its quorum,");
         return waits.isEmpty() ? distance() : waits + " " + distance();
     }
 
@@ -238,8 +241,8 @@ final class Reasons {
                 .map(DesignRuns::name)
                 .toList();
         return far.isEmpty()
-                ? "All clients are served in a region of their own."
-                : "Clients outside " + home() + " cross regions with every statement to " + Phrases.and(far) + ".";
+                ? "No architecture is confined to a region other than that of its clients."
+                : "Clients outside " + home() + " send every statement across regions to " + Phrases.and(far) + ".";
     }
 
     private String home() {
@@ -261,8 +264,8 @@ final class Reasons {
             if (cost != null) {
                 cost.items().stream()
                         .max(Comparator.comparingDouble(CostEstimate.Item::amount))
-                        .ifPresent(item -> parts.add(
-                                each.name() + " mostly " + item.name() + ", " + Figures.value(item.amount(), "USD")));
+                        .ifPresent(item -> parts.add(each.name() + ": the largest item is " + item.name() + ", "
+                                + Figures.value(item.amount(), "USD")));
             }
         }
         return Phrases.sentences(parts);

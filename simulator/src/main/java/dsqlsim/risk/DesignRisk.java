@@ -2,7 +2,6 @@ package dsqlsim.risk;
 
 import dsqlsim.kernel.Randomness;
 import dsqlsim.risk.EpisodeKind.EpisodeFigures;
-import dsqlsim.risk.EpisodeKind.Observed;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.Episodes.Hazard;
 import dsqlsim.risk.StratifiedSums.Stratum;
@@ -39,6 +38,11 @@ public final class DesignRisk {
     public interface FailingSystem {
         /** The outcome of an episode, with the seconds after the last repair; {@code key} keys all that is left to chance. */
         EpisodeOutcome suffer(Episode episode, double watched, long key);
+
+        /** Returns the outcome of a run at full length and load. */
+        default EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
+            return suffer(episode, watched, key);
+        }
     }
 
     /**
@@ -162,20 +166,22 @@ public final class DesignRisk {
             throws InterruptedException {
         DoubleConsumer share =
                 progress == null ? null : part -> progress.accept((done + part * tasks.size()) / Math.max(1, all));
-        return Parallel.map(tasks.size(), threads, i -> observed(tasks.get(i)), share);
+        return Parallel.map(tasks.size(), threads, i -> observed(tasks.get(i), done == 0), share);
     }
 
-    /** If users are away when a run is cut short, it was cut too short, unless nothing changed in the longest run either. */
-    private Observed observed(PlannedRun task) {
-        EpisodeOutcome outcome = system.suffer(task.episode.held(settled), watched, task.key);
+    /** Repeats a run with the longest stretches if an outage lasted to the end of a shorter one, unless the pilot showed the same. */
+    private Observed observed(PlannedRun task, boolean pilot) {
+        Episode held = task.episode.held(settled);
+        EpisodeOutcome outcome =
+                pilot ? system.sufferInFull(held, watched, task.key) : system.suffer(held, watched, task.key);
         boolean usual = task.episode.failures().stream()
                 .allMatch(each -> lasting.contains(hazards.get(each.hazard()).kind()));
-        boolean doubtful = settled < effort.settledSeconds && !usual && outcome.goesOnIn(task.episode);
-        return new Observed(
-                task.episode,
-                doubtful
-                        ? system.suffer(task.episode.held(effort.settledSeconds), effort.watchedSeconds, task.key)
-                        : outcome);
+        boolean followed = task.kind.single() && !outcome.interrupted().isEmpty();
+        if (settled < effort.settledSeconds && !usual && !followed && outcome.goesOnIn(task.episode)) {
+            outcome = system.suffer(task.episode.held(effort.settledSeconds), effort.watchedSeconds, task.key);
+        }
+        return Observed.followed(
+                system, task.episode, outcome, pilot || task.episode.length() > settled, watched, task.key);
     }
 
     /** Twice the time after which nothing changed any more for users while something was failed, and half a minute. */
@@ -245,6 +251,11 @@ public final class DesignRisk {
     /** How many runs there were. */
     public int runs() {
         return kinds.stream().mapToInt(each -> each.observed.size()).sum();
+    }
+
+    /** Returns the stratified runs, from which {@link RiskFindings} reads the worst cases and the gaps. */
+    RiskFindings findings() {
+        return new RiskFindings(hazards, kinds, usual, settled);
     }
 
     /** A year with {@code factor} times as many failures, and how likely times away are that are longer than these, in seconds. */
@@ -341,7 +352,14 @@ public final class DesignRisk {
                     EpisodeKind kind = most.get(i);
                     Observed before = kind.observed.get(0);
                     Episode held = before.outcome().run();
-                    Observed after = new Observed(before.episode(), other.suffer(held, watched, kind.key(0)));
+                    EpisodeOutcome changed = other.suffer(held, watched, kind.key(0));
+                    Observed after = Observed.followed(
+                            other,
+                            before.episode(),
+                            changed,
+                            before.episode().length() > settled,
+                            watched,
+                            kind.key(0));
                     return seconds(alone(kind.showing(before))) - seconds(alone(kind.showing(after)));
                 },
                 null);
@@ -359,7 +377,7 @@ public final class DesignRisk {
     /** Minutes a year by what fails, the largest first; failures that meet by chance are told apart. */
     public Map<String, Double> causes() {
         return minutes((kind, stratum) -> Map.of(
-                kind.single() ? hazards.get(kind.one).name() : "several at a time",
+                kind.single() ? hazards.get(kind.one).name() : "overlapping failures",
                 stratum.mean()[EpisodeFigures.AWAY]));
     }
 
@@ -371,9 +389,8 @@ public final class DesignRisk {
                 double away = stratum.samples().get(i)[EpisodeFigures.AWAY]
                         / stratum.samples().size();
                 if (away > 0) {
-                    kind.observed
-                            .get(i)
-                            .outcome()
+                    Observed run = kind.observed.get(i);
+                    run.ifLasting(run.episode().length())
                             .shares(away * stratum.samples().size())
                             .forEach((part, share) -> seconds.merge(part, share * away, Double::sum));
                 }

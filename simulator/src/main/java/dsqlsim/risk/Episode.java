@@ -14,7 +14,7 @@ public record Episode(List<Failure> failures) implements Serializable {
      *
      * @param hazard the number of its source
      * @param from seconds since the episode began
-     * @param to when it was repaired
+     * @param to the time of the repair; infinite if there is none
      */
     public record Failure(int hazard, double from, double to) implements Serializable {}
 
@@ -41,13 +41,36 @@ public record Episode(List<Failure> failures) implements Serializable {
 
     /** The same with no more than so many seconds between a change and the next. */
     Episode held(double most) {
+        double[] limits = new double[2 * failures.size() - 1];
+        Arrays.fill(limits, most);
+        return held(limits);
+    }
+
+    /** Returns the episode with a separate limit for each stretch between two changes. */
+    Episode held(double[] limits) {
         double[] real = changes();
         double[] held = new double[real.length];
         for (int i = 1; i < real.length; i++) {
-            held[i] = held[i - 1] + Math.min(most, real[i] - real[i - 1]);
+            held[i] = held[i - 1] + Math.min(limits[i - 1], real[i] - real[i - 1]);
         }
         return new Episode(failures.stream()
                 .map(each -> new Failure(each.hazard, at(held, real, each.from), at(held, real, each.to)))
+                .toList());
+    }
+
+    /** Returns the episode up to the start of a stretch. The failures that are active then are never repaired. */
+    Episode frozenAt(int stretch) {
+        double start = changes()[stretch];
+        return new Episode(failures.stream()
+                .filter(each -> each.from <= start)
+                .map(each -> each.to > start ? new Failure(each.hazard, each.from, Double.POSITIVE_INFINITY) : each)
+                .toList());
+    }
+
+    /** Returns the episode with every failure repaired by a time. */
+    Episode until(double seconds) {
+        return new Episode(failures.stream()
+                .map(each -> new Failure(each.hazard, each.from, Math.min(each.to, seconds)))
                 .toList());
     }
 

@@ -14,19 +14,8 @@ final class EpisodeKind {
     /** The golden ratio: multiples of it fill a range evenly, however many there are. */
     private static final double EVENLY = 0.6180339887498949;
 
-    /** An episode as it occurs, and what a run of it showed. */
-    record Observed(Episode episode, EpisodeOutcome outcome) {
-        /** Those that a run stands for: the same fails and is repaired in the same order. */
-        List<Episode> like(List<Episode> drawn) {
-            String order = episode.order();
-            List<Episode> like =
-                    drawn.stream().filter(each -> each.order().equals(order)).toList();
-            return like.isEmpty() ? List.of(episode) : like;
-        }
-    }
-
     final int one;
-    private final int other;
+    final int other;
     private final boolean lasting;
     private final long key;
     final List<Observed> observed = new ArrayList<>();
@@ -139,18 +128,17 @@ final class EpisodeKind {
             Observed each = observed.get(i);
             EpisodeFigures figures = new EpisodeFigures(longerThan);
             if (single() && lasting) {
-                ofAllLengths(figures, each.outcome, yearly, lengths);
+                ofAllLengths(figures, each, yearly, lengths);
             } else {
-                List<Episode> all = single() ? List.of(each.episode) : each.like(drawn);
+                List<Episode> all = single() ? List.of(each.episode()) : each.like(drawn);
                 for (Episode like : all) {
-                    figures.add(1.0 / all.size(), each.outcome.in(like));
+                    figures.add(1.0 / all.size(), each.outcome().in(like));
                     failed[i] += like.length() / all.size();
                 }
+                figures.lose(1, each.outcome().lost());
             }
-            figures.lose(each.outcome.lost());
             samples.add(figures.values);
-            worst.values[EpisodeFigures.LOST] =
-                    Math.max(worst.values[EpisodeFigures.LOST], (double) each.outcome.acknowledged());
+            worst.values[EpisodeFigures.LOST] = Math.max(worst.values[EpisodeFigures.LOST], (double) each.mostLost());
         }
         worst.values[EpisodeFigures.ANY_LOST] = 1;
         for (int f = EpisodeFigures.LONGER; f < worst.values.length && !single(); f++) {
@@ -207,13 +195,12 @@ final class EpisodeKind {
         return sample(episodes).stream().mapToDouble(Episode::length).average().orElse(0);
     }
 
-    private static void ofAllLengths(
-            EpisodeFigures figures, EpisodeOutcome outcome, double[] yearly, double[] lengths) {
+    private static void ofAllLengths(EpisodeFigures figures, Observed observed, double[] yearly, double[] lengths) {
         double weight = sum(yearly);
-        double[] run = outcome.run().changes();
         for (int k = 0; k < lengths.length; k++) {
             if (yearly[k] > 0) {
-                figures.add(yearly[k] / weight, outcome.in(run, new double[] {0, lengths[k]}));
+                figures.add(yearly[k] / weight, observed.awayIfLasting(lengths[k]));
+                figures.lose(yearly[k] / weight, observed.ifLasting(lengths[k]).lost());
             }
         }
     }
@@ -249,9 +236,9 @@ final class EpisodeKind {
             }
         }
 
-        void lose(long commits) {
-            values[LOST] = commits;
-            values[ANY_LOST] = commits > 0 ? 1 : 0;
+        void lose(double weight, long commits) {
+            values[LOST] += weight * commits;
+            values[ANY_LOST] = Math.min(1, values[ANY_LOST] + (commits > 0 ? weight : 0));
         }
     }
 }

@@ -6,15 +6,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The harm that users had of an episode that was run.
+ * The downtime and data loss in one simulated episode.
  *
- * @param run the episode, with its long stretches shortened
- * @param away when users were away, in order and apart, in seconds since it began
- * @param lost acknowledged commits that are gone
- * @param acknowledged all commits of the run
- * @param parts what the longest time away was spent on, in seconds; empty if that is not known
+ * @param run the episode as it was simulated, with its long stretches shortened
+ * @param away the outages, in order and without overlap, in seconds since the episode began
+ * @param lost acknowledged commits that are lost
+ * @param acknowledged all commits of the run at full length and load
+ * @param parts the phases of the longest outage, in seconds; empty if they are unknown
+ * @param rpo the RPO in seconds; after a restore from backup, the greatest age of a backup
+ * @param overwrites true if any update was silently overwritten
+ * @param interrupted the stretches, numbered from 0, that ended while a recovery was in progress
  */
-public record EpisodeOutcome(Episode run, List<AwayTime> away, long lost, long acknowledged, Map<String, Double> parts)
+public record EpisodeOutcome(
+        Episode run,
+        List<AwayTime> away,
+        long lost,
+        long acknowledged,
+        Map<String, Double> parts,
+        double rpo,
+        boolean overwrites,
+        List<Integer> interrupted)
         implements Serializable {
     /** Who is served again in the last seconds before a repair is so by the repair: nothing is measured finer. */
     private static final double CLOSE = 1;
@@ -24,14 +35,35 @@ public record EpisodeOutcome(Episode run, List<AwayTime> away, long lost, long a
     /** The part of a time away that only the end of the failure ends. */
     private static final String FAULT = "fault";
 
-    /** A time for which users were away. */
-    public record AwayTime(double from, double to) implements Serializable {}
+    /**
+     * An outage.
+     *
+     * @param unserved the share of requests that were not served, by which it counts towards downtime
+     */
+    public record AwayTime(double from, double to, double unserved) implements Serializable {
+        /** Creates a total outage. */
+        public AwayTime(double from, double to) {
+            this(from, to, 1);
+        }
+    }
 
     /** For how many seconds users are away in an episode: all together, and at a time. */
     record TimesAway(double all, double longest) {}
 
     public EpisodeOutcome {
         away = List.copyOf(away);
+        interrupted = List.copyOf(interrupted);
+    }
+
+    /** Creates an outcome without RPO, overwritten updates or interrupted recoveries. */
+    public EpisodeOutcome(Episode run, List<AwayTime> away, long lost, long acknowledged, Map<String, Double> parts) {
+        this(run, away, lost, acknowledged, parts, 0, false, List.of());
+    }
+
+    /** Returns the end of the last outage if that was before the last repair; otherwise infinity. */
+    double recoveredAt() {
+        double end = away.isEmpty() ? 0 : away.get(away.size() - 1).to;
+        return end < run.length() - CLOSE ? end : Double.POSITIVE_INFINITY;
     }
 
     /** The same in an episode of the same order: what users have at the end of a stretch is taken to last for as long as it does. */
@@ -45,7 +77,7 @@ public record EpisodeOutcome(Episode run, List<AwayTime> away, long lost, long a
         double longest = 0;
         for (AwayTime each : away) {
             double seconds = moved(each.to, simulated, real, CLOSE) - moved(each.from, simulated, real, AT_ONCE);
-            all += seconds;
+            all += seconds * each.unserved;
             longest = Math.max(longest, seconds);
         }
         return new TimesAway(all, longest);

@@ -41,7 +41,7 @@ public final class LostRegions {
                 }
                 for (RegionLoss loss : failures) {
                     boolean struck = strikes(loss.failure, each.run().struck());
-                    seconds += struck ? loss.failure.perYear() * mean(loss.lasts, each) : 0;
+                    seconds += struck ? loss.failure.perYear() * mean(loss.lasts, outages(design, each)) : 0;
                 }
             }
         }
@@ -52,9 +52,18 @@ public final class LostRegions {
         return failure.action().targets().stream().map(Target::region).anyMatch(each -> each.equals(region));
     }
 
-    /** For how long users are away after a failure that may end before they are back. */
-    private static double mean(LengthLaw law, RunResult result) {
-        List<Double> outages = ComparisonSummary.outages(result);
+    /** Returns the outage of each replication. A recovery that was followed beyond the run counts with its worst time. */
+    private static List<Double> outages(WorstCase design, RunResult result) {
+        Double followed = design.detail() == null
+                ? null
+                : design.detail().rtoByRegion().get(result.run().struck());
+        return ComparisonSummary.outages(result).stream()
+                .map(each -> each.isInfinite() && followed != null ? followed : each)
+                .toList();
+    }
+
+    /** Returns the mean downtime of a failure that may be repaired before the recovery completes. */
+    private static double mean(LengthLaw law, List<Double> outages) {
         double mean = 0;
         for (double outage : outages) {
             for (int i = 0; i < law.seconds.length; i++) {

@@ -16,7 +16,12 @@ import java.io.Serializable;
 record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem {
     @Override
     public EpisodeOutcome suffer(Episode episode, double watched, long key) {
-        return workers.answer(new RemoteEpisode(plan, episode, watched, key));
+        return workers.answer(new RemoteEpisode(plan, episode, watched, key, false));
+    }
+
+    @Override
+    public EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
+        return workers.answer(new RemoteEpisode(plan, episode, watched, key, true));
     }
 
     /**
@@ -24,26 +29,29 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem {
      *
      * @param constant the name of a constant that is another than in the scenario; null if none is
      */
-    record SystemPlan(Source source, String architecture, String constant, String value) implements Serializable {
+    record SystemPlan(Source source, String architecture, String constant, String value, boolean shorten)
+            implements Serializable {
         private SimulatedSystem system() {
             try {
                 Scenario scenario = ScenarioReader.read(source.path(), source.text(), source.overrides());
                 Fit fit = Fit.of(scenario, Architectures.find(architecture).orElseThrow());
-                return new SimulatedSystem(constant == null ? fit : fit.assuming(constant, value), scenario.failures());
+                return new SimulatedSystem(
+                        constant == null ? fit : fit.assuming(constant, value), scenario.failures(), shorten);
             } catch (InvalidScenario e) {
-                throw new IllegalStateException("a scenario that was read before: " + e.getMessage(), e);
+                throw new IllegalStateException("a worker could not read the scenario: " + e.getMessage(), e);
             }
         }
     }
 
     /** An episode, as it travels to another machine. */
-    private record RemoteEpisode(SystemPlan plan, Episode episode, double watched, long key)
+    private record RemoteEpisode(SystemPlan plan, Episode episode, double watched, long key, boolean inFull)
             implements RemoteTask<EpisodeOutcome> {
         private static final Latest<SystemPlan, SimulatedSystem> SYSTEM = new Latest<>();
 
         @Override
         public EpisodeOutcome answer() {
-            return SYSTEM.of(plan, SystemPlan::system).suffer(episode, watched, key);
+            SimulatedSystem system = SYSTEM.of(plan, SystemPlan::system);
+            return inFull ? system.sufferInFull(episode, watched, key) : system.suffer(episode, watched, key);
         }
     }
 }

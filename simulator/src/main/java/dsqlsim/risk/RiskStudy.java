@@ -1,12 +1,14 @@
 package dsqlsim.risk;
 
 import dsqlsim.compare.Fit;
+import dsqlsim.compare.Objectives;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.Comparison.LeftOut;
 import dsqlsim.report.RiskResult;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.FailureSource;
+import dsqlsim.report.RiskResult.JudgedObjective;
 import dsqlsim.report.RiskResult.LongerAway;
 import dsqlsim.report.RiskResult.OtherRate;
 import dsqlsim.report.RiskResult.RiskOfDesign;
@@ -18,11 +20,14 @@ import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.DesignRisk.Year;
 import dsqlsim.risk.Episodes.Hazard;
 import dsqlsim.risk.RemoteSystem.SystemPlan;
+import dsqlsim.risk.RiskFolder.RiskPlan;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Workers;
 import dsqlsim.scenario.FailureRate;
 import dsqlsim.scenario.Scenario;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +55,11 @@ public final class RiskStudy {
     /** Null for the threads of this process. */
     private Workers workers;
 
+    /** Null if runs are not stored. */
+    private RiskFolder folder;
+
+    private boolean shorten = true;
+
     /** {@code longerThan}: times in seconds, of which it is to be said how likely users are away for longer. */
     public RiskStudy(Scenario scenario, long seed, int runs, List<Double> longerThan) {
         this.scenario = scenario;
@@ -68,6 +78,35 @@ public final class RiskStudy {
     public RiskStudy by(Workers others) {
         workers = others;
         return this;
+    }
+
+    /** Runs every episode at full load and for its planned length. Returns this study. */
+    public RiskStudy inFull() {
+        shorten = false;
+        return this;
+    }
+
+    /** Stores every run in a folder and reuses the runs that it holds. I/O errors are thrown as {@link UncheckedIOException}. */
+    public RiskStudy storedIn(RiskFolder store) {
+        folder = store;
+        return this;
+    }
+
+    /** Returns the plan that a folder of this study must have. */
+    public RiskPlan plan(List<Fit> fits) {
+        return new RiskPlan(
+                ProgramVersion.NUMBER,
+                ModelId.current(),
+                scenario.source().sha256(),
+                scenario.source().overrides(),
+                seed,
+                runs,
+                fits.stream()
+                        .filter(Fit::fits)
+                        .map(each -> each.architecture().name())
+                        .sorted()
+                        .toList(),
+                !shorten);
     }
 
     /** From a second to a month, eight for each decade. */
@@ -121,27 +160,28 @@ public final class RiskStudy {
                 Reproduction.of("risk", scenario, seed) + options);
     }
 
-    /** A mistake in one design must cost the others nothing. */
+    /** Studies one architecture. An internal error becomes its result, so that it does not affect the others. */
     private RiskOfDesign of(Fit fit, int ownThreads, DoubleConsumer progress) throws InterruptedException {
         int threads = workers == null ? ownThreads : workers.tasksAtOnce();
-        SimulatedSystem system = new SimulatedSystem(fit, failures);
-        Effort effort = new Effort(runs, system.settledSeconds(), SimulatedSystem.WATCHED_SECONDS);
+        Effort effort = new Effort(runs, SimulatedSystem.settledSeconds(fit), SimulatedSystem.WATCHED_SECONDS);
         String name = fit.architecture().name();
         try {
             DesignRisk risk = new DesignRisk(hazards, system(fit, null, null), seed, effort).run(threads, progress);
             return figures(name, risk, changes(fit, risk, threads));
+        } catch (OutOfMemoryError | UncheckedIOException e) {
+            throw e;
         } catch (RuntimeException | Error e) {
             return RiskOfDesign.failed(name, e.toString());
         }
     }
 
-    /** A design, with another value of a constant unless that is null. */
-    private FailingSystem system(Fit fit, String constant, String value) {
-        if (workers == null) {
-            return new SimulatedSystem(constant == null ? fit : fit.assuming(constant, value), failures);
-        }
-        return new RemoteSystem(
-                workers, new SystemPlan(scenario.source(), fit.architecture().name(), constant, value));
+    /** Returns the system of an architecture, with one parameter changed unless {@code parameter} is null. */
+    private FailingSystem system(Fit fit, String parameter, String value) {
+        String name = fit.architecture().name();
+        FailingSystem system = workers == null
+                ? new SimulatedSystem(parameter == null ? fit : fit.assuming(parameter, value), failures, shorten)
+                : new RemoteSystem(workers, new SystemPlan(scenario.source(), name, parameter, value, shorten));
+        return folder == null ? system : folder.storing(name + " " + parameter + "=" + value, system);
     }
 
     /** Constants behind a good part of the minutes, each alone at the better end of its range. */
@@ -186,6 +226,10 @@ public final class RiskStudy {
                             bounded(other.anyLost()));
                 })
                 .toList();
+        RiskFindings findings = risk.findings();
+        List<JudgedObjective> objectives = Objectives.stated(scenario).stream()
+                .map(each -> findings.judge(each, hazard -> disruption(hazard).equals(each.disruption())))
+                .toList();
         return new RiskOfDesign(
                 name,
                 bounded(year.minutesAway()),
@@ -197,7 +241,15 @@ public final class RiskStudy {
                 changes,
                 rates,
                 risk.runs(),
-                null);
+                null,
+                null,
+                objectives,
+                findings.notRun(),
+                findings.overwrites());
+    }
+
+    private String disruption(int hazard) {
+        return failures.get(hazard).at("failure", 0, 1).disruption().label();
     }
 
     private static BoundedFigure bounded(Estimate estimate) {

@@ -3,17 +3,19 @@ package dsqlsim.risk;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.Decisions;
 import dsqlsim.compare.Fit;
+import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.ledger.Preset;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.Episode.Failure;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
-import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
-import dsqlsim.run.Trial;
+import dsqlsim.run.ShortRun;
+import dsqlsim.run.Shortening;
 import dsqlsim.scenario.FailureRate;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
@@ -24,96 +26,175 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** A design that suffers episodes in runs, under the load of a scenario. What the scenario itself lets go wrong is left out. */
+/** Simulates episodes of failures on one architecture under a scenario's load. The scenario's own faults are left out. */
 final class SimulatedSystem implements FailingSystem {
-    /** So long users are watched after the last repair: regions are let in again after a minute. */
+    /** Clients are watched for this long after the last repair. An evicted region is readmitted after a minute. */
     static final double WATCHED_SECONDS = 120;
-    /** If they are still away then, they are watched for so many times as long, and again. */
+
+    /** If the outage continues without a pending recovery, the watch is lengthened by this factor, up to twice. */
     private static final int LONGER = 5;
 
     private static final double WATCHED_MOST = LONGER * LONGER * WATCHED_SECONDS;
-
     private static final double CALM_SECONDS = 15;
-    /** So many transactions of each workload come before anything fails, so that it is known what is usual. */
+
+    /** Each workload sends this many transactions before the first failure, to establish its normal latency. */
     private static final double USUAL = 60;
 
     private static final double NANOS = 1e9;
     private static final String NEW_MACHINE = "self-managed.provision";
 
+    /** Fault times are rounded to nanoseconds in a run. */
+    private static final double SAME_TIME_SECONDS = 1e-3;
+
     private final Architecture design;
     private final Scenario scenario;
     private final List<FailureRate> failures;
     private final double calmSeconds;
+    private final boolean shorten;
+
+    /** By failure: true if the architecture has nothing in the places that fail. */
+    private final boolean[] harmless;
 
     SimulatedSystem(Fit fit, List<FailureRate> failures) {
+        this(fit, failures, true);
+    }
+
+    /** With {@code shorten} false, every run covers its planned length at full load. */
+    SimulatedSystem(Fit fit, List<FailureRate> failures, boolean shorten) {
         this.design = fit.architecture();
         this.failures = failures;
+        this.shorten = shorten;
         List<ScheduledOrder> life = fit.scenario().around().operations().stream()
                 .filter(each -> Clusters.ACTIONS.contains(each.order().action()))
                 .toList();
         Scenario quiet = fit.scenario().without(List.of()).facing(List.of()).answered(life);
-        // Nobody gives up a place that comes back for a backup of last night, unless the scenario says how fast that is
-        // done.
-        boolean own = quiet.settings().overridden(NEW_MACHINE);
-        this.scenario = own ? quiet : quiet.assuming(NEW_MACHINE, "1000h");
+        this.scenario = waitsForRepair(quiet, failures) ? quiet.assuming(NEW_MACHINE, "100000h") : quiet;
         double rarest = scenario.workloads().stream()
                 .map(each -> each.arrivals() instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : USUAL)
                 .min(Comparator.naturalOrder())
                 .orElse(USUAL);
         this.calmSeconds = Math.max(CALM_SECONDS, USUAL / rarest);
+        this.harmless = new boolean[failures.size()];
+        for (int i = 0; shorten && life.isEmpty() && i < harmless.length; i++) {
+            harmless[i] = ShortRun.cannotAffect(failures.get(i).at("failure", 1, 1), scenario, design);
+        }
     }
 
-    /** So long a stretch without changes must be run before it is sure that nobody changes anything any more. */
-    double settledSeconds() {
-        return Math.max(scenario.settings().nanos("risk.settled-after"), Decisions.outcomeNanos(scenario, design))
+    /**
+     * The ideal preset provisions and restores in no time, which would turn every outage into a loss of data. There, operators wait for the
+     * repair, unless the scenario sets a provisioning time or a disk can fail.
+     */
+    private static boolean waitsForRepair(Scenario scenario, List<FailureRate> failures) {
+        return scenario.preset() == Preset.IDEAL
+                && !scenario.settings().overridden(NEW_MACHINE)
+                && failures.stream().noneMatch(each -> each.action() instanceof DiskFault);
+    }
+
+    /** Returns how long a failure must be simulated to see whether operators or timers change its effect. */
+    static double settledSeconds(Fit fit) {
+        Scenario scenario = fit.scenario();
+        return Math.max(
+                        scenario.settings().nanos("risk.settled-after"),
+                        Decisions.outcomeNanos(scenario, fit.architecture()))
                 / NANOS;
     }
 
     @Override
-    public EpisodeOutcome suffer(Episode episode, double atFirst, long key) {
-        double watched = atFirst;
-        while (true) {
-            double begin = scenario.warmupNanos() / NANOS + calmSeconds + 5 * Randomness.uniform(key);
-            Scenario struck = struck(episode, begin, watched);
-            Trial trial = Experiment.trial(struck, design, key & Long.MAX_VALUE, Options.STANDARD.withoutChecks());
-            boolean back = trial.away().stream().allMatch(each -> Double.isFinite(each.to()));
-            if (back || watched >= WATCHED_MOST) {
-                return outcome(episode, begin, trial);
+    public EpisodeOutcome suffer(Episode episode, double watched, long key) {
+        return suffer(episode, watched, key, shorten ? Shortening.WAITS : Shortening.NONE);
+    }
+
+    @Override
+    public EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
+        return suffer(episode, watched, key, Shortening.NONE);
+    }
+
+    private EpisodeOutcome suffer(Episode episode, double watchedAtFirst, long key, Shortening shortening) {
+        double begin = scenario.warmupNanos() / NANOS + calmSeconds + 5 * Randomness.uniform(key);
+        long seed = key & Long.MAX_VALUE;
+        if (Double.isInfinite(episode.length())) {
+            ShortRun run = ShortRun.untilRecovered(struck(episode, begin, 0), design, seed);
+            double end = run.trial().result().run().simulated();
+            return outcome(episode.until(end - begin), begin, end, run);
+        }
+        double planned = begin + episode.length() + watchedAtFirst;
+        if (episode.failures().stream().allMatch(each -> harmless[each.hazard()])) {
+            return new EpisodeOutcome(episode, List.of(), 0, 0, Map.of());
+        }
+        for (double watched = watchedAtFirst; ; watched *= LONGER) {
+            Scenario struck = struck(episode, begin, begin + episode.length() + watched);
+            ShortRun run = ShortRun.of(struck, design, seed, Options.STANDARD.withoutChecks(), shortening);
+            boolean back = run.trial().away().stream().allMatch(each -> Double.isFinite(each.to()));
+            if (!back && run.recovering() && run.down()) {
+                return outcome(episode, begin, planned, ShortRun.untilRecovered(struck, design, seed));
             }
-            watched *= LONGER;
+            if (back || watched >= WATCHED_MOST) {
+                boolean pending = !back && run.recovering();
+                return outcome(episode, begin, planned, pending ? ShortRun.untilRecovered(struck, design, seed) : run);
+            }
         }
     }
 
-    private Scenario struck(Episode episode, double begin, double watched) {
+    private Scenario struck(Episode episode, double begin, double end) {
         List<Fault> faults = new ArrayList<>();
         for (Failure each : episode.failures()) {
             long from = (long) ((begin + each.from()) * NANOS);
-            long lasts = Math.max(1, (long) ((each.to() - each.from()) * NANOS));
+            long lasts = Double.isInfinite(each.to())
+                    ? Fault.LASTS
+                    : Math.max(1, (long) ((each.to() - each.from()) * NANOS));
             faults.add(failures.get(each.hazard()).at("failure-" + (faults.size() + 1), from, lasts));
         }
-        long end = (long) ((begin + episode.length() + watched) * NANOS);
-        Scenario struck = scenario.facing(faults).lasting(end);
+        Scenario struck = scenario.facing(faults).lasting((long) (end * NANOS));
         return design.family() == Architecture.Family.SELF_MANAGED
                 ? struck
                 : Decisions.in(struck, design).scenario();
     }
 
-    private static EpisodeOutcome outcome(Episode episode, double begin, Trial trial) {
-        RunResult result = trial.result();
+    /** {@code planned} is the length of the run without shortening, in seconds. */
+    private static EpisodeOutcome outcome(Episode episode, double begin, double planned, ShortRun run) {
+        RunResult result = run.trial().result();
         List<AwayTime> away = new ArrayList<>();
-        for (UsersAway each : trial.away()) {
+        double served = planned;
+        for (UsersAway each : run.trial().away()) {
             double to = Math.min(each.to(), result.run().simulated());
-            away.add(new AwayTime(Math.max(0, each.from() - begin), to - begin));
+            away.add(new AwayTime(Math.max(0, each.from() - begin), to - begin, 1));
+            served -= Math.max(0, Math.min(to, planned) - each.from());
         }
         long lost =
                 result.faults().stream().mapToLong(each -> each.rpo().lost()).sum();
-        long acknowledged = result.workloads().stream()
-                .mapToLong(each -> each.attempts().committed())
-                .sum();
-        return new EpisodeOutcome(episode, away, lost, acknowledged, parts(result));
+        double rpo = result.faults().stream()
+                .mapToDouble(each -> each.rpo().seconds())
+                .max()
+                .orElse(0);
+        if (lost > 0 && run.backupAge().isPresent()) {
+            lost = Math.round(run.writesPerSecond() * run.backupAge().get().meanSeconds());
+            rpo = run.backupAge().get().maxSeconds();
+        }
+        return new EpisodeOutcome(
+                episode,
+                away,
+                lost,
+                Math.round(run.commitsPerSecond() * served),
+                parts(result),
+                rpo,
+                result.overwritten() > 0,
+                interrupted(episode, begin, run));
     }
 
-    /** The parts of the longest recovery. */
+    /** Returns the stretches of an episode that ended during a recovery. */
+    private static List<Integer> interrupted(Episode episode, double begin, ShortRun run) {
+        double[] changes = episode.changes();
+        List<Integer> stretches = new ArrayList<>();
+        for (int i = 1; i < changes.length; i++) {
+            double end = begin + changes[i];
+            if (run.interruptedAtSeconds().stream().anyMatch(each -> Math.abs(each - end) < SAME_TIME_SECONDS)) {
+                stretches.add(i - 1);
+            }
+        }
+        return stretches;
+    }
+
+    /** Returns the phases of the longest recovery. */
     private static Map<String, Double> parts(RunResult result) {
         return result.faults().stream()
                 .flatMap(each -> each.rto().stream())

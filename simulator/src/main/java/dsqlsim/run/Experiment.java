@@ -56,6 +56,7 @@ public final class Experiment {
         this.architecture = architecture;
         this.options = options;
         simulation = new Simulation(seed);
+        simulation.poll(Interruption::check);
         if (options.listener() != null) {
             simulation.onEvent(options.listener());
         }
@@ -171,7 +172,7 @@ public final class Experiment {
         return new ResultOfRun(this).trial();
     }
 
-    private void play(EarlyEnd end) {
+    void play(EarlyEnd end) {
         PeriodicChecks checks = new PeriodicChecks(this);
         playUntil(() -> false, () -> {
             checks.runDue();

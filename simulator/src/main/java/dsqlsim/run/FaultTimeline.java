@@ -14,6 +14,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PriorityQueue;
 
 /** The faults of a scenario on a run's time line, and whether each had anything to do. */
 final class FaultTimeline {
@@ -26,6 +27,9 @@ final class FaultTimeline {
 
     private final boolean[] aimed;
     private final boolean[] hit;
+
+    /** The times at which faults will begin or end. */
+    private final PriorityQueue<Long> changes = new PriorityQueue<>();
 
     FaultTimeline(Scenario scenario, Architecture architecture, RunningSystem system) {
         this.scenario = scenario;
@@ -45,19 +49,28 @@ final class FaultTimeline {
                 scenario.settings(),
                 simulation.seed(),
                 scenario.durationNanos())) {
+            changes.add(each.at);
             simulation.at(each.at, new FaultEvent(each.fault, () -> {
+                changes.remove();
                 observer.injected(each.fault, simulation.now());
                 begin(each);
                 changed.run();
             }));
             if (each.until != Occurrence.NEVER) {
+                changes.add(each.until);
                 simulation.at(each.until, new FaultEvent(each.fault, () -> {
+                    changes.remove();
                     end(each);
                     changed.run();
                     observer.healed(each.fault, simulation.now());
                 }));
             }
         }
+    }
+
+    /** Returns the next time at which a fault begins or ends, or {@code Long.MAX_VALUE} if there is none. */
+    long nextChangeNanos() {
+        return changes.isEmpty() ? Long.MAX_VALUE : changes.peek();
     }
 
     /** An order that means nothing for the design is not given: nobody is there to decide it. */

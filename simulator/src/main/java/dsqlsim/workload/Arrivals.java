@@ -16,6 +16,12 @@ interface Arrivals {
     /** Offers so many times what the scenario says from now on; 1 is as it says. */
     void scale(double factor);
 
+    /**
+     * Limits an open loop to a rate without generating the arrivals that it drops; infinity removes the limit. Unlike {@link #scale}, this
+     * shifts all later arrivals.
+     */
+    default void throttle(double perSecond) {}
+
     /** Offers nothing any more. */
     void stop();
 
@@ -140,6 +146,8 @@ interface Arrivals {
         private final Usual usual;
         private final SurgeArrivals surge;
         private double factor = 1;
+        /** The fraction of the rate that {@link #throttle} leaves. */
+        private double pace = 1;
 
         OpenArrivals(Simulation simulation, long workloadKey, double ratePerSecond, Sink sink) {
             this.simulation = simulation;
@@ -157,7 +165,15 @@ interface Arrivals {
         @Override
         public void scale(double newFactor) {
             factor = newFactor;
-            surge.setRate(ratePerNano * Math.max(0, newFactor - 1));
+            surge.setRate(pace * ratePerNano * Math.max(0, newFactor - 1));
+        }
+
+        @Override
+        public void throttle(double perSecond) {
+            pace = Math.min(1, perSecond / 1e9 / ratePerNano);
+            simulation.cancel(usual);
+            usual.schedule();
+            scale(factor);
         }
 
         @Override
@@ -182,7 +198,7 @@ interface Arrivals {
             }
 
             void schedule() {
-                simulation.after(Math.round(exponential(Randomness.key(gapKey, serial)) / ratePerNano), this);
+                simulation.after(Math.round(exponential(Randomness.key(gapKey, serial)) / (pace * ratePerNano)), this);
             }
 
             @Override

@@ -167,6 +167,11 @@ public final class Clients {
         return List.copyOf(names);
     }
 
+    /** Limits each open-loop workload to a rate of arrivals. Infinity removes the limit. */
+    public void throttle(double perSecond) {
+        workloads.forEach(each -> each.throttle(perSecond));
+    }
+
     /** Offers nothing any more; what was offered goes on to its end. */
     public void stopOffering() {
         workloads.forEach(Workload::stop);

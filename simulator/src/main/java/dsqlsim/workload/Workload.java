@@ -102,6 +102,12 @@ final class Workload {
         };
     }
 
+    void throttle(double perSecond) {
+        if (!stopped) {
+            arrivals.throttle(perSecond);
+        }
+    }
+
     private void applyLoad() {
         if (!stopped) {
             arrivals.scale(load.factor());

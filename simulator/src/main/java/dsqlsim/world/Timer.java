@@ -12,6 +12,8 @@ public final class Timer extends Event {
     /** Whether it is set: one that fell due during a pause is no event any more, and can be cancelled all the same. */
     private boolean set;
 
+    private long dueNanos;
+
     /** {@code kind} is a small stable number, as in {@link Event#kind}. */
     public Timer(Node node, int kind, Runnable action) {
         this(node, kind, action, false);
@@ -35,6 +37,12 @@ public final class Timer extends Event {
         set = true;
         incarnation = node.incarnation();
         node.world.simulation().after(delayNanos, this);
+        dueNanos = node.world.now() + delayNanos;
+    }
+
+    /** Returns the time at which the timer fires, or {@code Long.MAX_VALUE} if it is not set or its node is down. */
+    public long dueNanos() {
+        return isSet() && node.up() && dueNanos >= 0 ? dueNanos : Long.MAX_VALUE;
     }
 
     /** Sets the alarm unless it is set already. */

@@ -127,7 +127,7 @@ class DesignComparisonTest {
                         "HOLDS",
                         "not guaranteed",
                         "commit p99",
-                        "lives in us-east-1",
+                        "runs only in us-east-1",
                         "again: dsqlsim compare tiny.yaml")
                 .contains(comparison.workloadFingerprint());
         assertThat(text.lines()).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(110));

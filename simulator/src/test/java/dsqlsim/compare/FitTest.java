@@ -14,7 +14,7 @@ class FitTest {
             assertThat(each.routing().home()).isEqualTo("us-east-1");
             assertThat(each.routing().failover()).isEmpty();
         });
-        assertThat(fit.changes()).anySatisfy(each -> assertThat(each).contains("lives in us-east-1"));
+        assertThat(fit.changes()).anySatisfy(each -> assertThat(each).contains("runs only in us-east-1"));
         assertThat(fit.scenario().settings().text("adjudicator.lease"))
                 .as("constants are those of one region")
                 .isNotEqualTo(Tiny.scenario().settings().text("adjudicator.lease"));

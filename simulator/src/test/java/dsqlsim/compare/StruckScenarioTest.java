@@ -95,7 +95,7 @@ class StruckScenarioTest {
         assertThat(decided.atNanos()).isEqualTo(90_000_000_000L);
         assertThat(decided.order()).hasToString("failover to us-east-2");
         assertThat(strikes.get(1).notes())
-                .containsExactly("fails over to us-east-2, as somebody decides 60s after its home is lost"
+                .containsExactly("fails over to us-east-2; an operator decides this 60s after the primary fails"
                         + " (compare.decision-time)");
     }
 

@@ -40,6 +40,8 @@ final class AuroraControlPlane extends Node {
     private long promotingSince;
     private boolean creating;
     private DbInstance toName;
+    /** True while the creation of a writer is retried because no zone can host it. */
+    private boolean waitsForPlace;
 
     AuroraControlPlane(World world, AuroraCluster cluster, String name, Endpoints endpoints, boolean primary) {
         super(world, "control-plane", name, cluster.region, -1, -1);
@@ -108,6 +110,12 @@ final class AuroraControlPlane extends Node {
         return cluster.instances.indexOf(instance);
     }
 
+    /** Returns the time of the next step of a failover, or {@code Long.MAX_VALUE} if none is in progress or can complete. */
+    long deadlineNanos() {
+        long next = Math.min(naming.dueNanos(), additions.creation.dueNanos());
+        return waitsForPlace ? next : Math.min(next, creation.dueNanos());
+    }
+
     // ---- listening
 
     void onBeat(Beat m) {
@@ -154,6 +162,7 @@ final class AuroraControlPlane extends Node {
             promote(best);
         } else {
             creating = true;
+            waitsForPlace = false;
             creation.set(config.recreationTime.sample(draw(1)));
         }
     }
@@ -176,6 +185,7 @@ final class AuroraControlPlane extends Node {
             return;
         }
         DbInstance instance = create();
+        waitsForPlace = instance == null;
         if (instance == null) {
             creating = true;
             creation.set(PATIENCE);

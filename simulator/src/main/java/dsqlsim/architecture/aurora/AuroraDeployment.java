@@ -4,6 +4,7 @@ import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
+import dsqlsim.architecture.Outlook;
 import dsqlsim.engine.SqlGateway;
 import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Survivors;
@@ -60,6 +61,32 @@ final class AuroraDeployment implements Deployment, Survivors {
         int secondaries = clusters.size() - 1;
         int machines = 1 + config.readers + (config.headless ? 0 : secondaries);
         return new Footprint(Footprint.Compute.CAPACITY, machines, clusters.size(), clusters.size(), secondaries);
+    }
+
+    @Override
+    public Outlook outlook(long lastFaultChangeNanos) {
+        boolean writerUp = false;
+        boolean busy =
+                config.dbRpo != Long.MAX_VALUE && global != null; // Replication lag can block commits at any time.
+        long deadline = global == null ? Outlook.NONE : global.deadlineNanos();
+        for (AuroraCluster cluster : clusters) {
+            busy |= !cluster.serves();
+            deadline = Math.min(deadline, cluster.control.deadlineNanos());
+            for (DbInstance each : cluster.instances) {
+                writerUp |= each.up() && each.state() == DbInstance.InstanceState.WRITER;
+                deadline = Math.min(deadline, each.bootsAtNanos());
+            }
+        }
+        if (clusters.stream().anyMatch(each -> each.control.up())) {
+            long timeouts = Outlook.whileRunning(
+                    world.now(),
+                    lastFaultChangeNanos,
+                    config.detect + config.heartbeat,
+                    config.wrapper ? config.driverDetect : config.dnsTtl,
+                    config.forwards() ? config.forwardingIdle : 0);
+            deadline = Math.min(deadline, timeouts);
+        }
+        return new Outlook(!writerUp, busy, deadline);
     }
 
     // ---- audit

@@ -84,6 +84,11 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         return state;
     }
 
+    /** Returns the time at which a start or promotion completes, or {@code Long.MAX_VALUE} if none is in progress. */
+    long bootsAtNanos() {
+        return boot.dueNanos();
+    }
+
     long epoch() {
         return epoch;
     }

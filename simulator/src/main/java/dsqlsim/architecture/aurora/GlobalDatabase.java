@@ -62,6 +62,11 @@ final class GlobalDatabase {
         return primary;
     }
 
+    /** Returns the time of the next step of a failover or switchover, or {@code Long.MAX_VALUE} if none is in progress. */
+    long deadlineNanos() {
+        return takeover == null || takeover.over() ? Long.MAX_VALUE : takeover.deadlineNanos();
+    }
+
     long epochAbove() {
         return timelines.count() * EPOCHS;
     }

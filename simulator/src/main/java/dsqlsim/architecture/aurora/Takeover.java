@@ -57,6 +57,11 @@ final class Takeover {
         return order;
     }
 
+    /** Returns the time of the next step. While an instance is being created, the control plane reports that time. */
+    long deadlineNanos() {
+        return step == TakeoverStep.INSTANCE && !to.control.hasReader() ? Long.MAX_VALUE : timer.dueNanos();
+    }
+
     boolean over() {
         return step == TakeoverStep.ABANDONED || step == TakeoverStep.DONE;
     }

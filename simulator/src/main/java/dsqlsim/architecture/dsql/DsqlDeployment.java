@@ -9,6 +9,7 @@ import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
+import dsqlsim.architecture.Outlook;
 import dsqlsim.architecture.SessionGateway;
 import dsqlsim.architecture.dsql.SessionMessages.Ask;
 import dsqlsim.event.EventTypes;
@@ -46,6 +47,11 @@ final class DsqlDeployment implements Deployment, Survivors {
     @Override
     public Waiting waiting() {
         return Standstill.tell(layout, world.now());
+    }
+
+    @Override
+    public Outlook outlook(long lastFaultChangeNanos) {
+        return new DsqlOutlook(world, layout).after(lastFaultChangeNanos);
     }
 
     @Override

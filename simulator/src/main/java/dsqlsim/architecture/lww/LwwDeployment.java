@@ -7,6 +7,7 @@ import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
+import dsqlsim.architecture.Outlook;
 import dsqlsim.architecture.SessionGateway;
 import dsqlsim.architecture.lww.LwwMessages.EndpointConnect;
 import dsqlsim.architecture.lww.LwwMessages.ReplicaRequest;
@@ -16,10 +17,12 @@ import dsqlsim.world.World;
 
 /** The design at work: what the audit and faults ask of it. */
 final class LwwDeployment implements Deployment, Survivors {
+    private final World world;
     private final Placement layout;
     private final Gateway gateway;
 
     LwwDeployment(World world, Placement layout) {
+        this.world = world;
         this.layout = layout;
         this.gateway = new LwwGateway(world, layout);
     }
@@ -39,6 +42,29 @@ final class LwwDeployment implements Deployment, Survivors {
         int regions = layout.regions.length;
         return new Footprint(
                 Footprint.Compute.INSTANCES, layout.origins.size(), layout.origins.size(), regions, regions - 1);
+    }
+
+    /** Replicas that are up and cannot reach each other diverge, so the deployment is busy until the partition heals. */
+    @Override
+    public Outlook outlook(long lastFaultChangeNanos) {
+        boolean anyUp = false;
+        boolean diverging = false;
+        long deadline = Outlook.NONE;
+        for (Replica each : layout.origins) {
+            anyUp |= each.up();
+            deadline = Math.min(deadline, each.rebuiltAtNanos());
+            for (Replica other : layout.origins) {
+                diverging |= each != other && each.up() && other.up() && !world.reachable(each, other);
+            }
+        }
+        if (anyUp) {
+            LwwConfig config = layout.config;
+            deadline = Math.min(
+                    deadline,
+                    Outlook.whileRunning(
+                            world.now(), lastFaultChangeNanos, config.takeover, config.giveUp, config.resend));
+        }
+        return new Outlook(!anyUp, diverging, deadline);
     }
 
     // ---- audit

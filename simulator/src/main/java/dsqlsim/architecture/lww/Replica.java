@@ -136,6 +136,11 @@ final class Replica extends Node {
     }
 
     /** Copies the replica within reach that knows this one's own log best, nearest first. */
+    /** Returns the time at which a rebuild completes, or {@code Long.MAX_VALUE} if none is in progress. */
+    long rebuiltAtNanos() {
+        return rebuilt.dueNanos();
+    }
+
     private void rebuild() {
         Replica best = null;
         for (int i = 1; i < layout.origins.size(); i++) {

@@ -284,6 +284,11 @@ final class Machine extends Instance {
         }
     }
 
+    /** Returns the time at which a restart completes, or {@code Long.MAX_VALUE} if none is in progress. */
+    long readyAtNanos() {
+        return ready.dueNanos();
+    }
+
     private void comeUp() {
         running = true;
         if (state == MachineUse.PRIMARY) {

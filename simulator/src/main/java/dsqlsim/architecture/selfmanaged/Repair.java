@@ -1,5 +1,6 @@
 package dsqlsim.architecture.selfmanaged;
 
+import dsqlsim.architecture.Outlook;
 import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
@@ -38,6 +39,7 @@ final class Repair {
     /** How many of the newest backups have turned out to be of no use. */
     private int useless;
 
+    private boolean restoredEmptyBackup;
     private long incidents;
     private long steps;
     private long standbyReadyAt = -1;
@@ -62,6 +64,37 @@ final class Repair {
         step = RepairStep.DECIDING;
         done.set(0);
         return Optional.empty();
+    }
+
+    /** Reports the state of the repair. Before the restore has begun, the deadline includes the time that the restore takes. */
+    Outlook outlook() {
+        boolean down = !working() || !site.primary.accepts() || step == RepairStep.REPOINTING;
+        long deadline = site.primary.readyAtNanos();
+        if (standbyReadyAt > desk.world().now() && config.synchronous) {
+            deadline = Math.min(deadline, standbyReadyAt);
+        }
+        if (!working() || step == RepairStep.REPOINTING) {
+            long stepEnds = step == RepairStep.NONE ? check.dueNanos() : done.dueNanos();
+            if (step.compareTo(RepairStep.PROVISIONING) > 0 || standbyFit() && step != RepairStep.PROVISIONING) {
+                deadline = Math.min(deadline, stepEnds);
+            } else if (canRestore() && stepEnds != Outlook.NONE) {
+                deadline = Math.min(deadline, stepEnds + config.copyNanos());
+            }
+        }
+        return new Outlook(down, false, deadline);
+    }
+
+    private boolean canRestore() {
+        Machine spare = site.spare(desk);
+        return spare != null
+                && desk.sees(site.store)
+                && desk.world().reachable(site.store, spare)
+                && site.store.snapshots().size() > useless;
+    }
+
+    /** True if the primary was restored from a backup that holds no commit of the run. */
+    boolean restoredEmptyBackup() {
+        return restoredEmptyBackup;
     }
 
     private boolean working() {
@@ -175,6 +208,7 @@ final class Repair {
             provisioned();
         } else {
             replacement.restore(snapshot);
+            restoredEmptyBackup |= snapshot.lsn() == 0;
             takeOver(replacement, snapshot.lsn());
         }
     }

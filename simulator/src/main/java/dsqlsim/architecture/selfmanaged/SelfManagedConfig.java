@@ -1,11 +1,14 @@
 package dsqlsim.architecture.selfmanaged;
 
+import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.engine.EngineConfig;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Settings;
 
 /** The constants of a run, read once from the assumption ledger. Durations are in nanoseconds. */
 final class SelfManagedConfig {
+    private static final double YEAR_SECONDS = 365 * 86_400.0;
+
     final EngineConfig engine;
     final Distribution persist;
     final Distribution restartTime;
@@ -62,6 +65,20 @@ final class SelfManagedConfig {
         repoint = settings.distribution("self-managed.repoint");
         dataSize = settings.number("self-managed.data-size");
         restoreBytesPerSecond = settings.number("self-managed.restore-bandwidth");
+    }
+
+    /**
+     * Returns the age of the newest restorable state in a system that has been in service. A backup holds the data as of its start, and each
+     * unreadable backup adds one interval. Without backups the age counts as one year.
+     */
+    BackupAge backupAge() {
+        double every = backupEvery / 1e9;
+        double duration = backupDuration.mean() / 1e9;
+        double unreadable = Math.min(backupsKept - 1.0, backupFailure / (1 - backupFailure));
+        double mean = Math.min(YEAR_SECONDS, every / 2 + duration + unreadable * every);
+        double max = Math.max(mean, Math.min(YEAR_SECONDS, every + duration));
+        double log = logEvery / 1e9;
+        return new BackupAge(Math.min(mean, log / 2), Math.min(max, log));
     }
 
     /** How long the data take over the wire, in nanoseconds. */

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
+import dsqlsim.architecture.Outlook;
 import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.engine.SqlGateway;
 import dsqlsim.event.EventTypes;
@@ -51,6 +52,16 @@ final class SelfManagedDeployment implements Deployment, Survivors {
         return List.of("failover", "restore").contains(action)
                 ? repair.act()
                 : Optional.of("there is no such action in this design");
+    }
+
+    @Override
+    public Outlook outlook(long lastFaultChangeNanos) {
+        return repair.outlook();
+    }
+
+    @Override
+    public Optional<Outlook.BackupAge> restoredBackupAge() {
+        return repair.restoredEmptyBackup() ? Optional.of(site.config.backupAge()) : Optional.empty();
     }
 
     // ---- audit

@@ -53,6 +53,7 @@ class LocalKnowledgeTest {
             "DsqlDeployment",
             "DsqlGateway",
             "Standstill",
+            "DsqlOutlook",
             "PlaceBeliefs",
             "HeldAttempt");
 

@@ -1,0 +1,72 @@
+package dsqlsim.architecture.dsql;
+
+import dsqlsim.architecture.Outlook;
+import dsqlsim.world.Node;
+import dsqlsim.world.World;
+import java.util.List;
+
+/** The pending deadlines of a DSQL deployment. */
+final class DsqlOutlook {
+    /** The quantile of a random duration that counts as its upper bound. */
+    private static final double BOUND = 0.9999;
+
+    private final World world;
+    private final Layout layout;
+
+    DsqlOutlook(World world, Layout layout) {
+        this.world = world;
+        this.layout = layout;
+    }
+
+    Outlook after(long lastFaultChangeNanos) {
+        if (!anyQueryProcessorUp()) {
+            return new Outlook(true, false, Outlook.NONE);
+        }
+        Config config = layout.config;
+        long eviction = sum(config.detect, config.membershipVoteTime.quantile(BOUND));
+        long election = config.electionMax + config.electionTime.quantile(BOUND);
+        long deadline = Outlook.whileRunning(
+                world.now(),
+                lastFaultChangeNanos,
+                sum(eviction, election),
+                sum(config.takeoverTimeout, election),
+                sum(config.lease, election),
+                config.replacementTime.quantile(BOUND),
+                readmissionPending() ? sum(config.stableTime, eviction) : 0);
+        return new Outlook(false, readmissionPending() || anyNodeLags(), deadline);
+    }
+
+    /** True if a running node is behind. The snapshot of a region that is down always lags, and does not count. */
+    private boolean anyNodeLags() {
+        List<String> lagging = Standstill.tell(layout, world.now()).lagging();
+        return !lagging.isEmpty() && world.nodes().stream().anyMatch(each -> lagging.contains(each.name));
+    }
+
+    private boolean anyQueryProcessorUp() {
+        for (Node each : world.nodes()) {
+            if (each instanceof QueryProcessor && each.up()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** True if an evicted region is reachable again. Its readmission moves leaders and clients. */
+    private boolean readmissionPending() {
+        for (ControlPlane each : layout.controlPlanes) {
+            int evicted = each == null || !each.up() ? -1 : each.membership().evicted();
+            if (evicted >= 0 && evicted != each.region) {
+                ControlPlane other = layout.controlPlanes[evicted];
+                if (other.up() && world.reachable(other, each)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Adds two durations, either of which may be "never". */
+    private static long sum(long one, long other) {
+        return one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
+    }
+}

@@ -1,0 +1,198 @@
+package dsqlsim.compare;
+
+import dsqlsim.architecture.Outlook.BackupAge;
+import dsqlsim.report.ComparisonSummary;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.FaultResult.RecoveryPoint;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.PhaseResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.WorstCase;
+import dsqlsim.report.WorstCase.CaseDetail;
+import dsqlsim.run.ShortRun;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * The headline figures of one run. Verdicts are those of the run itself, so a comparison judges by the same rules as {@code run}.
+ *
+ * @param base the figures that do not depend on the recovery
+ * @param faults RTO, RPO and verdict of each fault
+ * @param extended true if the faults' figures come from a run that continued until it had recovered
+ * @param fromBackup true if the loss reaches back to a backup that is older than the run
+ */
+record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolean fromBackup) {
+    private static final List<Verdict> WORST_FIRST = List.of(Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET);
+
+    /**
+     * The figures of a run apart from its faults.
+     *
+     * @param region the failed region; null if the faults name none
+     * @param affected false if the scenario has faults and none of them hit the architecture
+     */
+    record Base(
+            String architecture,
+            String region,
+            boolean affected,
+            boolean rtoKnown,
+            Map<String, Double> commitP50,
+            Map<String, Double> commitP50Struck,
+            Double costMonth,
+            Double availabilityTime) {}
+
+    static CaseFigures of(RunResult result, boolean affected, Double availabilityTime) {
+        String regionFault = result.faults().stream()
+                .filter(each -> each.disruption().equals("region"))
+                .map(FaultResult::id)
+                .findFirst()
+                .orElse("");
+        Base base = new Base(
+                result.run().architecture(),
+                result.run().struck(),
+                affected,
+                ComparisonSummary.knowsOutages(result),
+                commitMedians(result, "before"),
+                commitMedians(result, regionFault),
+                result.cost() == null ? null : (Double) result.cost().total(),
+                availabilityTime);
+        return new CaseFigures(base, result.faults(), false, false);
+    }
+
+    /** Returns the figures with the RTO and loss of a longer run of the same scenario and seed. */
+    CaseFigures extended(ShortRun longer) {
+        List<FaultResult> followed = new ArrayList<>();
+        for (FaultResult each : longer.trial().result().faults()) {
+            boolean restored = longer.backupAge().isPresent() && each.rpo().lost() > 0;
+            followed.add(restored ? backToBackup(each, longer.backupAge().get(), longer.writesPerSecond()) : each);
+        }
+        CaseFigures figures =
+                new CaseFigures(base, followed, true, longer.backupAge().isPresent());
+        return longer.down() && !longer.recovering() ? figures.downForGood() : figures;
+    }
+
+    /** Returns the figures of a database that never recovers. It misses an RTO objective even if the run is shorter than that. */
+    CaseFigures downForGood() {
+        List<FaultResult> judged = new ArrayList<>();
+        for (FaultResult each : faults) {
+            ObjectiveResult objective = each.objective();
+            boolean open = objective != null && objective.rtoVerdict() == Verdict.UNKNOWN;
+            judged.add(open ? each.judged(missed(objective, Verdict.MISSED, objective.rpoVerdict())) : each);
+        }
+        return new CaseFigures(base, judged, extended, fromBackup);
+    }
+
+    /** Replaces the loss within the run by the loss of a system in service that fails just before its next backup completes. */
+    private static FaultResult backToBackup(FaultResult fault, BackupAge age, double writesPerSecond) {
+        double seconds = Math.max(age.maxSeconds(), fault.rpo().seconds());
+        long lost = Math.max(fault.rpo().lost(), Math.round(writesPerSecond * age.maxSeconds()));
+        ObjectiveResult objective = fault.objective();
+        if (objective != null && objective.rpo() != null && seconds > objective.rpo()) {
+            objective = missed(objective, objective.rtoVerdict(), Verdict.MISSED);
+        }
+        return new FaultResult(
+                fault.id(),
+                fault.kind(),
+                fault.description(),
+                fault.disruption(),
+                fault.at(),
+                fault.healed(),
+                fault.windows(),
+                fault.rto(),
+                fault.endpointRto(),
+                new RecoveryPoint(lost, 0, seconds, false, List.of()),
+                objective);
+    }
+
+    private static ObjectiveResult missed(ObjectiveResult objective, Verdict rto, Verdict rpo) {
+        return new ObjectiveResult(
+                objective.rto(), objective.rpo(), objective.within(), Verdict.MISSED, rto, rpo, objective.served());
+    }
+
+    boolean recovered() {
+        return faults.stream().flatMap(each -> each.rto().stream()).noneMatch(Reasons::away);
+    }
+
+    /**
+     * Returns the figures as a row of the headline.
+     *
+     * @param tested true if a fault hit the architecture in any run; otherwise meeting an objective proves nothing
+     */
+    WorstCase headline(boolean tested) {
+        RecoveryTime longest = faults.stream()
+                .flatMap(each -> each.rto().stream())
+                .max(Comparator.comparingDouble(each -> Reasons.away(each) ? Double.POSITIVE_INFINITY : each.seconds()))
+                .orElse(null);
+        boolean recovered = recovered();
+        boolean known = base.rtoKnown && faults.stream().allMatch(each -> each.rtoUnknown() == null);
+        Double rto = !recovered || !known ? null : Double.valueOf(longest == null ? 0 : longest.seconds());
+        Map<String, Double> rtoByRegion = new LinkedHashMap<>();
+        if (base.region != null && (known || !recovered)) {
+            rtoByRegion.put(base.region, rto);
+        }
+        boolean unjudged = faults.stream().anyMatch(each -> each.unjudged() != null);
+        return new WorstCase(
+                base.architecture,
+                base.affected ? base.region : null,
+                unjudged ? Verdict.MISSED : verdict(ObjectiveResult::verdict, tested),
+                faults.stream().mapToLong(each -> each.rpo().lost()).sum(),
+                faults.stream()
+                        .mapToLong(each -> each.rpo().stillUnavailable())
+                        .max()
+                        .orElse(0),
+                faults.stream().anyMatch(each -> each.rpo().allUnavailable()),
+                faults.stream().mapToDouble(each -> each.rpo().seconds()).max().orElse(0),
+                rto,
+                recovered,
+                longest == null ? Map.of() : longest.parts(),
+                faults.stream().mapToLong(each -> each.rpo().overwritten()).sum(),
+                base.commitP50,
+                base.commitP50Struck,
+                base.costMonth,
+                null,
+                null,
+                null,
+                new CaseDetail(
+                        verdict(ObjectiveResult::rtoVerdict, tested),
+                        verdict(ObjectiveResult::rpoVerdict, tested),
+                        base.availabilityTime,
+                        rtoByRegion,
+                        extended,
+                        fromBackup));
+    }
+
+    /** Returns the worst verdict over all faults; null if no objective applies. */
+    private Verdict verdict(Function<ObjectiveResult, Verdict> part, boolean tested) {
+        return faults.stream()
+                .map(FaultResult::objective)
+                .filter(Objects::nonNull)
+                .map(part)
+                .filter(Objects::nonNull)
+                .map(each -> each == Verdict.MET && !tested ? Verdict.UNKNOWN : each)
+                .min(Comparator.comparingInt(WORST_FIRST::indexOf))
+                .orElse(null);
+    }
+
+    /** Returns the median commit latency in a phase, by client region. */
+    private static Map<String, Double> commitMedians(RunResult result, String phase) {
+        Map<String, Double> medians = new LinkedHashMap<>();
+        for (PhaseResult each : result.phases()) {
+            if (each.name().equals(phase)) {
+                each.regions().forEach(region -> {
+                    LatencyStats commit = region.latency().get("commit");
+                    if (commit != null && commit.p50() != null) {
+                        medians.put(region.name(), commit.p50());
+                    }
+                });
+            }
+        }
+        return medians;
+    }
+}

@@ -1,0 +1,109 @@
+package dsqlsim.compare;
+
+import dsqlsim.compare.DesignComparison.Depth;
+import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.report.WorstCase;
+import dsqlsim.run.ShortRun;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Expectation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Decides which runs of one architecture a comparison needs, and which of them may end early. */
+final class RunPlanner {
+    /** Expectations on these metrics have the same verdict in a shortened run. */
+    private static final List<String> SETTLED_METRICS = List.of("rto", "rpo", "lost", "violations");
+
+    private final Fit fit;
+    private final List<StruckScenario> strikes;
+    private final Depth depth;
+    private final boolean extend;
+
+    /** The strikes whose faults can affect the architecture. */
+    private final List<StruckScenario> effective;
+
+    RunPlanner(Fit fit, List<StruckScenario> strikes, Depth depth, boolean extend) {
+        this.fit = fit;
+        this.strikes = strikes;
+        this.depth = depth;
+        this.extend = extend;
+        this.effective = depth == Depth.FULL
+                ? strikes
+                : strikes.stream().filter(this::canAffect).toList();
+    }
+
+    /** Returns the first replication of every strike. */
+    List<Task> first() {
+        return strikes.stream().map(each -> task(each, 0)).toList();
+    }
+
+    /** Returns a later replication of the strikes whose headline figures depend on the seed. */
+    List<Task> later(int replication, List<DesignRun> first) {
+        List<Task> tasks = new ArrayList<>();
+        for (DesignRun run : own(first)) {
+            StruckScenario strike = run.task().strike();
+            boolean harmless = !effective.isEmpty() && !isEffective(strike);
+            if (!harmless && !(depth == Depth.HEADLINE && isFinal(run))) {
+                tasks.add(task(strike, replication));
+            }
+        }
+        return tasks;
+    }
+
+    /** Returns the shortened runs of the worst strike. The table of all metrics shows them, so they must run again in full. */
+    List<DesignRun> toComplete(List<DesignRun> all) {
+        List<DesignRun> runs = own(all);
+        if (depth != Depth.WORST_IN_FULL || runs.isEmpty() || runs.stream().anyMatch(DesignRun::failed)) {
+            return List.of();
+        }
+        WorstCase worst = Composition.worst(runs);
+        String region = worst.struck() == null ? strikes.get(0).region() : worst.struck();
+        return runs.stream()
+                .filter(each ->
+                        each.shortened() && Objects.equals(each.task().strike().region(), region))
+                .toList();
+    }
+
+    private List<DesignRun> own(List<DesignRun> all) {
+        return all.stream().filter(each -> each.task().fit() == fit).toList();
+    }
+
+    private Task task(StruckScenario strike, int replication) {
+        boolean shown = strikes.size() == 1 || effective.size() == 1 && isEffective(strike);
+        boolean shorten = depth != Depth.FULL
+                && !(depth == Depth.WORST_IN_FULL && shown)
+                && strike.scenario().expectations().stream().allMatch(RunPlanner::holdsWhenShortened);
+        return new Task(fit, strike, replication, shorten, extend);
+    }
+
+    private boolean isEffective(StruckScenario strike) {
+        return effective.stream().anyMatch(each -> each == strike);
+    }
+
+    private boolean canAffect(StruckScenario strike) {
+        Scenario scenario = strike.scenario();
+        try {
+            return scenario.faults().isEmpty()
+                    || !scenario.around().operations().isEmpty()
+                    || !scenario.faults().stream()
+                            .allMatch(each -> ShortRun.cannotAffect(each, scenario, fit.architecture()));
+        } catch (RuntimeException e) {
+            return true; // The run fails in the same way, and reports it.
+        }
+    }
+
+    /** True if the architecture lost its only region for good and has no recovery procedure. No seed changes that. */
+    private boolean isFinal(DesignRun run) {
+        return !run.failed()
+                && !fit.architecture().span().several()
+                && !run.figures().extended()
+                && run.figures().headline(true).allUnavailable()
+                && run.task().strike().scenario().faults().stream().allMatch(each -> each.lasts());
+    }
+
+    private static boolean holdsWhenShortened(Expectation expectation) {
+        return SETTLED_METRICS.contains(expectation.metric())
+                || expectation.phase().equals("before");
+    }
+}

@@ -1,0 +1,97 @@
+package dsqlsim.risk;
+
+import dsqlsim.risk.DesignRisk.FailingSystem;
+import dsqlsim.risk.EpisodeOutcome.TimesAway;
+import java.util.List;
+
+/**
+ * An episode and the runs that measured it. A run that ends a failure while a recovery is in progress cannot stand for longer failures,
+ * so {@link #followed} adds the runs that let the recovery complete.
+ *
+ * @param episode the episode as it occurs
+ * @param outcome the run with shortened stretches
+ * @param unrepaired for a single failure, a run in which it lasts until the system has recovered; null if {@code outcome} suffices
+ * @param lengthened true if stretches of {@code outcome} were fitted to the recoveries of this episode
+ */
+record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepaired, boolean lengthened) {
+
+    /**
+     * Completes every recovery that the shortening of {@code outcome} interrupted.
+     *
+     * @param standsForLonger true if the run of a single failure is also used for longer failures of the same source
+     */
+    static Observed followed(
+            FailingSystem system,
+            Episode episode,
+            EpisodeOutcome outcome,
+            boolean standsForLonger,
+            double watched,
+            long key) {
+        if (episode.failures().size() > 1) {
+            return lengthened(system, episode, outcome, watched, key);
+        }
+        if (outcome.interrupted().isEmpty() || !standsForLonger) {
+            return new Observed(episode, outcome, null, false);
+        }
+        EpisodeOutcome unrepaired = system.suffer(episode.frozenAt(0), watched, key);
+        return new Observed(episode, outcome, Double.isFinite(unrepaired.recoveredAt()) ? unrepaired : null, false);
+    }
+
+    /** Lengthens each interrupted stretch of overlapping failures until its recovery completes, but not beyond its real length. */
+    private static Observed lengthened(
+            FailingSystem system, Episode episode, EpisodeOutcome first, double watched, long key) {
+        double[] real = stretches(episode);
+        double[] limits = stretches(first.run());
+        EpisodeOutcome outcome = first;
+        boolean lengthened = false;
+        for (int i = 0; i < limits.length; i++) {
+            if (outcome.interrupted().contains(i) && limits[i] < real[i] - 1) {
+                EpisodeOutcome unrepaired = system.suffer(outcome.run().frozenAt(i), watched, key);
+                if (Double.isFinite(unrepaired.recoveredAt())) {
+                    limits[i] = unrepaired.run().length() - outcome.run().changes()[i];
+                    outcome = system.suffer(episode.held(limits), watched, key);
+                    lengthened = true;
+                }
+            }
+        }
+        return new Observed(episode, outcome, null, lengthened);
+    }
+
+    private static double[] stretches(Episode episode) {
+        double[] changes = episode.changes();
+        double[] lengths = new double[changes.length - 1];
+        for (int i = 0; i < lengths.length; i++) {
+            lengths[i] = changes[i + 1] - changes[i];
+        }
+        return lengths;
+    }
+
+    /** Returns the episodes that this one stands for: those with the same failures and repairs in the same order. */
+    List<Episode> like(List<Episode> drawn) {
+        String order = episode.order();
+        List<Episode> like =
+                drawn.stream().filter(each -> each.order().equals(order)).toList();
+        return lengthened || like.isEmpty() ? List.of(episode) : like;
+    }
+
+    /** Returns the run that applies if a single failure lasts this many seconds. */
+    EpisodeOutcome ifLasting(double seconds) {
+        return unrepaired != null && seconds >= unrepaired.recoveredAt() ? unrepaired : outcome;
+    }
+
+    /** Returns the downtime if a single failure lasts this many seconds. It ends with the repair or the recovery, whichever is first. */
+    TimesAway awayIfLasting(double seconds) {
+        EpisodeOutcome run = ifLasting(seconds);
+        TimesAway away = run.in(new double[] {0, run.run().length()}, new double[] {0, seconds});
+        if (unrepaired == null || run == unrepaired) {
+            return away;
+        }
+        TimesAway recovery = unrepaired.in(unrepaired.run());
+        return away.all() < recovery.all() ? away : recovery;
+    }
+
+    /** Returns the most commits that an episode of this kind is assumed to be able to lose. */
+    long mostLost() {
+        return Math.max(outcome.acknowledged(), Math.max(outcome.lost(), unrepaired == null ? 0 : unrepaired.lost()));
+    }
+}

@@ -1,0 +1,250 @@
+package dsqlsim.run;
+
+import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Observer;
+import dsqlsim.txn.Outcome;
+import dsqlsim.txn.Plan;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Watches a run for disturbances: failed or late requests, faults, operator actions and state changes of the database. It is stricter
+ * than the definition of an outage, so a period that it calls quiet contains none.
+ */
+final class ClientWatch implements Observer {
+    /** Late or failed requests below this share of a second's transactions are the normal latency tail. */
+    private static final double TOLERATED_SHARE = 0.002;
+
+    /** Each workload must complete this many transactions before a period counts as quiet. */
+    private static final int MIN_SAMPLES = 30;
+
+    /** Replication lag counts as growing if it rises by this factor plus {@link #LAG_NOISE_NANOS} within a quiet period. */
+    private static final double LAG_GROWTH = 1.5;
+
+    private static final double LAG_NOISE_NANOS = 1e8;
+
+    private final long lateNanos;
+    private final List<QuietTotals> latencies = new ArrayList<>();
+    private final QuietTotals replicationLag = new QuietTotals();
+    private final long[] badThisSecond;
+
+    private boolean changedThisSecond;
+    private long quietSinceNanos;
+    private long lastFailureNanos = -1;
+    private long lastFaultChangeNanos = -1;
+    private long open;
+
+    /** Transactions that were offered before the quiet period began and have not ended. */
+    private long openFromBefore;
+
+    private long commitsBeforeFault;
+    private long writesBeforeFault;
+    private long firstFaultNanos = -1;
+    private Runnable onFirstFault = () -> {};
+
+    /** A request is late if it takes longer than {@code lateNanos}. */
+    ClientWatch(int workloads, long lateNanos) {
+        this.lateNanos = lateNanos;
+        this.badThisSecond = new long[workloads];
+        for (int i = 0; i < workloads; i++) {
+            latencies.add(new QuietTotals());
+        }
+    }
+
+    void onFirstFault(Runnable action) {
+        onFirstFault = action;
+    }
+
+    /** Closes the current second. A disturbance in it restarts the quiet period. */
+    void endSecond(long now) {
+        boolean failures = false;
+        for (int i = 0; i < badThisSecond.length; i++) {
+            failures |= badThisSecond[i] > TOLERATED_SHARE * latencies.get(i).count;
+            badThisSecond[i] = 0;
+        }
+        boolean disturbed = failures || changedThisSecond;
+        changedThisSecond = false;
+        lastFailureNanos = failures ? now : lastFailureNanos;
+        if (disturbed) {
+            quietSinceNanos = now;
+            openFromBefore = open;
+        }
+        latencies.forEach(each -> each.endSecond(disturbed));
+        replicationLag.endSecond(disturbed);
+    }
+
+    long quietSinceNanos() {
+        return quietSinceNanos;
+    }
+
+    /** Returns the last time at which a fault began or ended, or -1 before the first fault. */
+    long lastFaultChangeNanos() {
+        return lastFaultChangeNanos;
+    }
+
+    /** True if requests failed or were late at or after a time, or if requests from before the quiet period still hang. */
+    boolean failedSince(long nanos) {
+        return lastFailureNanos >= Math.max(0, nanos) || openFromBefore > 0 && quietSinceNanos < nanos;
+    }
+
+    /** True if the quiet period has enough samples and no request from before it is still open. */
+    boolean allServed() {
+        return openFromBefore == 0 && latencies.stream().allMatch(each -> each.samples() >= MIN_SAMPLES);
+    }
+
+    /**
+     * True if latency or replication lag is not stable. Latency is stable if twice its recent drift, continued for {@code seconds}, keeps
+     * it below half the limit. A queue near saturation drifts in both directions, so a falling latency counts too.
+     */
+    boolean backlogGrows(double seconds) {
+        for (QuietTotals each : latencies) {
+            int third = each.third();
+            double last = each.mean(0, third);
+            double drift = Math.max(Math.abs(last - each.mean(1, third)), Math.abs(last - each.mean(2, third)));
+            if (last + drift * seconds / third > lateNanos / 2.0) {
+                return true;
+            }
+        }
+        int third = replicationLag.third();
+        return replicationLag.mean(0, third) > LAG_GROWTH * replicationLag.mean(2, third) + LAG_NOISE_NANOS;
+    }
+
+    double commitsPerSecond() {
+        return firstFaultNanos <= 0 ? 0 : commitsBeforeFault * 1e9 / firstFaultNanos;
+    }
+
+    double writesPerSecond() {
+        return firstFaultNanos <= 0 ? 0 : writesBeforeFault * 1e9 / firstFaultNanos;
+    }
+
+    @Override
+    public void offered(int workload, int region, long transaction, Plan plan, long now) {
+        open++;
+    }
+
+    @Override
+    public void ended(Attempt attempt) {
+        if (attempt.outcome != Outcome.COMMITTED) {
+            badThisSecond[attempt.plan.workload] += attempt.outcome.aborted() ? 0 : 1;
+        } else if (firstFaultNanos < 0) {
+            commitsBeforeFault++;
+            writesBeforeFault += attempt.plan.readOnly() ? 0 : 1;
+        }
+    }
+
+    @Override
+    public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
+        finish(last.plan.workload, last.offeredAt, last.endedAt, succeeded);
+    }
+
+    @Override
+    public void finishedWithoutAttempt(
+            long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
+        finish(workload, offeredAt, now, false);
+    }
+
+    private void finish(int workload, long offeredAt, long now, boolean succeeded) {
+        open--;
+        openFromBefore -= offeredAt <= quietSinceNanos && openFromBefore > 0 ? 1 : 0;
+        if (succeeded && now - offeredAt <= lateNanos) {
+            latencies.get(workload).add(now - offeredAt);
+        } else {
+            badThisSecond[workload]++;
+        }
+    }
+
+    @Override
+    public void connected(
+            int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
+        if (!succeeded || now - from > lateNanos) {
+            lastFailureNanos = now;
+            changedThisSecond = true;
+        }
+    }
+
+    @Override
+    public void replicated(int region, long lagNanos, long now) {
+        replicationLag.add(lagNanos);
+    }
+
+    @Override
+    public void happened(String type, int node, int shard, long epoch, long now) {
+        changedThisSecond = true;
+    }
+
+    @Override
+    public void noted(String type, String subject, String detail, long now) {
+        changedThisSecond = true;
+    }
+
+    @Override
+    public void injected(int fault, long now) {
+        if (firstFaultNanos < 0) {
+            firstFaultNanos = now;
+            onFirstFault.run();
+        }
+        healed(fault, now);
+    }
+
+    @Override
+    public void healed(int fault, long now) {
+        lastFaultChangeNanos = now;
+        changedThisSecond = true;
+    }
+
+    /** Durations in the quiet period, as running totals per second. */
+    private static final class QuietTotals {
+        /** A longer quiet period keeps only its most recent seconds. */
+        private static final int MAX_SECONDS = 3_600;
+
+        private static final int MIN_THIRD_SECONDS = 5;
+
+        private record Total(long count, double nanos) {}
+
+        private final List<Total> totals = new ArrayList<>(List.of(new Total(0, 0)));
+        private long count;
+        private double nanos;
+
+        void add(long duration) {
+            count++;
+            nanos += duration;
+        }
+
+        void endSecond(boolean restart) {
+            Total last = totals.get(totals.size() - 1);
+            if (restart) {
+                totals.clear();
+            } else if (totals.size() >= 2 * MAX_SECONDS) {
+                totals.subList(0, MAX_SECONDS).clear();
+            }
+            totals.add(new Total(last.count + count, last.nanos + nanos));
+            count = 0;
+            nanos = 0;
+        }
+
+        long samples() {
+            return totals.get(seconds()).count - totals.get(0).count;
+        }
+
+        /** Returns a third of the most recent period that has enough samples for a trend, in seconds. */
+        int third() {
+            int third = Math.min(MIN_THIRD_SECONDS, seconds() / 3);
+            while (3 * (third + 1) <= seconds()
+                    && totals.get(seconds()).count - totals.get(seconds() - 3 * third).count < MIN_SAMPLES) {
+                third++;
+            }
+            return Math.max(1, third);
+        }
+
+        /** Returns the mean of a period of {@code length} seconds; period 0 is the most recent. */
+        double mean(int periodsAgo, int length) {
+            Total to = totals.get(Math.max(0, seconds() - periodsAgo * length));
+            Total from = totals.get(Math.max(0, seconds() - (periodsAgo + 1) * length));
+            return to.count == from.count ? 0 : (to.nanos - from.nanos) / (to.count - from.count);
+        }
+
+        private int seconds() {
+            return totals.size() - 1;
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package dsqlsim.run;
+
+import dsqlsim.architecture.Deployment.Waiting;
+import dsqlsim.architecture.Outlook;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Decides once per simulated second whether a run can end, or continue at reduced load. The decision combines what clients see
+ * ({@link ClientWatch}) with the deadlines of the architecture ({@link Outlook}) and of the scenario ({@link ScenarioDeadlines}).
+ */
+final class SettleDetector implements Experiment.EarlyEnd {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** The database must be down for this long before the load is reduced. Failures within this time count as current. */
+    private static final long DOWN_NANOS = 10 * SECOND;
+
+    /** Full load returns this long before a recovery step, because draining the clients' backlog is part of the RTO. */
+    private static final long BACKLOG_LEAD_NANOS = 300 * SECOND;
+
+    /** After an outage of this length, the time to drain the backlog is negligible. */
+    private static final long LONG_OUTAGE_NANOS = 1_800 * SECOND;
+
+    /** In a settled run, full load returns this long before a repair. */
+    private static final long REPAIR_LEAD_NANOS = 10 * SECOND;
+
+    /** An open-ended run gives up after this long without a pending deadline. */
+    private static final long STUCK_NANOS = 300 * SECOND;
+
+    /** An open-ended run gives up after this long at full load since the last fault change. */
+    private static final long MAX_FULL_LOAD_NANOS = 7_200 * SECOND;
+
+    private static final long IN_FLIGHT_NANOS = 3 * SECOND;
+
+    private static final double FULL_RATE = Double.POSITIVE_INFINITY;
+
+    /** Arrivals per second and workload while the database is down. */
+    private static final double DOWN_RATE = 0.5;
+
+    /** Arrivals per second and workload while a settled run waits for a repair. */
+    private static final double SETTLED_RATE = 10;
+
+    private final Experiment run;
+    private final ClientWatch clients;
+    private final ScenarioDeadlines deadlines;
+    private final Shortening shortening;
+    private final long quietNanos;
+    private final long endNanos;
+    private final List<Long> interrupted = new ArrayList<>();
+
+    private long nextCheckNanos;
+    private long seenFaultChangeNanos = -1;
+    private long downSinceNanos = -1;
+    private long lastDeadlineNanos;
+    private long lastDeadlineSeenNanos;
+    private long fullLoadNanos;
+    private double rate = FULL_RATE;
+    private long firstReducedNanos = -1;
+    private boolean down;
+    private boolean recovering;
+    private boolean settled;
+
+    /** A run has settled after {@code quietNanos} without a disturbance. */
+    SettleDetector(
+            Experiment run, ClientWatch clients, ScenarioDeadlines deadlines, Shortening shortening, long quietNanos) {
+        this.run = run;
+        this.clients = clients;
+        this.deadlines = deadlines;
+        this.shortening = shortening;
+        this.quietNanos = quietNanos;
+        this.endNanos = run.scenario.durationNanos();
+    }
+
+    @Override
+    public boolean isReached(long now, Supplier<Waiting> waiting) {
+        if (now < nextCheckNanos) {
+            return false;
+        }
+        nextCheckNanos = now + SECOND;
+        clients.endSecond(now);
+        long lastChange = clients.lastFaultChangeNanos();
+        if (lastChange < 0 || now >= endNanos) {
+            return false;
+        }
+        if (lastChange != seenFaultChangeNanos) {
+            seenFaultChangeNanos = lastChange;
+            fullLoadNanos = 0;
+            if (recovering) {
+                interrupted.add(lastChange);
+            }
+        }
+        Outlook outlook = run.deployment.outlook(lastChange);
+        long deadline = nextDeadline(now, outlook, lastChange);
+        down = outlook.down();
+        recovering = deadline != Outlook.NONE && (outlook.down() || clients.failedSince(now - DOWN_NANOS));
+        return shortening != Shortening.NONE && shorten(now, outlook, deadline);
+    }
+
+    /** A deadline that has just passed counts as pending, because messages may be in flight before the next timer is set. */
+    private long nextDeadline(long now, Outlook outlook, long lastFaultChangeNanos) {
+        long deadline = Math.min(outlook.deadlineNanos(), deadlines.next(now, lastFaultChangeNanos));
+        if (deadline > Math.max(ShortRun.MAX_RECOVERY_NANOS, endNanos)) {
+            return now - lastDeadlineNanos <= IN_FLIGHT_NANOS && now >= lastDeadlineNanos ? now : Outlook.NONE;
+        }
+        lastDeadlineNanos = deadline;
+        return deadline;
+    }
+
+    /** Sets the load for the next second. Returns true to end the run. */
+    private boolean shorten(long now, Outlook outlook, long deadline) {
+        long faultChange = run.faults.nextChangeNanos();
+        fullLoadNanos += rate == FULL_RATE ? SECOND : 0;
+        downSinceNanos = !outlook.down() ? -1 : downSinceNanos < 0 ? now : downSinceNanos;
+        lastDeadlineSeenNanos = deadline == Outlook.NONE ? lastDeadlineSeenNanos : now;
+        boolean quiet = !outlook.down() && now - clients.quietSinceNanos() >= quietNanos && clients.allServed();
+
+        if (shortening == Shortening.UNTIL_RECOVERED && faultChange >= endNanos) {
+            settled = quiet && deadline == Outlook.NONE;
+            boolean stuck =
+                    now - Math.max(lastDeadlineSeenNanos, seenFaultChangeNanos) > Math.max(STUCK_NANOS, 2 * quietNanos);
+            if (settled || stuck || fullLoadNanos > MAX_FULL_LOAD_NANOS) {
+                return true;
+            }
+        }
+        boolean mayThin = shortening != Shortening.SETTLED
+                && faultChange - now > REPAIR_LEAD_NANOS
+                && !deadlines.faultBeginsAfter(now);
+        boolean steady = quiet
+                && deadline == Outlook.NONE
+                && !outlook.busy()
+                && (faultChange >= endNanos || mayThin)
+                && (rate == SETTLED_RATE && faultChange < endNanos || isSteady(now, Math.min(faultChange, endNanos)));
+        if (steady && faultChange >= endNanos) {
+            settled = true;
+            return true;
+        }
+        setRate(now, steady ? SETTLED_RATE : staysDown(now, Math.min(deadline, faultChange)) ? DOWN_RATE : FULL_RATE);
+        return false;
+    }
+
+    /** True if nothing indicates that a quiet period could end before {@code untilNanos}. */
+    private boolean isSteady(long now, long untilNanos) {
+        return deadlines.canSettle()
+                && deadlines.activeFaultsAreConstant(now)
+                && deadlines.clientsTriedHome(now, seenFaultChangeNanos)
+                && !clients.backlogGrows((untilNanos - now) / 1e9);
+    }
+
+    /** True if the database is down and the next change is too far away for the current load to affect any figure. */
+    private boolean staysDown(long now, long nextChangeNanos) {
+        if (downSinceNanos < 0 || now - downSinceNanos < DOWN_NANOS) {
+            return false;
+        }
+        boolean longWait = nextChangeNanos - now > BACKLOG_LEAD_NANOS || now - downSinceNanos > LONG_OUTAGE_NANOS;
+        return nextChangeNanos >= endNanos || shortening != Shortening.SETTLED && longWait;
+    }
+
+    private void setRate(long now, double perSecond) {
+        if (perSecond != rate) {
+            rate = perSecond;
+            firstReducedNanos = firstReducedNanos < 0 ? now : firstReducedNanos;
+            run.clients.throttle(perSecond);
+        }
+    }
+
+    /** True if the run ended early because all clients were served. */
+    boolean settled() {
+        return settled;
+    }
+
+    /** Returns the time at which the load was first reduced, or -1 if it never was. */
+    long firstReducedNanos() {
+        return firstReducedNanos;
+    }
+
+    /** True if the database was down when the run ended. */
+    boolean down() {
+        return down;
+    }
+
+    /** True if clients were failing and a recovery was in progress when the run ended. */
+    boolean recovering() {
+        return recovering;
+    }
+
+    /** Returns the times at which a fault began or ended while a recovery was in progress. */
+    List<Long> interrupted() {
+        return interrupted;
+    }
+}

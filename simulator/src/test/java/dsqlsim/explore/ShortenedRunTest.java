@@ -1,0 +1,160 @@
+package dsqlsim.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.compare.Decisions;
+import dsqlsim.compare.Fit;
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.report.FaultResult;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.ShortRun;
+import dsqlsim.run.Shortening;
+import dsqlsim.run.Trial;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.util.ArrayList;
+import java.util.List;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Shortened runs have the same verdicts, RTOs and lost commits as full runs. By default this checks a sample.
+ * {@code -Ddsqlsim.shortened=N} checks every bundled scenario on every architecture, and N generated scenarios per architecture.
+ */
+class ShortenedRunTest {
+    private static final int CAMPAIGN = Integer.getInteger("dsqlsim.shortened", 0);
+
+    /** Each scenario is lengthened by this, so that there is a steady state to skip. */
+    private static final long TAIL_NANOS = 90_000_000_000L;
+
+    private static final String TWO_REGIONS = """
+        dsqlsim: 1
+        duration: 1m
+        topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+        workload:
+          - {name: orders, region: us-east-1, arrivals: 20/s, transactions: {reads: 1, writes: 1}, keys: {space: 100000}, timeout: 2s}
+        faults: [{id: dark, at: 10s, region-outage: us-east-2}]
+        """;
+
+    private final SoftAssertions softly = new SoftAssertions();
+    private int runs;
+    private int shortened;
+
+    @Test
+    void bundledScenarios() throws InvalidScenario {
+        for (String name : CAMPAIGN > 0 ? Library.NAMES : List.of("region-loss")) {
+            Scenario scenario = Library.load(name, List.of());
+            for (Fit fit : scenario.faults().isEmpty() ? List.<Fit>of() : Fit.all(scenario)) {
+                if (fit.fits() && (CAMPAIGN > 0 || fit.architecture().name().equals("active-active-lww"))) {
+                    compare(
+                            name,
+                            Decisions.in(fit.scenario(), fit.architecture()).scenario(),
+                            fit.architecture());
+                }
+            }
+        }
+        conclude();
+    }
+
+    @Test
+    void generatedScenarios() throws InvalidScenario {
+        for (Architecture architecture : Architectures.all()) {
+            ScenarioDice dice = new ScenarioDice(new Request(
+                    1, 0, 0, Budget.values()[0], PlantedBug.NONE, null, architecture.name(), false, false, 1));
+            for (int number = 0; number < Math.max(1, CAMPAIGN); number++) {
+                Scenario scenario =
+                        ScenarioReader.read("generated.yaml", dice.draw(number).text(), List.of());
+                compare(
+                        "generated scenario " + number,
+                        scenario,
+                        scenario.topology().design());
+            }
+        }
+        conclude();
+    }
+
+    @Test
+    void aPendingDeadlineKeepsTheRunGoing() throws InvalidScenario {
+        assertThat(compare("nothing pending", read()).settled()).isTrue();
+
+        ShortRun blocked = compare("commits block after a minute", read("aurora-global.db-rpo=60s"));
+
+        assertThat(blocked.trial().away()).isNotEmpty();
+        softly.assertAll();
+    }
+
+    @Test
+    void aPendingOperationKeepsTheRunGoing() throws InvalidScenario {
+        ShortRun run = compare("late failover", read("operations=[{at: 55s, failover: {to: us-east-1}}]"));
+
+        assertThat(run.trial().away()).isNotEmpty();
+        softly.assertAll();
+    }
+
+    @Test
+    void aGrowingBacklogKeepsTheRunGoing() throws InvalidScenario {
+        // The load exceeds the capacity by 2 %, so requests are late only long after the fault.
+        ShortRun run = compare(
+                "slow overload",
+                read(
+                        "engine.capacity=1",
+                        "engine.statement-time=51ms",
+                        "engine.write-time=0ms",
+                        "workload.orders.transactions={writes: 1}",
+                        "duration=3m"));
+
+        assertThat(run.settled()).isFalse();
+        assertThat(run.trial().away()).isNotEmpty();
+        softly.assertAll();
+    }
+
+    private static Scenario read(String... overrides) throws InvalidScenario {
+        return ScenarioReader.read("two.yaml", TWO_REGIONS, List.of(overrides));
+    }
+
+    private ShortRun compare(String name, Scenario scenario) {
+        return compare(name, scenario, scenario.topology().design());
+    }
+
+    private ShortRun compare(String name, Scenario given, Architecture architecture) {
+        Scenario scenario = given.without(List.of()).lasting(given.durationNanos() + TAIL_NANOS);
+        Options options = Options.STANDARD.withoutChecks();
+        ShortRun run = ShortRun.of(scenario, architecture, scenario.seed(), options, Shortening.SETTLED);
+        runs++;
+        if (run.shortened()) {
+            shortened++;
+            Trial full = Experiment.trial(scenario, architecture, scenario.seed(), options);
+            softly.assertThat(figures(run.trial()))
+                    .as(name + " on " + architecture.name())
+                    .isEqualTo(figures(full));
+        }
+        return run;
+    }
+
+    private void conclude() {
+        if (CAMPAIGN > 0) {
+            System.out.println(shortened + " of " + runs + " runs were shortened");
+        }
+        softly.assertThat(shortened).as("shortened runs").isPositive();
+        softly.assertAll();
+    }
+
+    private static List<String> figures(Trial trial) {
+        List<String> figures = new ArrayList<>(List.of("verdict " + trial.verdict()));
+        for (FaultResult fault : trial.result().faults()) {
+            figures.add(fault.id() + " lost " + fault.rpo().lost() + ", overwritten "
+                    + fault.rpo().overwritten() + ", objective " + fault.objective() + ", RTO known "
+                    + (fault.rtoUnknown() == null));
+            fault.rto().stream()
+                    .filter(each -> each.seconds() == null || each.seconds() > 0)
+                    .forEach(each -> figures.add(
+                            fault.id() + " " + each.region() + " " + each.operation() + " " + each.seconds()));
+        }
+        return figures;
+    }
+}
