@@ -74,7 +74,8 @@ class ChoiceScreenTest {
                 "dsqlsim decide",
                 Stream.of(designs).map(ChoiceScreenTest::result).toList(),
                 List.of(OBJECTIVE),
-                500.0);
+                500.0,
+                null);
     }
 
     private static String screen(ComposedReport report) {

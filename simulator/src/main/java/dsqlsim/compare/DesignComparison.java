@@ -120,7 +120,7 @@ public final class DesignComparison {
         planners.forEach(each -> incomplete.addAll(each.toComplete(all)));
         List<DesignRun> complete =
                 run(incomplete.stream().map(each -> each.task().inFull()).toList(), by, progress, planned, 1);
-        Map<DesignRun, DesignRun> replacements = new IdentityHashMap<>(); // Looked up, never iterated.
+        IdentityHashMap<DesignRun, DesignRun> replacements = new IdentityHashMap<>(); // Looked up, never iterated.
         for (int i = 0; i < complete.size(); i++) {
             replacements.put(incomplete.get(i), complete.get(i));
         }
