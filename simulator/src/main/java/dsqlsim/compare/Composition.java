@@ -43,7 +43,7 @@ final class Composition {
         List<WorstCase> worst = new ArrayList<>();
         for (Fit fit : fits) {
             List<DesignRun> its =
-                    all.stream().filter(each -> each.task().fit() == fit).toList();
+                    all.stream().filter(each -> each.task().isOf(fit)).toList();
             Optional<DesignRun> failed = its.stream().filter(DesignRun::failed).findFirst();
             if (failed.isPresent()) {
                 worst.add(WorstCase.failed(
@@ -105,7 +105,7 @@ final class Composition {
             if (first.task().replication() == 0) {
                 StruckScenario strike = first.task().strike();
                 List<DesignRun> same = runs.stream()
-                        .filter(each -> each.task().strike() == strike)
+                        .filter(each -> each.task().strike().failsSameRegion(strike))
                         .toList();
                 RunResult result = strike.in(
                         Repetition.merged(same.stream().map(DesignRun::kept).toList()));

@@ -38,6 +38,10 @@ record DesignRun(
      * @param extend true if a recovery that outlasts the scenario is followed to its end in a second run
      */
     record Task(Fit fit, StruckScenario strike, int replication, boolean shorten, boolean extend) {
+        boolean isOf(Fit other) {
+            return fit.architecture().equals(other.architecture());
+        }
+
         Task inFull() {
             return new Task(fit, strike, replication, false, extend);
         }

@@ -39,7 +39,7 @@ public final class RunDiff {
         second = b.result();
         List<String> warnings = new ArrayList<>();
         if (a.scalars().size() != b.scalars().size()) {
-            warnings.add("the two have different numbers of replications; only as many as both have are paired");
+            warnings.add("the results have different numbers of replications; only those in both are paired");
         }
         modelWarning(a.label(), first, b.label(), second).ifPresent(warnings::add);
         List<MetricDifference> metrics = new PairedDifferences(a.scalars(), b.scalars()).differences(null, null);
@@ -83,7 +83,7 @@ public final class RunDiff {
     public RunResult twin(List<String> without) {
         List<String> warnings = new ArrayList<>(second.warnings());
         warnings.add("without " + String.join(", ", without)
-                + ": expectations are left out, for they were written for a run with all faults");
+                + ": expectations are not checked, because they describe the run with all faults");
         String again = first.run().reproduce() + " --without " + String.join(",", without);
         return second.with(second.run().reproducedBy(again), second.verdict(), second.replications(), warnings)
                 .besideTwin(diff);

@@ -66,7 +66,7 @@ final class RunPlanner {
     }
 
     private List<DesignRun> own(List<DesignRun> all) {
-        return all.stream().filter(each -> each.task().fit() == fit).toList();
+        return all.stream().filter(each -> each.task().isOf(fit)).toList();
     }
 
     private Task task(StruckScenario strike, int replication) {
@@ -78,7 +78,7 @@ final class RunPlanner {
     }
 
     private boolean isEffective(StruckScenario strike) {
-        return effective.stream().anyMatch(each -> each == strike);
+        return effective.stream().anyMatch(strike::failsSameRegion);
     }
 
     private boolean canAffect(StruckScenario strike) {

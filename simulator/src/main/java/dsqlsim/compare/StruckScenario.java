@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import java.util.Objects;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
@@ -62,6 +63,10 @@ record StruckScenario(String region, Scenario scenario, List<String> notes) {
     /** The same for as long as any of those that it is compared with. */
     StruckScenario lasting(long nanos) {
         return new StruckScenario(region, scenario.lasting(nanos), notes);
+    }
+
+    boolean failsSameRegion(StruckScenario other) {
+        return Objects.equals(region, other.region);
     }
 
     /** A result of its scenario, with the region that it is about. */

@@ -83,7 +83,7 @@ record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepair
     TimesAway awayIfLasting(double seconds) {
         EpisodeOutcome run = ifLasting(seconds);
         TimesAway away = run.in(new double[] {0, run.run().length()}, new double[] {0, seconds});
-        if (unrepaired == null || run == unrepaired) {
+        if (unrepaired == null || seconds >= unrepaired.recoveredAt()) {
             return away;
         }
         TimesAway recovery = unrepaired.in(unrepaired.run());
