@@ -1,6 +1,5 @@
 package dsqlsim.compare;
 
-import java.util.Objects;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
