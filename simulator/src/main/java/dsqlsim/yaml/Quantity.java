@@ -112,7 +112,7 @@ public final class Quantity {
     /** A value from 0 to 1 of {@code 2%}, {@code 2 percent} or {@code 0.02}. */
     public static OptionalDouble share(String text) {
         Amount amount = Amount.of(text);
-        if (amount == null || !amount.lowerUnit().matches("|%|pct|per ?cent")) {
+        if (amount == null || !amount.lowerUnit().matches("(%|pct|per ?cent)?")) {
             return OptionalDouble.empty();
         }
         double value = amount.value() / (amount.unit.isEmpty() ? 1 : 100);
@@ -152,7 +152,7 @@ public final class Quantity {
 
     /** US dollars of {@code 500}, {@code $1,200} or {@code 500 USD}. */
     public static OptionalDouble dollars(String text) {
-        return number(tidy(text).replaceFirst("(?i)^(?:us)?\\$|^usd|(?:\\$|usd|dollars?)$", ""));
+        return number(tidy(text).replaceFirst("(?i)(?:us)?\\$(?=[ 0-9.]|$)|^usd|(?:usd|dollars?)$", ""));
     }
 
     /** A whole number in any form that {@link #number} accepts. */

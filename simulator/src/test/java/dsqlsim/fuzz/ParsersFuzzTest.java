@@ -11,6 +11,7 @@ import dsqlsim.history.Model;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Quantity;
+import dsqlsim.yaml.UserText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -85,7 +86,7 @@ class ParsersFuzzTest {
         } catch (InvalidScenario e) {
             assertThat(e.problems()).isNotEmpty().allSatisfy(each -> {
                 assertThat(each.message()).isNotBlank();
-                assertThat(each.toString()).contains(each.file() + ":");
+                assertThat(each.toString()).contains(UserText.printable(each.file()) + ":");
             });
         }
     }

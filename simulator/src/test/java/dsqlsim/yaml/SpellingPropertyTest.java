@@ -116,7 +116,9 @@ class SpellingPropertyTest {
         double value = mantissa * Math.pow(10, exponent);
         assertThat(Shape.DURATION.parse(Figures.duration(value)) / 1e9).isCloseTo(value, withinPercentage(2));
         assertThat(Shape.RATE.parse(Figures.rate(value))).isCloseTo(value, withinPercentage(1));
-        assertThat(Quantity.dollars(Figures.value(value, "USD")).orElseThrow()).isCloseTo(value, withinPercentage(1));
+        for (String cost : List.of(Figures.value(value, "USD"), Figures.value(-value, "USD"))) {
+            assertThat(Quantity.dollars(cost)).as(cost).hasValue(Double.parseDouble(cost.replaceAll("[$,]", "")));
+        }
         assertThat(Quantity.whole(Figures.count((long) value))).hasValue((long) value);
         double share = Math.min(1, value);
         assertThat(Shape.SHARE.parse(Figures.share(share))).isCloseTo(share, withinPercentage(1));
