@@ -111,14 +111,14 @@ public final class Clusters {
             case "update" -> update(cluster);
             case "protect", "unprotect" -> protect(cluster, order.action().equals("protect"));
             case "delete" -> delete(cluster);
-            default -> throw new IllegalArgumentException("no action of clusters: " + order.action());
+            default -> throw new IllegalArgumentException("unknown cluster action: " + order.action());
         };
         return Optional.ofNullable(refusal);
     }
 
     private String create(Cluster cluster, Order order) {
         if (cluster.state() != ClusterState.ABSENT && cluster.state() != ClusterState.DELETED) {
-            return stateOf(cluster) + "; there can be one";
+            return stateOf(cluster) + "; a region can have only one cluster";
         }
         cluster.isProtected = Boolean.parseBoolean(order.parameters().getOrDefault("deletion-protection", "false"));
         cluster.become(ClusterState.CREATING);
@@ -144,7 +144,7 @@ public final class Clusters {
     /** Whoever waits for a state before peering asks again and again, and gives up. */
     private String peer(Cluster cluster, Order order) {
         if (!peered) {
-            return "a cluster of one region has no peer";
+            return "a single-region cluster has no peer";
         }
         String wanted = order.parameters().get("wait-for");
         if (wanted == null) {
@@ -161,7 +161,7 @@ public final class Clusters {
                 refused.accept(order, refusal);
             }
         } else if (triesLeft == 0) {
-            refused.accept(order, "waited in vain for " + wanted.label() + ": " + stateOf(cluster));
+            refused.accept(order, "timed out waiting for " + wanted.label() + ": " + stateOf(cluster));
         } else {
             world.simulation()
                     .after(

@@ -112,7 +112,7 @@ public final class Datastore {
             return Optional.of("there is no cache in " + region);
         }
         if (next == primary) {
-            return Optional.of("the cache of " + region + " is the primary already");
+            return Optional.of("the cache of " + region + " is already the primary");
         }
         if (!next.primary().up()) {
             return Optional.of("the cache of " + region + " is down");
@@ -130,7 +130,7 @@ public final class Datastore {
             world.observer().counted(Incident.CACHE_LOST_UPDATES, before.region, world.now());
         }
         primary = next;
-        String detail = String.format(Locale.ROOT, "%d updates had not arrived, of %.3f s", behind, seconds);
+        String detail = String.format(Locale.ROOT, "%d updates lost, covering %.3f s", behind, seconds);
         world.observer()
                 .noted(EventTypes.CACHE_PROMOTED, world.geography().regionName(next.region()), detail, world.now());
     }

@@ -122,7 +122,7 @@ public final class Monitor extends Node {
             saidWithoutData = true;
             note(
                     EventTypes.ALARM_WITHOUT_DATA,
-                    spec.alarmSeesMetric() ? "no datapoint in any period" : "looks at dimensions nobody writes");
+                    spec.alarmSeesMetric() ? "no datapoint in any period" : "queries dimensions that no metric has");
         } else if (alarm.missing() == 0) {
             saidWithoutData = false;
         }

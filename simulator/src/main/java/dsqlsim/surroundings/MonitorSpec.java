@@ -47,19 +47,19 @@ public record MonitorSpec(
     public List<String> defects() {
         List<String> defects = new ArrayList<>();
         if (!alarmSeesMetric()) {
-            defects.add(about("its alarm looks at " + dimensions(alarm.dimensions()) + ", its metric is stored under "
-                    + dimensions(dimensions) + ": it never sees a datapoint"));
+            defects.add(
+                    about("its alarm queries " + dimensions(alarm.dimensions()) + ", but its metric is stored under "
+                            + dimensions(dimensions) + ", so the alarm never sees a datapoint"));
         }
         if (region.equals(watches)) {
-            defects.add(about("it runs in " + region + ", which it watches, and is lost with it"));
+            defects.add(about("it runs in " + region + ", the region that it monitors, so it fails with that region"));
         }
         if (probe == Probe.CONTROL_PLANE) {
-            defects.add(about(
-                    "it asks the control plane: a data plane that fails alone goes unnoticed, and a cluster that is "
-                            + "idle or being updated counts as unhealthy"));
+            defects.add(about("it queries the control plane, so it misses data plane failures, and a cluster that is "
+                    + "idle or being updated counts as unhealthy"));
         }
         if (order == null) {
-            defects.add(about("nothing follows from its alarm: no traffic moves"));
+            defects.add(about("its alarm triggers no action, so no traffic moves"));
         }
         return defects;
     }

@@ -87,7 +87,7 @@ final class NameServers extends Node {
                         .noted(
                                 EventTypes.FAIL_OPEN,
                                 "all endpoints",
-                                "none is healthy, so all are answered",
+                                "none is healthy, so DNS returns all of them",
                                 world.now());
             }
         }

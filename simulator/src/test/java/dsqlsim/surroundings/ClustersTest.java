@@ -76,7 +76,7 @@ class ClustersTest {
                         "1 refused: the cluster of east is ABSENT, not PENDING_SETUP",
                         "2 refused: the cluster of east is ABSENT",
                         "3 east CREATING",
-                        "4 refused: the cluster of east is CREATING; there can be one",
+                        "4 refused: the cluster of east is CREATING; a region can have only one cluster",
                         "5 refused: the cluster of east is CREATING",
                         "35 east PENDING_SETUP",
                         "40 refused: the cluster of west is ABSENT, not PENDING_SETUP",
@@ -105,7 +105,7 @@ class ClustersTest {
         simulation.runUntil(400 * SECOND);
         assertThat(told)
                 .last()
-                .isEqualTo("340 refused: waited in vain for ACTIVE: the cluster of east is PENDING_SETUP");
+                .isEqualTo("340 refused: timed out waiting for ACTIVE: the cluster of east is PENDING_SETUP");
         assertThat(clusters.state(0)).isEqualTo(ClusterState.PENDING_SETUP);
     }
 

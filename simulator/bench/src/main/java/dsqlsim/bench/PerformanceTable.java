@@ -17,18 +17,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The table of docs/PERFORMANCE.md: what the simulator does in a second of processor time, beside a naive program that ran in turn with
- * it. The ratio holds on other machines, and on busy ones; the figures do not.
+ * Prints the throughput of each benchmark scenario per CPU second, relative to a naive simulator that runs in turn with it. The ratios
+ * carry over to other machines; the absolute figures do not.
  */
 public final class PerformanceTable {
     private static final String NAIVE = "naive program";
     private static final String[] SCENARIOS = {"plain", "speed", "cold-rows", "many-shards", "idle", "start"};
-
-    /** The compilers that the launcher chooses for short runs, and for long ones. */
-    private static final List<String> QUICK = List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1");
-
-    private static final List<String> OPTIMISING =
-            List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600", "-XX:MaxInlineLevel=6");
 
     private PerformanceTable() {}
 
@@ -46,7 +40,9 @@ public final class PerformanceTable {
                 each.getValue()[round] = each.getKey().equals(NAIVE)
                         ? MeasuredProcess.of(NaiveCommits.class, List.of(), "2000000")
                         : MeasuredProcess.of(
-                                SimulatedRun.class, isIdle(each.getKey()) ? QUICK : OPTIMISING, each.getKey());
+                                SimulatedRun.class,
+                                isIdle(each.getKey()) ? MeasuredProcess.QUICK : MeasuredProcess.OPTIMISING,
+                                each.getKey());
             }
         }
         double naive = median(all.get(NAIVE));

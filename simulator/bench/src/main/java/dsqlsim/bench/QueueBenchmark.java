@@ -75,7 +75,7 @@ public class QueueBenchmark {
     }
 
     /** The same model, with the same draws, on SSJ. */
-    private static final class SsjPhold {
+    static final class SsjPhold {
         private final Simulator simulator = new Simulator();
         private final Distribution delay = Distribution.exponential(PholdModel.MEAN_NANOS);
         private final int[] visits = new int[PholdModel.PROCESSES];
@@ -89,10 +89,11 @@ public class QueueBenchmark {
             }
         }
 
+        /** Fires a number of events and returns it. */
         long run(long events) {
             left = events;
             simulator.start();
-            return draws;
+            return events;
         }
 
         private final class SsjVisit extends umontreal.ssj.simevents.Event {

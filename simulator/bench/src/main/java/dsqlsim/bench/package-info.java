@@ -1,2 +1,2 @@
-/** Benchmarks of the kernel, built only with {@code -Pbench}. */
+/** Benchmarks of the kernel and of whole commands, built only with {@code -Pbench}. */
 package dsqlsim.bench;

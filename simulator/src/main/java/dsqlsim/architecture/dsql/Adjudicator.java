@@ -28,7 +28,7 @@ import java.util.List;
  */
 final class Adjudicator extends DsqlNode implements Subscriber {
     /** Why a leader steps down whose clock gives no bound any more. */
-    static final String CLOCK_GONE = "its clock has no bound";
+    static final String CLOCK_GONE = "its clock has no error bound";
 
     private static final long RESYNC_AGAIN = 20_000_000L;
     /** So long its zone's crossbar may release nothing before it reads the stream of others, too. */
@@ -173,7 +173,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             return;
         }
         if (leader != null) {
-            stepDown("another led since");
+            stepDown("another node led in the meantime");
         }
         openTables();
         if (config.bug(PlantedBug.REPLAY_OWN_JOURNAL_ONLY)) {
@@ -224,7 +224,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
     void onOwnReplicaLost() {
         if (up()) {
             election.withdraw();
-            become("the replica beside it lost its grants");
+            become("its local replica lost its votes");
         }
     }
 
@@ -292,7 +292,7 @@ final class Adjudicator extends DsqlNode implements Subscriber {
 
     private void follow(Entry entry) {
         if (leader != null && entry.shard == shard && entry.epoch > leader.epoch()) {
-            stepDown("a later leader has committed");
+            stepDown("a newer leader has committed");
         }
         followed.add(entry);
         while (followed.firstTimestamp() < entry.timestamp - config.conflictWindow - config.ahead

@@ -169,7 +169,7 @@ final class Certifier {
      */
     private void tellEpoch(Certify m) {
         if (m.coordinatorEpoch > leader.epoch()) {
-            self.stepDown("a query processor knows a later leader");
+            self.stepDown("a query processor knows a newer leader");
             self.tellLeader(m);
         } else {
             reply(m, new Redirected(self));

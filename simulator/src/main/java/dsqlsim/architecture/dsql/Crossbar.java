@@ -321,7 +321,7 @@ final class Crossbar extends DsqlNode {
     }
 
     private void goOnFrom(JournalFeed feed, Fetched start) {
-        became("reads-again", "merges", "knows where a journal goes on");
+        became("reads-again", "merges", "found its position in a journal");
         feed.startAt(start.from);
         world.observer().restored(place, feed.shard, start.from - 1, world.now());
         if (start.goneThrough >= 0) {

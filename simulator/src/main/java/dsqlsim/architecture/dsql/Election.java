@@ -119,7 +119,7 @@ final class Election {
         }
         if (standing && leaderEpoch >= epoch) {
             abandon();
-            self.become("hears a leader");
+            self.become("heard from a leader");
         }
         if (!config.electOnLease) {
             postpone();
@@ -176,10 +176,10 @@ final class Election {
         }
         if (!self.counts(self.journal.member)) {
             abandon();
-            self.become("its region was voted out");
+            self.become("its region was evicted");
         } else if (won > 0 && grants() < config.quorum) {
             abandon();
-            self.become("those who voted for it were voted out");
+            self.become("its voters were evicted");
         }
     }
 
@@ -307,7 +307,7 @@ final class Election {
         } else {
             ask(self.journal);
         }
-        self.become(self.leader() != null ? "was refused" : from > 0 ? "was asked to lead" : "hears no leader");
+        self.become(self.leader() != null ? "was refused" : from > 0 ? "was asked to lead" : "election timeout");
     }
 
     /** A leader that was refused for a higher epoch stands at once above it. */
@@ -430,7 +430,7 @@ final class Election {
         }
         won = 0;
         bestLog = null;
-        self.become("its election is over");
+        self.become("its election ended");
     }
 
     void audit() {

@@ -264,7 +264,7 @@ final class ElectionMessages {
         @Override
         protected void deliver() {
             if (to.leader() != null && epoch > to.leader().epoch()) {
-                to.stepDown("hears a later leader");
+                to.stepDown("heard from a newer leader");
             }
             if (to.leader() == null) {
                 to.election.heard(leader, epoch, lease);

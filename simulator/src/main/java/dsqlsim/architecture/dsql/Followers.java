@@ -222,7 +222,7 @@ final class Followers {
             reached += each.reachedOnlyByDetour(this::isLongAgo) ? 1 : 0;
         }
         if (missing() > 0 && reached >= missing()) {
-            self.stepDown("a standby has a way to a quorum");
+            self.stepDown("a standby can reach a quorum");
         }
     }
 

@@ -35,7 +35,7 @@ final class HandingOver {
     /** Begins, with the highest time that anything was promised up to. */
     void begin(Adjudicator target, long promised) {
         underWay = true;
-        self.become("another should lead the shard");
+        self.become("leadership transfer requested");
         successor = target;
         lowersTo = promised;
         world.observer().happened(EventTypes.HAND_OVER, self.id, self.shard, leader.epoch(), world.now());
@@ -68,7 +68,7 @@ final class HandingOver {
             successor = null;
             timer.set(config.electionMax * 2);
         } else {
-            self.stepDown("handed the shard over");
+            self.stepDown("leadership transfer finished");
         }
     }
 

@@ -462,7 +462,7 @@ final class Journal extends DsqlNode {
         grantedLease = Math.max(grantedLease, m.lease);
         learner = false;
         rule(layout.evidence.keepsItsConfirmation(this), "counts-with-the-log-of-its-confirmation");
-        became("learner", "member", "a serving leader handed it the log");
+        became("learner", "member", "received the log from a serving leader");
         return persist(m.epoch);
     }
 
@@ -585,7 +585,7 @@ final class Journal extends DsqlNode {
         grantedTo = -1;
         settled = 0; // It may be handed the log of a leader that others superseded, which knows less.
         early.clear();
-        became(learner ? "learner" : "member", "learner", "its grants are void");
+        became(learner ? "learner" : "member", "learner", "its votes are void");
         learner = true;
         losses = LossCounts.NONE.with(member, losses.of(member) + 1);
         layout.known.lostGrants(this);

@@ -227,7 +227,7 @@ final class Leader {
         self.election.succeeded();
         world.observer().leads(self.shard, self.id, epoch, world.now());
         world.observer().happened(EventTypes.LEADER_ELECTED, self.id, self.shard, epoch, world.now());
-        self.become("a quorum has taken its log over");
+        self.become("a quorum adopted its log");
         acknowledgements.begin();
         keepAlive();
         promising.begin();
@@ -297,7 +297,7 @@ final class Leader {
 
     void onMembership() {
         if (!self.membership().counts(self.region) && config.eviction && !config.bug(PlantedBug.TWO_WRITERS)) {
-            self.stepDown("its region was voted out");
+            self.stepDown("its region was evicted");
             return;
         }
         serveIfFollowed(); // A replica that adopted the log while it was evicted counts now.
@@ -400,7 +400,7 @@ final class Leader {
     private void keepAlive() {
         long now = world.now();
         if (now - followers.enoughAnsweredAt() > config.electionMax) {
-            self.stepDown("too few answer it");
+            self.stepDown("too few replicas reply");
             return;
         }
         self.atLeast(followers.enoughAnsweredAt(), now - config.electionMax, "goes-on-while-nobody-else-can-lead");

@@ -272,7 +272,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
     /** Starts a replacement from the snapshot: reads go elsewhere until it has caught up. */
     void rebuild() {
         if (serving) {
-            became("serves", "rebuilds", "its rows are gone or too old");
+            became("serves", "rebuilds", "its rows are lost or too old");
         }
         drop();
         caughtUpTimer.cancel();

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Active-active: every region takes reads and writes by itself, and replicates what was written to the others afterwards. */
 public final class Lww implements Architecture {
-    private static final String SOURCE = "durable in a majority of a region's zones; as DynamoDB global tables";
+    private static final String SOURCE = "durable in a majority of one region's zones, like DynamoDB global tables";
 
     @Override
     public String name() {

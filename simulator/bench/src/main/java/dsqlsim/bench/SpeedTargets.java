@@ -1,0 +1,297 @@
+package dsqlsim.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.bench.MeasuredCommand.CommandCost;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Measures this build against its speed targets, side by side with a baseline build, and prints the table of docs/PERFORMANCE.md. */
+@Command(
+        name = "SpeedTargets",
+        description = "Compare the CPU time of whole processes with a baseline build.",
+        footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
+public final class SpeedTargets implements Callable<Integer> {
+    private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
+    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts");
+
+    @Parameters(index = "0", paramLabel = "JAR", description = "The dsqlsim.jar of the baseline build.")
+    private Path baseline;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ROW",
+            description =
+                    "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, plain, speed, "
+                            + "steps, inserts, phold. Default: all.")
+    private List<String> selected = new ArrayList<>();
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Measurements per figure; the median counts. Default: 1.")
+    private int rounds = 1;
+
+    @Option(
+            names = "--pin",
+            paramLabel = "CORE",
+            description = "Run both sides at once on one core, with taskset. Other load then affects both equally.")
+    private Integer core;
+
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            description = "Simulated time of plain, speed and steps. Default: 5m.")
+    private String duration = "5m";
+
+    @Option(names = "--help", usageHelp = true, description = "Print this help.")
+    @SuppressWarnings("UnusedVariable") // picocli reads it.
+    private boolean help;
+
+    private Path directory;
+    private boolean allMet = true;
+
+    /** This build's CPU seconds for decide at 500/s, which two rows need; NaN until measured. */
+    private double decideSeconds = Double.NaN;
+
+    private interface TargetRow {
+        void measure() throws IOException, InterruptedException;
+    }
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new SpeedTargets()).execute(arguments));
+    }
+
+    private Map<String, TargetRow> rows() {
+        Map<String, TargetRow> rows = new LinkedHashMap<>();
+        rows.put("decide", () -> decideSeconds = againstBaseline("`decide` at 500/s", 0.35, DECIDE + "500/s"));
+        rows.put("first-table", this::firstTable);
+        rows.put("decide-5000", this::decideAtTenTimesTheLoad);
+        rows.put("compare", () -> againstBaseline("`compare region-loss`", 0.6, "compare region-loss"));
+        rows.put("risk", () -> againstBaseline("`risk region-loss`", 0.65, "risk region-loss"));
+        rows.put("risk-bounds", this::riskBounds);
+        rows.put("plain", () -> againstBaseline("`plain`", 1.05, run("plain")));
+        rows.put("speed", () -> againstBaseline("`speed`", 1.05, run("speed")));
+        rows.put("steps", this::steps);
+        rows.put("inserts", this::inserts);
+        rows.put("phold", this::phold);
+        return rows;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Map<String, TargetRow> rows = rows();
+        if (!Files.isRegularFile(baseline) || !rows.keySet().containsAll(selected) || rounds < 1) {
+            System.err.println("Expected an existing jar, at least one round, and rows among " + rows.keySet() + ".");
+            return CommandLine.ExitCode.USAGE;
+        }
+        directory = Files.createTempDirectory("dsqlsim-bench");
+        try {
+            for (String name : SCENARIOS) {
+                try (InputStream scenario = SpeedTargets.class.getResourceAsStream(name + ".yaml")) {
+                    Files.copy(scenario, directory.resolve(name + ".yaml"));
+                }
+            }
+            System.out.println(
+                    "| Benchmark | Reference | This build | Ratio | Target | Met |\n|---|---|---|---|---|---|");
+            for (String name : selected.isEmpty() ? rows.keySet() : selected) {
+                measure(name, rows.get(name));
+            }
+        } finally {
+            try (Stream<Path> files = Files.walk(directory)) {
+                files.sorted(Comparator.reverseOrder())
+                        .forEach(file -> file.toFile().delete());
+            }
+        }
+        return allMet ? 0 : 1;
+    }
+
+    private void measure(String name, TargetRow row) throws IOException, InterruptedException {
+        try {
+            row.measure();
+        } catch (IllegalStateException e) {
+            System.err.println(e.getMessage());
+            print(name, "", "failed", "", "", false);
+        }
+    }
+
+    // ---- rows
+
+    /** Returns this build's CPU seconds. */
+    private double againstBaseline(String label, double target, String line) throws IOException, InterruptedException {
+        double[] seconds = sideBySide(command(baseline, line), command(null, line));
+        printRatio(label, seconds[0], seconds[1], "s", target);
+        return seconds[1];
+    }
+
+    private void firstTable() throws IOException, InterruptedException {
+        List<String> arguments = words(DECIDE + "500/s --threads 2");
+        MeasuredCommand command = new MeasuredCommand(null, MeasuredProcess.OPTIMISING, arguments);
+        double[] seconds = new double[rounds];
+        for (int round = 0; round < rounds; round++) {
+            seconds[round] = command.run(directory, List.of()).firstTableSeconds();
+        }
+        double median = median(seconds);
+        print("`decide`: wall time to the first table, two threads", "", figure(median, "s"), "", "5 s", median <= 5);
+    }
+
+    private void decideAtTenTimesTheLoad() throws IOException, InterruptedException {
+        if (Double.isNaN(decideSeconds)) {
+            decideSeconds = alone(command(null, DECIDE + "500/s"));
+        }
+        double seconds = alone(command(null, DECIDE + "5000/s", "-Xmx1g"));
+        printRatio("`decide` at 5,000/s in 1 GB, against this build at 500/s", decideSeconds, seconds, "s", 12);
+    }
+
+    /** Reports the architecture whose bounds on annual downtime widen most. The figures are deterministic. */
+    private void riskBounds() throws IOException, InterruptedException {
+        JsonNode full = riskByArchitecture(" --full");
+        JsonNode shortened = riskByArchitecture("");
+        int worst = 0;
+        for (int i = 1; i < full.size(); i++) {
+            if (width(shortened, i) / width(full, i) > width(shortened, worst) / width(full, worst)) {
+                worst = i;
+            }
+        }
+        printRatio(
+                "`risk`: width of the downtime bounds, against `--full`",
+                width(full, worst),
+                width(shortened, worst),
+                "min",
+                1);
+    }
+
+    private JsonNode riskByArchitecture(String options) throws IOException, InterruptedException {
+        command(null, "risk region-loss --json risk.json" + options).run(directory, List.of());
+        return new ObjectMapper()
+                .readTree(directory.resolve("risk.json").toFile())
+                .required("designs");
+    }
+
+    private static double width(JsonNode architectures, int index) {
+        JsonNode minutes = architectures.required(index).required("minutes-away");
+        return minutes.required("high").asDouble() - minutes.required("low").asDouble();
+    }
+
+    private void steps() throws IOException, InterruptedException {
+        double[] seconds = sideBySide(command(null, run("plain")), command(null, run("plain-steps")));
+        printRatio("`plain` written as `steps`, against this build's `plain`", seconds[0], seconds[1], "s", 1.25);
+    }
+
+    private void inserts() throws IOException, InterruptedException {
+        double seconds = alone(command(null, "run inserts.yaml", "-Xmx512m"));
+        print("An hour of inserts at 1,000/s", "", figure(seconds, "s"), "", "runs in 512 MB", true);
+    }
+
+    private void phold() throws IOException, InterruptedException {
+        for (int pending : PholdProcess.SIZES) {
+            Map<String, double[]> nanos = new LinkedHashMap<>();
+            for (int round = 0; round < rounds; round++) {
+                for (String queue : PholdProcess.QUEUES) {
+                    nanos.computeIfAbsent(queue, each -> new double[rounds])[round] =
+                            PholdProcess.nanosPerEvent(queue, pending);
+                }
+            }
+            double kernel = median(nanos.remove(PholdProcess.KERNEL));
+            double ssj = nanos.values().stream()
+                    .mapToDouble(SpeedTargets::median)
+                    .min()
+                    .orElseThrow();
+            String label = String.format(Locale.ROOT, "PHOLD, %,d pending, against SSJ's fastest list", pending);
+            printRatio(label, ssj, kernel, "ns", 0.5);
+        }
+    }
+
+    // ---- measuring
+
+    private String run(String scenario) {
+        return "run " + scenario + ".yaml --set duration=" + duration;
+    }
+
+    /** A command on one thread, with the compiler that the launcher chooses for it. */
+    private static MeasuredCommand command(Path jar, String line, String... jvmOptions) {
+        List<String> options =
+                new ArrayList<>(line.startsWith("compare") ? MeasuredProcess.QUICK : MeasuredProcess.OPTIMISING);
+        options.addAll(List.of(jvmOptions));
+        return new MeasuredCommand(jar, options, words(line + " --threads 1"));
+    }
+
+    private static List<String> words(String line) {
+        return List.of(line.split(" "));
+    }
+
+    private double alone(MeasuredCommand command) throws IOException, InterruptedException {
+        double[] seconds = new double[rounds];
+        for (int round = 0; round < rounds; round++) {
+            seconds[round] = command.run(directory, pinned()).cpuSeconds();
+        }
+        return median(seconds);
+    }
+
+    /** The median CPU seconds of two commands. Without {@code --pin} they take turns in going first. */
+    private double[] sideBySide(MeasuredCommand... commands) throws IOException, InterruptedException {
+        double[][] seconds = new double[2][rounds];
+        for (int round = 0; round < rounds; round++) {
+            int first = round % 2;
+            FutureTask<CommandCost> other = new FutureTask<>(() -> commands[first].run(directory, pinned()));
+            if (core == null) {
+                other.run();
+            } else {
+                new Thread(other).start();
+            }
+            seconds[1 - first][round] =
+                    commands[1 - first].run(directory, pinned()).cpuSeconds();
+            try {
+                seconds[first][round] = other.get().cpuSeconds();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException(e.getCause().getMessage(), e);
+            }
+        }
+        return new double[] {median(seconds[0]), median(seconds[1])};
+    }
+
+    private List<String> pinned() {
+        return core == null ? List.of() : List.of("taskset", "-c", String.valueOf(core));
+    }
+
+    private static double median(double[] values) {
+        double[] sorted = values.clone();
+        Arrays.sort(sorted);
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    // ---- printing
+
+    private void printRatio(String label, double reference, double measured, String unit, double target) {
+        String ratio = String.format(Locale.ROOT, "%.2f", measured / reference);
+        String limit = String.format(Locale.ROOT, "%.2f", target);
+        print(label, figure(reference, unit), figure(measured, unit), ratio, limit, measured <= target * reference);
+    }
+
+    private static String figure(double value, String unit) {
+        return String.format(Locale.ROOT, "%.1f %s", value, unit);
+    }
+
+    private void print(String label, String reference, String measured, String ratio, String target, boolean met) {
+        allMet &= met;
+        System.out.println(
+                "| " + String.join(" | ", label, reference, measured, ratio, target, met ? "yes" : "no") + " |");
+    }
+}
