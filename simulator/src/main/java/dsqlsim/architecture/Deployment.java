@@ -74,7 +74,7 @@ public interface Deployment {
      * scenario, {@code to} for a region. Empty when the action is under way (it may take long, and fail); else why it is refused.
      */
     default Optional<String> operate(String action, Map<String, String> parameters) {
-        return Optional.of("there is no such action in this design");
+        return Optional.of("this architecture has no such action");
     }
 
     /**

@@ -230,7 +230,7 @@ public final class SpeedTargets implements Callable<Integer> {
         List<String> options =
                 new ArrayList<>(line.startsWith("compare") ? MeasuredProcess.QUICK : MeasuredProcess.OPTIMISING);
         options.addAll(List.of(jvmOptions));
-        return new MeasuredCommand(jar, options, words(line + " --threads 1"));
+        return new MeasuredCommand(jar, options, words(line.startsWith("run") ? line : line + " --threads 1"));
     }
 
     private static List<String> words(String line) {

@@ -232,13 +232,13 @@ final class AuroraControlPlane extends Node {
     /** Replaces the writer by a reader, as in a failover. */
     Optional<String> failover() {
         if (!up()) {
-            return Optional.of("the control plane is out");
+            return Optional.of("the control plane is unavailable");
         }
         if (!primary) {
-            return Optional.of("its region does not write");
+            return Optional.of("the region is not the primary");
         }
         if (promoting != null || creating) {
-            return Optional.of("a failover is under way");
+            return Optional.of("a failover is in progress");
         }
         for (DbInstance each : cluster.instances) {
             if (each != writer && hears(each) && each.state() == DbInstance.InstanceState.READER) {
@@ -340,7 +340,7 @@ final class AuroraControlPlane extends Node {
         /** An operator wants one. Empty when it is under way, else why it is refused. */
         Optional<String> order() {
             if (!self.up()) {
-                return Optional.of("the control plane is out");
+                return Optional.of("the control plane is unavailable");
             }
             if (underWay) {
                 return Optional.of("an instance is being created");

@@ -166,19 +166,19 @@ final class AuroraDeployment implements Deployment, Survivors {
     public Optional<String> operate(String action, Map<String, String> parameters) {
         int region = parameters.containsKey("to") ? world.geography().regionIndex(parameters.get("to")) : -1;
         if (region >= clusters.size()) {
-            return Optional.of("the database has no part in " + parameters.get("to"));
+            return Optional.of("the database has no cluster in " + parameters.get("to"));
         }
         AuroraCluster to = region < 0 ? null : clusters.get(region);
         return switch (action) {
             case "failover" -> failover(to);
             case "switchover" ->
                 global == null || to == null
-                        ? Optional.of("only a global database switches over, to a region")
+                        ? Optional.of("a switchover needs a global database and a target region")
                         : global.switchover(to);
             case "promote-reader" -> (to == null ? primary() : to).control.failover();
             case "add-instance" ->
                 (to == null ? primary() : to).control.additions().order();
-            default -> Optional.of("there is no such action in this design");
+            default -> Optional.of("this architecture has no such action");
         };
     }
 

@@ -83,30 +83,30 @@ final class GlobalDatabase {
         Optional<String> refusal = refusal(to);
         DbInstance writer = primary.control.writer();
         if (refusal.isEmpty() && (writer == null || !writer.up() || !writer.writes() || !primary.control.up())) {
-            refusal = Optional.of("the primary does not write; only a failover is left");
+            refusal = Optional.of("the primary does not accept writes; use a failover");
         }
         if (refusal.isEmpty()
                 && (!world.reachable(to.control, primary.control)
                         || !world.reachable(primary.server, to.agent)
                         || !primary.server.up())) {
-            refusal = Optional.of("the regions do not reach each other");
+            refusal = Optional.of("the regions cannot reach each other");
         }
         return refusal.isPresent() ? refusal : start(to, true);
     }
 
     private Optional<String> refusal(AuroraCluster to) {
         if (to == primary) {
-            return Optional.of("it is the primary already");
+            return Optional.of("the region is already the primary");
         }
         if (!to.control.up()) {
-            return Optional.of("its control plane is out");
+            return Optional.of("the region's control plane is unavailable");
         }
         if (rebuilding[to.region]) {
-            return Optional.of("it is being rebuilt");
+            return Optional.of("the region's cluster is being rebuilt");
         }
         boolean stuck = takeover != null && !takeover.to().control.up();
         if (takeover != null && !takeover.over() && !stuck && takeover.planned() == false) {
-            return Optional.of("a failover is under way");
+            return Optional.of("a failover is in progress");
         }
         return Optional.empty();
     }
@@ -114,7 +114,7 @@ final class GlobalDatabase {
     private Optional<String> start(AuroraCluster to, boolean planned) {
         if (takeover != null && !takeover.over()) {
             if (planned) {
-                return Optional.of("another is under way");
+                return Optional.of("another switchover or failover is in progress");
             }
             takeover.stop();
         }

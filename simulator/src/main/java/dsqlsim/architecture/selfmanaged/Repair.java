@@ -56,10 +56,10 @@ final class Repair {
     /** Somebody else has noticed and decided. Answers why they do not act. */
     Optional<String> act() {
         if (working()) {
-            return Optional.of("the primary serves");
+            return Optional.of("the primary is available");
         }
         if (step.compareTo(RepairStep.DECIDING) > 0) {
-            return Optional.of("it is under way already");
+            return Optional.of("a repair is already in progress");
         }
         step = RepairStep.DECIDING;
         done.set(0);

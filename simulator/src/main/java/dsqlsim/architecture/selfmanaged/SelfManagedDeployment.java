@@ -51,7 +51,7 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     public Optional<String> operate(String action, Map<String, String> parameters) {
         return List.of("failover", "restore").contains(action)
                 ? repair.act()
-                : Optional.of("there is no such action in this design");
+                : Optional.of("this architecture has no such action");
     }
 
     @Override

@@ -194,9 +194,9 @@ class GlobalDatabaseTest {
                 """);
         assertThat(ran.result().warnings())
                 .hasSize(3)
-                .anyMatch(each -> each.contains("does not write"))
-                .anyMatch(each -> each.contains("primary already"))
-                .anyMatch(each -> each.contains("under way"));
+                .anyMatch(each -> each.contains("does not accept writes"))
+                .anyMatch(each -> each.contains("already the primary"))
+                .anyMatch(each -> each.contains("in progress"));
         assertThat(ran.at("writer-promoted")).isBetween(31.0, 40.0);
         assertThat(ran.lost()).isZero();
     }
