@@ -28,6 +28,7 @@ final class ContentionReport {
     private static final int ROWS_SHOWN = 3;
     private static final int ROWS_ON_PAGE = 10;
     private static final int LINES_MAX = 50;
+    private static final int HEADS_WIDTH = 60;
     private static final int BAR_WIDTH = 120;
 
     /** Without declared tables, the terminal shows contention from this share of attempts on. */
@@ -52,6 +53,11 @@ final class ContentionReport {
         return none ? new Section("contention", "", List.of()) : new ContentionReport(result).section();
     }
 
+    /** The worst pair of a result that has one. */
+    static String worstPair(RunResult result) {
+        return new ContentionReport(result).worstPair();
+    }
+
     private Section section() {
         String title = "Contention" + FigureOverRuns.firstRun(result);
         boolean prominent = isProminent();
@@ -62,8 +68,7 @@ final class ContentionReport {
         }
         blocks.add(new ReportText(
                         Tone.SOFT,
-                        "Each row is a transaction that aborts. Each \"lost to\" column counts its aborts caused by"
-                                + " one winner.")
+                        "Rows are losers, and each \"lost to\" column counts the aborts that one winner caused.")
                 .only(DETAIL));
         blocks.add(matrix().only(contention.transactions().size() > 1 ? importance : DETAIL));
         if (contention.injected() > 0) {
@@ -71,7 +76,11 @@ final class ContentionReport {
                             + Figures.counted(contention.injected(), "conflict abort") + ".")
                     .only(importance));
         }
-        blocks.add(new Section("hottest-rows", "Hottest rows", List.of(rows().only(importance))));
+        List<ReportBlock> rows = new ArrayList<>(List.of(rows(ROWS_ON_PAGE).only(DETAIL)));
+        if (prominent) {
+            rows.add(rows(contention.rows().size()).only(Importance.BRIEF));
+        }
+        blocks.add(new Section("hottest-rows", "Hottest rows", rows));
         blocks.add(new Section(
                 "tables-and-steps",
                 "Tables and steps",
@@ -82,13 +91,9 @@ final class ContentionReport {
     }
 
     private boolean isProminent() {
-        long attempts = contention.transactions().stream()
-                .mapToLong(TransactionAborts::attempts)
-                .sum();
-        long blamed = contention.pairs().stream().mapToLong(PairAborts::aborts).sum();
         boolean declaredTables =
                 result.hotKeys().stream().anyMatch(each -> each.key().endsWith(")"));
-        return declaredTables || blamed >= NOTABLE * attempts;
+        return declaredTables || contention.blamedShare() >= NOTABLE;
     }
 
     /** The loser, winner and table with the most aborts, over all steps. */
@@ -105,39 +110,59 @@ final class ContentionReport {
         List<String> winners = descending(sums(PairAborts::winner));
         List<TransactionAborts> losers = new ArrayList<>(contention.transactions());
         losers.sort((a, b) -> Long.compare(b.abortedTotal(), a.abortedTotal()));
+        List<String> shown = first(winners, winners.size() == WINNERS_SHOWN ? WINNERS_SHOWN : WINNERS_SHOWN - 1);
+        // Winners whose names do not fit into the column heads come first, and are referred to by number.
+        List<String> numbered = fitsAsHeads(shown)
+                ? List.of()
+                : shown.stream()
+                        .filter(each -> !each.equals(Contention.UNKNOWN))
+                        .toList();
+        Function<TransactionAborts, Integer> place =
+                each -> numbered.contains(fullName(each)) ? numbered.indexOf(fullName(each)) : numbered.size();
+        losers.sort((a, b) -> place.apply(a) - place.apply(b));
         TableOf<TransactionAborts> table = new TableOf<>(first(losers, LINES_MAX))
-                .name("transaction", each -> name(fullName(each)))
+                .name(
+                        "transaction",
+                        each -> (place.apply(each) < numbered.size() ? "#" + (place.apply(each) + 1) + " " : "")
+                                + name(fullName(each)))
                 .count("attempts", TransactionAborts::attempts)
                 .only(DETAIL)
                 .count("gave up", TransactionAborts::gaveUp)
                 .only(DETAIL)
                 .share("aborted", TransactionAborts::abortRate);
-        List<String> shown = first(winners, winners.size() == WINNERS_SHOWN ? WINNERS_SHOWN : WINNERS_SHOWN - 1);
         for (String winner : shown) {
-            table.column(CellKind.FIGURE, "lost to " + name(winner), each -> {
+            String head = numbered.contains(winner) ? "#" + (numbered.indexOf(winner) + 1) : name(winner);
+            table.column(CellKind.FIGURE, "lost to " + head, each -> {
                 List<String> cell = List.of(fullName(each), winner);
                 return cell(cells.getOrDefault(cell, 0L), cell.equals(worst));
             });
         }
         if (shown.size() < winners.size()) {
             List<String> others = winners.subList(shown.size(), winners.size());
-            table.column(CellKind.FIGURE, "lost to others", each -> {
+            table.column(CellKind.FIGURE, "to others", each -> {
                 long sum = others.stream()
                         .mapToLong(winner -> cells.getOrDefault(List.of(fullName(each), winner), 0L))
                         .sum();
                 return cell(sum, false);
             });
         }
-        return table.table("Aborts by loser and winner").atMost(LOSERS_SHOWN);
+        return table.table("Aborts by loser and winner").atMost(Math.max(LOSERS_SHOWN, numbered.size() + 3));
+    }
+
+    private boolean fitsAsHeads(List<String> winners) {
+        return winners.stream()
+                        .mapToInt(each -> ("  lost to " + name(each)).length())
+                        .sum()
+                <= HEADS_WIDTH;
     }
 
     private static ReportText cell(long count, boolean worst) {
         return new ReportText(worst ? Tone.STRONG : count == 0 ? Tone.SOFT : Tone.PLAIN, Figures.count(count));
     }
 
-    private ReportTable rows() {
+    private ReportTable rows(int most) {
         return withShare(
-                        new TableOf<>(first(contention.rows(), ROWS_ON_PAGE)).code("hot row", ContentionReport::label),
+                        new TableOf<>(first(contention.rows(), most)).code("hot row", ContentionReport::label),
                         RowAborts::aborts)
                 .table("Hottest rows")
                 .atMost(ROWS_SHOWN);
@@ -198,7 +223,7 @@ final class ContentionReport {
 
     private <K> Map<K, Long> sums(Function<PairAborts, K> key) {
         Map<K, Long> sums = new LinkedHashMap<>();
-        contention.pairs().forEach(each -> sums.merge(key.apply(each), each.aborts(), Long::sum));
+        contention.pairs().forEach(each -> sums.merge(key.apply(each), each.aborts(), (a, b) -> a + b));
         return sums;
     }
 

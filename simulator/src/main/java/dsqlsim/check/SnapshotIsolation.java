@@ -95,7 +95,8 @@ final class SnapshotIsolation implements Checker {
 
     private void wrote(Attempt attempt) {
         int[] all = attempt.plan.rows;
-        for (int i = attempt.plan.reads; i < all.length; i++) {
+        // No other transaction touches a new row. Only the audit of storage, which needs decisions, looks at it again.
+        for (int i = attempt.plan.reads; i < (decisions ? all.length : attempt.plan.newFrom); i++) {
             add(all[i], attempt.commit, attempt.id, attempt.endedAt);
             int node = rows.find(all[i], attempt.commit, attempt.id);
             if (node > RowHistory.NONE) {

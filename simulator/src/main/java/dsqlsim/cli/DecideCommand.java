@@ -5,6 +5,7 @@ import dsqlsim.compare.DecisionFile;
 import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
+import dsqlsim.compare.OwnWorkload;
 import dsqlsim.ledger.AwsRegion;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  dsqlsim decide --regions us-east-1,us-east-2 --load 500/s --rto 60s --rpo 0s",
             "  dsqlsim decide --load 2000/s --set compare.decision-time=15m    operators react after 15 min",
+            "  dsqlsim decide --workload tpc-c --load 10/s --rto 60s           the transactions of a scenario",
             "  dsqlsim decide --load 500/s --share answer                      a picture and a short summary",
             "  dsqlsim decide --load 500/s --save mine.yaml                    then: dsqlsim risk mine.yaml",
             "",
@@ -64,8 +66,16 @@ public final class DecideCommand implements Callable<Integer> {
     @Option(
             names = "--load",
             paramLabel = "RATE",
-            description = "Transaction rate of all regions together, such as 500/s. Default: 100/s.")
-    private String load = "100/s";
+            description =
+                    "Transaction rate of all regions together, such as 500/s. Default: the load of --workload, or 100/s.")
+    private String load;
+
+    @Option(
+            names = "--workload",
+            paramLabel = "FILE",
+            description = "Use the tables, transactions and load of this scenario, split equally over the regions."
+                    + " Default: a small read and write mix.")
+    private String workload;
 
     @Option(
             names = "--rto",
@@ -102,14 +112,14 @@ public final class DecideCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
-        DecisionFile file = file();
-        Scenario scenario = options.read(DecisionFile.PATH, file.text());
+        String text = text();
+        Scenario scenario = options.read(DecisionFile.PATH, text);
         files.require();
         if (save != null && !force) {
-            OutputGuard.requireSavable(spec, save, file.text());
+            OutputGuard.requireSavable(spec, save, text);
         }
         if (save != null) {
-            FileOutput.write(save, file.text().getBytes(StandardCharsets.UTF_8));
+            FileOutput.write(save, text.getBytes(StandardCharsets.UTF_8));
         }
         DesignComparison designs = new DesignComparison(
                         scenario,
@@ -172,7 +182,7 @@ public final class DecideCommand implements Callable<Integer> {
         Output.error(err, "");
     }
 
-    private DecisionFile file() {
+    private String text() throws InvalidScenario {
         options.require(regions.size() >= 2, "--regions: expected two or more, such as us-east-1,us-east-2");
         for (String each : regions) {
             Optional<String> meant = AwsRegion.meant(each);
@@ -182,9 +192,26 @@ public final class DecideCommand implements Callable<Integer> {
         }
         duration("--rto", rto);
         duration("--rpo", rpo);
-        Optional<Double> rate = Shape.RATE.read().apply(load);
+        Optional<Double> rate = Shape.RATE.read().apply(load());
         options.require(rate.isPresent(), "--load: expected " + Shape.RATE.expected() + ", not '" + load + "'");
-        return new DecisionFile(regions, rate.orElseThrow(), trimmed(rto), trimmed(rpo));
+        if (workload == null) {
+            return new DecisionFile(regions, rate.orElseThrow(), trimmed(rto), trimmed(rpo)).text();
+        }
+        OwnWorkload own = own(load == null ? null : rate.orElseThrow());
+        return new DecisionFile(regions, own.perSecond(), trimmed(rto), trimmed(rpo)).text(own);
+    }
+
+    private OwnWorkload own(Double rate) throws InvalidScenario {
+        Scenario source = InputFiles.scenario(workload, List.of());
+        try {
+            return new OwnWorkload(source, rate);
+        } catch (IllegalArgumentException e) {
+            throw InputFiles.problem(workload, e.getMessage());
+        }
+    }
+
+    private String load() {
+        return load == null ? "100/s" : load;
     }
 
     private static String trimmed(String text) {
@@ -199,7 +226,8 @@ public final class DecideCommand implements Callable<Integer> {
 
     private String again(Scenario scenario) {
         StringBuilder line = new StringBuilder("dsqlsim decide --regions " + String.join(",", regions));
-        line.append(" --load ").append(Reproduction.quoted(load.replace(" ", "")));
+        line.append(workload == null ? "" : " --workload " + Reproduction.quoted(workload));
+        line.append(workload != null && load == null ? "" : " --load " + Reproduction.quoted(load().replace(" ", "")));
         line.append(rto == null ? "" : " --rto " + Reproduction.quoted(rto));
         line.append(rpo == null ? "" : " --rpo " + Reproduction.quoted(rpo));
         line.append(full ? " --full" : "");

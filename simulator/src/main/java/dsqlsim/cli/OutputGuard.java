@@ -24,7 +24,7 @@ import picocli.CommandLine.ParseResult;
  * <p>Every option of type {@link Path} counts as an output unless it is listed as an input, so a new option is guarded by default.
  */
 final class OutputGuard {
-    private static final List<String> INPUT_OPTIONS = List.of("--baseline", "--impact", "--merge");
+    private static final List<String> INPUT_OPTIONS = List.of("--baseline", "--impact", "--workload", "--merge");
     private static final List<String> FOLDER_OPTIONS = List.of("--out", "--share");
 
     /** The format marker of a scenario, in block YAML, flow YAML or JSON. */

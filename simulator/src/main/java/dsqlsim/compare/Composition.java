@@ -4,6 +4,7 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.Comparison.ComparedDesign;
+import dsqlsim.report.Contention;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.RunResult;
@@ -57,7 +58,10 @@ final class Composition {
         if (designs.isEmpty()) {
             throw all.get(0).thrown();
         }
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(scenario.caveats());
+        if (scenario.workloads().stream().anyMatch(each -> !each.tables().isEmpty())) {
+            designs.forEach(each -> Contention.warning(each.result()).ifPresent(warnings::add));
+        }
         String fingerprint = fingerprint(all, designs, warnings);
         boolean wholeRuns = depth != Depth.HEADLINE || all.stream().noneMatch(DesignRun::shortened);
         return new Comparison(

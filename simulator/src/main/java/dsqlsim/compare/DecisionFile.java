@@ -21,6 +21,9 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
     /** The name by which results and problems call it. */
     public static final String PATH = "decision.yaml";
 
+    /** The retry policy of all clients. */
+    static final String RETRY = "{attempts: 8, base: 50ms, cap: 4s, jitter: full}";
+
     /** Connections of all pools together: 80 % of the default {@code engine.max-connections}. */
     private static final double ALL_POOLS = 4_000;
 
@@ -33,6 +36,15 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
 
     /** The text of the file. */
     public String text() {
+        return text("workload:\n" + workloads());
+    }
+
+    /** The text of the file with the user's own tables and transactions. */
+    public String text(OwnWorkload own) {
+        return text(own.sections(regions, pool()));
+    }
+
+    private String text(String workload) {
         return """
                 # `dsqlsim compare` runs this against every architecture and fails each region in turn.
                 dsqlsim: 1
@@ -44,13 +56,12 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
 
                 topology:
                 %s
-                workload:
                 %s
                 faults:
                   - id: dark
                     at: 40s
                     region-outage: %s
-                %s""".formatted(String.join(" or ", regions), topology(), workloads(), regions.get(0), objectives());
+                %s""".formatted(String.join(" or ", regions), topology(), workload, regions.get(0), objectives());
     }
 
     /** Uses Aurora as the base architecture if the regions cannot form a DSQL cluster. */
@@ -80,11 +91,11 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
                       - {name: change, weight: 8, reads: 2, writes: 2, statements: 3}
                       - {name: lookup, weight: 2, reads: 4}
                     keys: {space: 100000}
-                    retry: {attempts: 8, base: 50ms, cap: 4s, jitter: full}
+                    retry: %s
                     timeout: 2s
                     connections: {pool: %d}
                     routing: {home: %s, failover: [%s]}
-                """.formatted(region, region, rate, pool(), region, String.join(", ", others));
+                """.formatted(region, region, rate, RETRY, pool(), region, String.join(", ", others));
     }
 
     /**

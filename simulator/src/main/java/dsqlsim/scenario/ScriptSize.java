@@ -37,7 +37,7 @@ final class ScriptSize {
                         ? 1
                         : (double) Math.max(0, ranges.of(step.times()).max());
         if (step.work() != null) {
-            pauses += times;
+            pauses += step.work().isConstant() ? 0 : times;
             workNanos += times * (double) step.work().quantile(WORK_QUANTILE);
             return;
         }
@@ -46,9 +46,9 @@ final class ScriptSize {
             double rows = times * rowsOf(reference);
             double distinct = reference.table().hasKey() ? Math.min(rows, reachable(reference)) : rows;
             accesses += rows;
-            touched.merge(reference.table(), distinct, Double::sum);
+            touched.merge(reference.table(), distinct, (a, b) -> a + b);
             if (reference.verb().writes()) {
-                written.merge(reference.table(), distinct, Double::sum);
+                written.merge(reference.table(), distinct, (a, b) -> a + b);
             }
         }
     }
@@ -88,6 +88,7 @@ final class ScriptSize {
         return (long) statements;
     }
 
+    /** Samples of client time. A constant needs none, however often it repeats. */
     long pauses() {
         return (long) pauses;
     }

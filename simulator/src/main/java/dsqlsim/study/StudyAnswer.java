@@ -84,6 +84,7 @@ public final class StudyAnswer {
 
     private SweepResult read() throws IOException {
         StudyPlan plan = study.plan();
+        warnings.addAll(base.caveats());
         if (!Study.isCurrent(plan)) {
             warnings.add("These stored figures come from " + ModelId.describe(plan.model())
                     + ". This build has a different model (" + ModelId.current()

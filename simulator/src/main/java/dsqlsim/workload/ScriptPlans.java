@@ -157,6 +157,11 @@ final class ScriptPlans {
                 return;
             }
             long count = times == null ? 1 : times.value(Randomness.key(stepKey, TIMES));
+            if (work != null && work.isConstant()) {
+                long each = work.sample(stepKey);
+                builder.pause(each * Math.max(0, Math.min(count, Distribution.MAX_NANOS / Math.max(1, each))));
+                return;
+            }
             for (long repetition = 0; repetition < count; repetition++) {
                 long key = Randomness.key(stepKey, repetition);
                 if (work != null) {

@@ -64,6 +64,8 @@ final class OriginLog {
 
         final long attempt;
         DottedVersion[] items = {};
+        /** New rows of tables without a key. They are replicated, but not stored, because no transaction can read them. */
+        int newRows;
         /** True time when it was durable at its origin, in nanoseconds. */
         long durableAt;
         /** True time when it may leave for other regions, in nanoseconds; set when it is durable at its origin. */

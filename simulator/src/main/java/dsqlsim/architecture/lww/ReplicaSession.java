@@ -116,12 +116,13 @@ final class ReplicaSession implements ServerEnd {
 
     private LogEntry entry() {
         long newest = 0;
-        for (int i = plan.reads; i < plan.rows.length; i++) {
+        for (int i = plan.reads; i < plan.newFrom; i++) {
             newest = Math.max(newest, seen(i) == null ? 0 : seen(i).write.version.timestamp);
         }
         LogEntry entry = new LogEntry(at.origin, at.replication.nextSequence(), at.stamp(newest), attempt.id);
-        entry.items = new DottedVersion[plan.writes()];
-        for (int i = plan.reads; i < plan.rows.length; i++) {
+        entry.items = new DottedVersion[plan.newFrom - plan.reads];
+        entry.newRows = plan.rows.length - plan.newFrom;
+        for (int i = plan.reads; i < plan.newFrom; i++) {
             DottedVersion before = seen(i);
             long quantity = (before == null ? 0 : before.write.quantity) + change(plan.rows[i]);
             Write write = new Write(entry, plan.rows[i], quantity);

@@ -142,7 +142,7 @@ final class ReplicationStream {
         double bytes = 0;
         while (through < log.last() && through - sent < BATCH_MAX && (!far || log.at(through + 1).readyAt <= now)) {
             through++;
-            bytes += log.at(through).items.length * config.rowSize;
+            bytes += (log.at(through).items.length + log.at(through).newRows) * config.rowSize;
         }
         LogEntry[] entries = new LogEntry[(int) (through - sent)];
         for (int i = 0; i < entries.length; i++) {
