@@ -109,7 +109,8 @@ public final class StudyAnswer {
         byPoint.forEach((metric, values) ->
                 effects.addAll(SobolIndices.of(metric, List.copyOf(plan.vary().keySet()), values)));
         if (!any) {
-            warnings.add("its " + study.points() + " points are too many for this result, and are in the folder alone");
+            warnings.add("the study has " + study.points()
+                    + " points, which is too many for this report; the study folder has all of them");
         }
         return new SweepResult(
                 SweepResult.FORMAT,
@@ -133,7 +134,7 @@ public final class StudyAnswer {
         VerdictColumn verdicts = runs.verdicts(point, StudyRun.VERDICT);
         for (int r = 0; r < verdicts.size(); r++) {
             if (verdicts.verdict(r).equals(StudyRun.FAILED) && ++failed <= NAMED) {
-                warnings.add("a mistake of dsqlsim ended a run: " + verdicts.found(r) + "; again: " + again(values, r));
+                warnings.add("an internal error ended a run: " + verdicts.found(r) + "; again: " + again(values, r));
             }
         }
         int its = verdicts.count("violated");

@@ -62,14 +62,14 @@ public final class StudyFolder implements StudyStore {
     /** The reason why a folder that keeps one study can't keep another; nothing if it is the same. */
     public static Optional<String> refusal(StudyPlan kept, StudyPlan plan) {
         List<String> others = differences(kept, plan);
-        if (!others.isEmpty()) {
-            return Optional.of("holds a different study: " + String.join("; ", others));
-        }
         if (!Objects.equals(kept.model(), plan.model()) || !kept.version().equals(plan.version())) {
             return Optional.of(
                     "holds a study from dsqlsim " + kept.version() + " with " + ModelId.describe(kept.model())
                             + ", but this is " + plan.version() + " with a different model (" + plan.model()
                             + "). A study cannot mix two models. The stored runs are unchanged; use a new folder.");
+        }
+        if (!others.isEmpty()) {
+            return Optional.of("holds a different study: " + String.join("; ", others));
         }
         return Optional.empty();
     }
@@ -134,10 +134,10 @@ public final class StudyFolder implements StudyStore {
                 "varied values",
                 List.copyOf(kept.vary().entrySet()),
                 List.copyOf(plan.vary().entrySet()));
-        differ(all, "design", String.valueOf(kept.design()), String.valueOf(plan.design()));
+        differ(all, "sampling design", String.valueOf(kept.design()), String.valueOf(plan.design()));
         differ(all, "number of replications", kept.repeat(), plan.repeat());
         differ(all, "precision", kept.precision(), plan.precision());
-        differ(all, "least number of replications", kept.least(), plan.least());
+        differ(all, "minimum number of replications", kept.least(), plan.least());
         differ(all, "use of safety checks", kept.checks(), plan.checks());
         return all;
     }

@@ -142,7 +142,7 @@ class StudyTest {
         assertThat(answer.result().warnings())
                 .singleElement()
                 .asString()
-                .startsWith("a mistake of dsqlsim ended a run: java.lang.IllegalStateException: no leader; again: ")
+                .startsWith("an internal error ended a run: java.lang.IllegalStateException: no leader; again: ")
                 .endsWith(" run tiny.yaml --seed " + Experiment.seedOf(7, 1) + " --set " + RATE + "=20/s --set " + TIME
                         + "=3s --set repeat=1");
     }
