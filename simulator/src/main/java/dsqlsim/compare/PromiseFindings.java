@@ -27,25 +27,23 @@ final class PromiseFindings {
             List.of(PromiseVerdict.VIOLATED, PromiseVerdict.UNKNOWN, PromiseVerdict.HOLDS, PromiseVerdict.NOT_PROMISED);
 
     private final DesignRuns design;
-    private final DesignRuns.Struck runs;
     private final Guarantees guarantees;
     private final List<PromiseResult> found = new ArrayList<>();
 
-    private PromiseFindings(DesignRuns design, DesignRuns.Struck runs) {
+    private PromiseFindings(DesignRuns design) {
         this.design = design;
-        this.runs = runs;
         guarantees = Experiment.guarantees(design.fit().scenario(), design.fit().architecture());
     }
 
     /** Of all its runs; of several verdicts the worst. */
     static List<PromiseResult> of(DesignRuns design) {
         Map<String, PromiseResult> worst = new LinkedHashMap<>();
+        PromiseFindings promises = new PromiseFindings(design);
+        promises.bounds();
         for (DesignRuns.Struck each : design.hardestFirst()) {
-            PromiseFindings promises = new PromiseFindings(design, each);
-            promises.bounds();
             each.result().safety().stream().filter(check -> !check.idle()).forEach(promises::check);
-            promises.found.forEach(one -> worst.merge(one.promise(), one, PromiseFindings::worse));
         }
+        promises.found.forEach(one -> worst.merge(one.promise(), one, PromiseFindings::worse));
         return List.copyOf(worst.values());
     }
 
@@ -56,9 +54,11 @@ final class PromiseFindings {
     // ---- bounds
 
     private void bounds() {
-        Set<String> idle = runs.idle().stream().map(Trial.Idle::fault).collect(Collectors.toSet());
-        List<FaultResult> faults =
-                runs.faults().stream().filter(each -> !idle.contains(each.id())).toList();
+        List<FaultResult> faults = new ArrayList<>();
+        for (DesignRuns.Struck runs : design.struck()) {
+            Set<String> idle = runs.idle().stream().map(Trial.Idle::fault).collect(Collectors.toSet());
+            runs.faults().stream().filter(each -> !idle.contains(each.id())).forEach(faults::add);
+        }
         faults.stream().map(FaultResult::disruption).distinct().forEach(disruption -> {
             List<FaultResult> those = faults.stream()
                     .filter(each -> each.disruption().equals(disruption))
@@ -107,7 +107,7 @@ final class PromiseFindings {
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder());
         worst.ifPresent(seconds ->
-                bound("rto", disruption, "RTO at most " + Figures.duration(seconds), bound -> holds(seconds <= bound)));
+                bound("rto", disruption, "RTO " + Figures.duration(seconds), bound -> holds(seconds <= bound)));
     }
 
     private static PromiseVerdict holds(boolean holds) {

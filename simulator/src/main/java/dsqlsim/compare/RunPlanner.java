@@ -70,7 +70,10 @@ final class RunPlanner {
     }
 
     private Task task(StruckScenario strike, int replication) {
-        boolean shown = strikes.size() == 1 || effective.size() == 1 && isEffective(strike);
+        // A strike that is the only one, or that needs an operator, is expected to be the worst.
+        boolean shown = strikes.size() == 1
+                || effective.size() == 1 && isEffective(strike)
+                || !strike.notes().isEmpty();
         boolean shorten = depth != Depth.FULL
                 && !(depth == Depth.WORST_IN_FULL && shown)
                 && strike.scenario().expectations().stream().allMatch(RunPlanner::holdsWhenShortened);

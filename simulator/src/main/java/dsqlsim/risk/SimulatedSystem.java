@@ -157,7 +157,7 @@ final class SimulatedSystem implements FailingSystem {
         double served = planned;
         for (UsersAway each : run.trial().away()) {
             double to = Math.min(each.to(), result.run().simulated());
-            away.add(new AwayTime(Math.max(0, each.from() - begin), to - begin, 1));
+            away.add(new AwayTime(Math.max(0, each.from() - begin), to - begin, each.unserved()));
             served -= Math.max(0, Math.min(to, planned) - each.from());
         }
         long lost =
