@@ -43,7 +43,7 @@ record ExploredPart(
             }
             return runs;
         } catch (InvalidScenario e) {
-            throw new IllegalStateException("an explored scenario could not be run", e);
+            throw new IllegalStateException("a generated scenario could not be run", e);
         }
     }
 }

@@ -73,7 +73,7 @@ final class Schedules {
             Checked.run(scenario, budget, offers);
             return offers;
         } catch (InvalidScenario e) {
-            throw new IllegalStateException("a scenario that has been run can't be read", e);
+            throw new IllegalStateException("a scenario that already ran is invalid", e);
         }
     }
 

@@ -26,6 +26,9 @@ final class Shrinker {
     /** Reading a scenario costs something, too. */
     private static final long EVENTS_OF_A_RUN = 3_000;
 
+    /** The approximate cost of the two control runs that confirm partial service. */
+    private static final long EVENTS_OF_CONTROL_RUNS = 3_000_000;
+
     /** Other seeds that a smaller load is tried with; many only while what is left is not small. */
     private static final int[] SEEDS = {12, 120};
 
@@ -154,7 +157,7 @@ final class Shrinker {
             boolean stuck = target.check().equals(Violation.STUCK); // Only then it matters why nobody is served.
             Checked.Result result =
                     stuck ? Checked.run(draft.text(), budget) : Checked.run(Checked.read(draft.text()), budget);
-            events += result.events();
+            events += result.events() + (stuck ? result.watch().partlyServed().size() * EVENTS_OF_CONTROL_RUNS : 0);
             Optional<Violation> same =
                     result.violations().stream().filter(target::like).findFirst();
             same.ifPresent(each -> evidence = each.evidence());

@@ -116,6 +116,8 @@ export function explanation(schema, text, cursor) {
   const end = cursor + /^[\w.-]*:?/.exec(text.slice(cursor))[0].length;
   const {path} = contextAt(text, end);
   while (path.at(-1) === '[]') path.pop();
-  const about = find(schema, path).map(each => each.description).find(Boolean);
+  const describe = at => find(schema, at).map(each => each.description).find(Boolean);
+  // A name that the user chose, such as that of a table, is explained by the field that contains it.
+  const about = describe(path) ?? (find(schema, path).length ? describe(path.slice(0, -1)) : undefined);
   return path.length && about ? {name: path.filter(each => each !== '[]').join(' › '), about} : null;
 }

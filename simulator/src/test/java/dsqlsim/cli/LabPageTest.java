@@ -90,7 +90,7 @@ class LabPageTest {
         button("Run").click();
         until("document.getElementById('gist').textContent");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 were unavailable for 4.21 s. No data was lost.");
+                .isEqualTo("Writes in us-east-1 (virginia) were unavailable for 4.21 s. No data was lost.");
         assertThat(driver.findElement(By.cssSelector("#sliders label")).getText())
                 .isEqualTo("Region failure detection time");
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);
@@ -114,7 +114,7 @@ class LabPageTest {
         assertThat(button("Cancel").isDisplayed()).isTrue();
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 were unavailable for 4.29 s. No data was lost.");
+                .isEqualTo("Writes in us-east-1 (virginia) were unavailable for 4.29 s. No data was lost.");
     }
 
     @Test
@@ -192,12 +192,12 @@ class LabPageTest {
         until("document.getElementById('scenario').value");
         WebElement text = driver.findElement(By.id("scenario"));
         text.sendKeys(Keys.chord(Keys.CONTROL, Keys.HOME));
-        until("document.getElementById('explained').textContent.startsWith('dsqlsim: version')");
+        until("document.getElementById('explained').textContent.startsWith('dsqlsim: Version')");
         text.sendKeys("sto");
         until("!document.getElementById('suggestions').hidden");
         assertThat(driver.findElement(By.cssSelector("[role=option][aria-selected=true]"))
                         .getText())
-                .isEqualTo("stop\nends the run by count");
+                .isEqualTo("stop\nEnds the run after a number of attempts.");
         text.sendKeys(Keys.ENTER, "{", Keys.chord(Keys.CONTROL, Keys.SPACE));
         until("document.getElementById('suggestions').textContent.startsWith('attempts')");
         text.sendKeys(Keys.ESCAPE);
