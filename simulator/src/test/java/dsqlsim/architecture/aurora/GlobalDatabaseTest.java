@@ -194,7 +194,7 @@ class GlobalDatabaseTest {
                 """);
         assertThat(ran.result().warnings())
                 .hasSize(3)
-                .anyMatch(each -> each.contains("does not accept writes"))
+                .anyMatch(each -> each.contains("is not the primary"))
                 .anyMatch(each -> each.contains("already the primary"))
                 .anyMatch(each -> each.contains("in progress"));
         assertThat(ran.at("writer-promoted")).isBetween(31.0, 40.0);
