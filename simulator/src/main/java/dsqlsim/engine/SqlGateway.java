@@ -48,7 +48,7 @@ public final class SqlGateway extends SessionGateway {
         if (!(connection.server instanceof ClientEnd end)) {
             return;
         }
-        end.reading = connection.readers && connection.attempt.plan.readOnly();
+        end.reading = connection.readers && !connection.attempt.plan.needsWriter();
         if (end.current() == null) {
             open(connection, end);
         } else {

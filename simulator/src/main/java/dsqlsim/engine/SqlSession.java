@@ -112,7 +112,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         hasSnapshot = false;
         if (!instance.accepts() || committing != null) {
             reject(Outcome.FAILED_UNAVAILABLE);
-        } else if (!plan.readOnly() && !instance.writes()) {
+        } else if (plan.needsWriter() && !instance.writes()) {
             instance.turnAway(this);
         } else {
             start = instance.snapshot(this);

@@ -100,6 +100,11 @@ public final class Plan {
         return !readOnly() || keySharesEnd > 0;
     }
 
+    /** True if a read replica cannot run it. The counting form's FOR UPDATE reads are allowed there; locks of steps are not. */
+    public boolean needsWriter() {
+        return !readOnly() || (hasSteps() && claimsRows());
+    }
+
     /** The strongest mode of the row at an index of {@link #rows}. */
     public RowMode mode(int index) {
         if (index < forUpdate || index >= exclusiveFrom) {

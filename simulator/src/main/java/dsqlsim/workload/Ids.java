@@ -16,7 +16,7 @@ public final class Ids {
     private Ids() {}
 
     static long transaction(int workload, long serial) {
-        Invariant.check(serial >>> SERIAL_BITS == 0, "transaction %s of a workload can't be numbered", serial);
+        Invariant.check(serial >>> SERIAL_BITS == 0, "serial number %s exceeds the range of a workload", serial);
         return ((long) workload << SERIAL_BITS) | serial;
     }
 

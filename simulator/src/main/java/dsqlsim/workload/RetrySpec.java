@@ -34,7 +34,8 @@ public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, bo
     public record ExponentialBackoff(long baseNanos, long capNanos, Jitter jitter) implements BackoffLaw {
         public ExponentialBackoff {
             if (baseNanos < 0 || capNanos < baseNanos) {
-                throw new IllegalArgumentException("a back-off's cap is at least its base, and that at least 0");
+                throw new IllegalArgumentException(
+                        "a backoff needs a base of at least 0 and a cap of at least the base");
             }
         }
     }
@@ -60,14 +61,14 @@ public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, bo
     public record RetryTokens(double capacity, double refillPerSecond, double refillPerSuccess) {
         public RetryTokens {
             if (!(capacity >= 0) || !(refillPerSecond >= 0) || !(refillPerSuccess >= 0)) {
-                throw new IllegalArgumentException("a token bucket's numbers are at least 0");
+                throw new IllegalArgumentException("the capacity and refills of a token bucket must not be negative");
             }
         }
     }
 
     public RetrySpec {
         if (attempts < 1 || attempts > UNLIMITED) {
-            throw new IllegalArgumentException("between 1 and " + UNLIMITED + " attempts, not " + attempts);
+            throw new IllegalArgumentException("expected 1 to " + UNLIMITED + " attempts, not " + attempts);
         }
     }
 }

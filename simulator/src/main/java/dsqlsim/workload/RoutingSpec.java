@@ -54,7 +54,7 @@ public record RoutingSpec(
     public RoutingSpec {
         failover = List.copyOf(failover);
         if (failures < 1 || retryHomeAfterNanos <= 0 || dnsTtlNanos < 0) {
-            throw new IllegalArgumentException("routing needs a number of failures and times");
+            throw new IllegalArgumentException("routing needs a positive failure threshold and valid durations");
         }
     }
 

@@ -100,6 +100,17 @@ class OwnWorkloadTest {
     }
 
     @Test
+    void aTransactionThatOnlyLocksRunsOnTheWriter() {
+        RunResult result = scenario("aurora-multi-az", """
+                    routing: {reads: reader}
+                    schedule:
+                      - {at: 1s, steps: [{update: 't(1, 1)'}, {work: 1s}]}
+                      - {at: 1500ms, steps: [{lock: 't(1, 1)'}]}
+                """).run().result();
+        assertThat(result.contention().pairs()).containsExactly(pair("transaction-2", 1, "transaction-1"));
+    }
+
+    @Test
     void twoReferencesThatBothUpgradeDeadlock() {
         String steps = "steps: [{references: 't(1, 1)'}, {work: 500ms}, {lock: 't(1, 1)'}]}";
         Contention contention = schedule(POSTGRES, "{at: 1s, name: a, " + steps, "{at: 1100ms, name: b, " + steps)

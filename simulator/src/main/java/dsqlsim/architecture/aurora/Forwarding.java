@@ -104,7 +104,7 @@ final class Forwarding {
             return false;
         }
         Forwarded state = of(from);
-        if (what == ClientRequest.BEGIN && !attempt.plan.readOnly()) {
+        if (what == ClientRequest.BEGIN && attempt.plan.needsWriter()) {
             state.attempt = attempt;
             state.commitSent = false;
             self.answer(SqlReply.began(from, attempt, self.readers().snapshot(from)), from);
