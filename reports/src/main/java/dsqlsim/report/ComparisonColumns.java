@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.Comparison.ComparisonRow;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
@@ -7,12 +8,14 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The columns of a comparison's summary tables. Every cell is the worst over all runs and failed regions. */
 final class ComparisonColumns {
     private static final String UNKNOWN = "unknown";
+
+    private static final double MILLION = 1e6;
 
     private final Comparison comparison;
     private final List<WorstCase> ran;
@@ -46,6 +49,16 @@ final class ComparisonColumns {
         return comparison.results().stream().anyMatch(each -> !each.faults().isEmpty());
     }
 
+    /** False if there is no objective, and no fault caused downtime or data loss. Errors then replace RTO and data loss. */
+    boolean isAboutRecovery() {
+        return hasFaults()
+                && ran.stream()
+                        .anyMatch(each -> each.verdict() != null
+                                || each.rto() == null
+                                || each.rto() > 0
+                                || !DataLoss.of(each).isNone());
+    }
+
     /** The figures that decide between architectures. */
     List<SummaryColumn> main() {
         List<SummaryColumn> columns = new ArrayList<>();
@@ -55,7 +68,7 @@ final class ComparisonColumns {
                     ComparisonColumns::result,
                     each -> PassStatus.of(each.verdict()).tone()));
         }
-        if (hasFaults()) {
+        if (isAboutRecovery()) {
             columns.add(new SummaryColumn("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
             columns.add(new SummaryColumn(
                     "Data loss",
@@ -63,7 +76,7 @@ final class ComparisonColumns {
                     each -> missed(each, "RPO", !DataLoss.of(each).isNone())));
         }
         columns.add(new SummaryColumn("Availability by time", each -> Figures.share(availability(each))));
-        if (!hasFaults()) {
+        if (!isAboutRecovery()) {
             columns.addAll(errors());
         }
         columns.add(new SummaryColumn("Commit p50", this::latency));
@@ -77,7 +90,7 @@ final class ComparisonColumns {
     List<SummaryColumn> secondary() {
         List<SummaryColumn> columns = new ArrayList<>();
         List<String> regions = comparison.failedRegions();
-        if (regions.size() > 1) {
+        if (regions.size() > 1 && isAboutRecovery()) {
             regions.forEach(
                     region -> columns.add(new SummaryColumn("RTO, fault in " + region, each -> outage(each, region))));
         }
@@ -86,7 +99,7 @@ final class ComparisonColumns {
                     "Expected annual downtime",
                     each -> each.minutesAway() == null ? UNKNOWN : RiskReport.time(each.minutesAway())));
         }
-        if (hasFaults() && haveEqualLengths()) {
+        if (isAboutRecovery()) {
             columns.addAll(errors());
         }
         clients.stream()
@@ -103,16 +116,33 @@ final class ComparisonColumns {
         return columns;
     }
 
-    /** Counts of runs that ended at different times cannot be compared. */
-    boolean haveEqualLengths() {
-        double first = comparison.results().get(0).run().simulated();
-        return comparison.results().stream().allMatch(each -> each.run().simulated() == first);
+    /** The table of a comparison has whole-run counts only if the runs are equally long. */
+    private List<SummaryColumn> errors() {
+        List<SummaryColumn> columns = new ArrayList<>();
+        columns.add(new SummaryColumn("Abort rate", each -> Figures.share(abortRate(each))));
+        row("gave-up")
+                .ifPresent(row -> columns.add(
+                        new SummaryColumn("Failed transactions", each -> Figures.value(cell(row, each), "count"))));
+        return columns;
     }
 
-    private List<SummaryColumn> errors() {
-        return List.of(
-                new SummaryColumn("Abort rate", each -> Figures.share(highest(each, "abort-rate"))),
-                new SummaryColumn("Failed transactions", each -> Figures.value(highest(each, "gave-up"), "count")));
+    /** The abort rate of the worst run; null without samples. */
+    Double abortRate(WorstCase design) {
+        RunResult result = comparison.hardest(design);
+        return row("abort-rate")
+                .map(row -> cell(row, design))
+                .orElse(FigureOverRuns.highest(
+                        result, "abort-rate", result.metrics().get("abort-rate")));
+    }
+
+    private Optional<ComparisonRow> row(String metric) {
+        return comparison.table().stream()
+                .filter(each -> each.name().equals(metric))
+                .findFirst();
+    }
+
+    private Double cell(ComparisonRow row, WorstCase design) {
+        return row.cells().get(ran.indexOf(design)).value();
     }
 
     /** The explanations of marks and labels in the main table. */
@@ -130,7 +160,8 @@ final class ComparisonColumns {
             notes.add("Overwritten: acknowledged writes that conflict resolution discarded.");
         }
         if (!clients.isEmpty()) {
-            notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : "."));
+            notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : ".")
+                    + " Availability: of the simulated period only.");
         }
         return notes;
     }
@@ -138,9 +169,11 @@ final class ComparisonColumns {
     // ---- cells
 
     private static String result(WorstCase design) {
+        List<String> failed = design.failedObjectives();
+        String which = failed.isEmpty() ? "" : " " + (failed.size() == 1 ? failed.get(0) : "both");
         return design.verdict() == null
                 ? Figures.NONE
-                : (PassStatus.of(design.verdict()).label() + " " + String.join("+", design.failedObjectives())).strip();
+                : PassStatus.of(design.verdict()).label() + which;
     }
 
     /** Red marks a missed objective; without objectives, it marks harm. */
@@ -173,7 +206,10 @@ final class ComparisonColumns {
         }
         List<String> parts = new ArrayList<>();
         if (design.lost() > 0) {
-            parts.add(Figures.counted(design.lost(), "commit") + " (" + Figures.duration(design.rpo()) + ")");
+            String commits = design.lost() < MILLION
+                    ? Figures.counted(design.lost(), "commit")
+                    : Figures.digits(design.lost() / MILLION) + "M commits";
+            parts.add(commits + " (" + Figures.duration(design.rpo()) + ")");
         }
         if (design.overwritten() > 0) {
             parts.add(Figures.count(design.overwritten()) + " overwritten");
@@ -193,16 +229,6 @@ final class ComparisonColumns {
         RunResult result = comparison.hardest(design);
         return FigureOverRuns.lowest(
                 result, "availability-time", result.metrics().get("availability-time"));
-    }
-
-    /** The highest value of a metric over all runs and failed regions; null without samples. */
-    private Double highest(WorstCase design, String metric) {
-        return comparison.results().stream()
-                .filter(each -> each.run().architecture().equals(design.architecture()))
-                .map(each -> FigureOverRuns.highest(each, metric, each.metrics().get(metric)))
-                .filter(Objects::nonNull)
-                .max(Comparator.naturalOrder())
-                .orElse(null);
     }
 
     /** The median commit latency of the first region's clients, in seconds; null without samples. */

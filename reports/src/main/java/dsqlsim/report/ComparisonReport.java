@@ -17,6 +17,7 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 /** The composition of a comparison's report: a method for each section, in the order of reading. */
 public final class ComparisonReport {
     private static final int DIFFERENCES_SHOWN = 12;
+    private static final int REASONS_SHOWN = 3;
 
     private final Comparison comparison;
     private final List<String> designs;
@@ -53,9 +55,9 @@ public final class ComparisonReport {
                         report.summary(),
                         report.rto(),
                         report.details(),
+                        report.errors().collapsed(),
                         report.uncertainty(),
                         report.overTime(),
-                        report.errors().collapsed(),
                         report.figures().collapsed(),
                         report.promises().collapsed(),
                         report.reasons().collapsed(),
@@ -74,7 +76,7 @@ public final class ComparisonReport {
     public static ComposedReport certainty(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
         return new ComposedReport(
-                null, List.of(report.details(), report.uncertainty(), report.notes(), report.again()));
+                null, List.of(report.details(), report.errors(), report.uncertainty(), report.notes(), report.again()));
     }
 
     // ---- the worst result of each architecture
@@ -143,7 +145,9 @@ public final class ComparisonReport {
         return new Section(
                 "rto",
                 "RTO by architecture",
-                columns.hasFaults() ? List.of(new Picture(caption, List.of(), () -> rtoBars(objective))) : List.of());
+                columns.isAboutRecovery()
+                        ? List.of(new Picture(caption, List.of(), () -> rtoBars(objective)))
+                        : List.of());
     }
 
     private String rtoBars(Double objective) {
@@ -206,22 +210,32 @@ public final class ComparisonReport {
                 List.of(new Picture("", SmallMultiples.legend(results), () -> SmallMultiples.draw(results))));
     }
 
-    private record DesignError(String design, ErrorCount error) {}
+    private record DesignError(RunSummary run, ErrorCount error) {}
 
+    /** Runs can end at different times, so each count stands beside the length of its run. */
     private Section errors() {
+        List<ReportBlock> blocks = new ArrayList<>();
         List<DesignError> errors = new ArrayList<>();
-        for (RunResult result : columns.haveEqualLengths() ? comparison.hardest() : List.<RunResult>of()) {
-            ErrorTable.errors(result)
-                    .forEach(each -> errors.add(new DesignError(result.run().architecture(), each)));
+        for (WorstCase design : ranked().stream().filter(WorstCase::ran).toList()) {
+            RunResult result = comparison.hardest(design);
+            List<ErrorCount> own = ErrorTable.errors(result);
+            own.forEach(each -> errors.add(new DesignError(result.run(), each)));
+            blocks.add(new ReportText(design.architecture() + ", in "
+                            + Figures.duration(result.run().simulated()) + ": " + ErrorTable.failed(own)
+                            + RunFigures.unfinished(result))
+                    .only(BRIEF));
         }
-        ReportTable table = new TableOf<>(errors)
-                .name("architecture", DesignError::design)
+        blocks.add(new TableOf<>(errors)
+                .name("architecture", each -> each.run.architecture())
                 .name("error", each -> ErrorTable.label(each.error))
                 .name("SQLSTATE", each -> ErrorTable.sqlState(each.error))
                 .count("attempts", each -> each.error.attempts())
                 .count("failed transactions", each -> each.error.transactions())
-                .table("Errors by cause");
-        return new Section("errors", "Errors by cause" + first(), "", List.of(table));
+                .duration("run length", each -> each.run.simulated())
+                .table("Errors by cause")
+                .only(DETAIL));
+        return new Section(
+                "errors", "Failed transactions by cause" + first(), "", errors.isEmpty() ? List.of() : blocks);
     }
 
     // ---- all figures
@@ -235,7 +249,8 @@ public final class ComparisonReport {
                     row -> row.cells().get(column).text(),
                     row -> row.cells().get(column).best() ? Tone.STRONG : Tone.PLAIN);
         }
-        String best = "best value in the row";
+        String best = "best value in the row"
+                + (columns.hasFaults() ? ". Latencies and counts include the time of the fault" : "");
         return new Section(
                 "figures",
                 "All metrics (" + comparison.statistic() + ")",
@@ -290,7 +305,7 @@ public final class ComparisonReport {
             if (each.verdict() == PromiseVerdict.HOLDS) {
                 holds.add(each);
             } else if (each.verdict() == PromiseVerdict.NOT_PROMISED
-                    && each.found().startsWith("nothing found")) {
+                    && each.found().startsWith("no violation")) {
                 unseen.add(each);
             } else {
                 lines.add(line(each.verdict(), each.promise() + ": " + each.found()));
@@ -321,7 +336,7 @@ public final class ComparisonReport {
         comparison.table().forEach(row -> titles.merge(row.why(), row.title(), (a, b) -> a + ", " + b));
         List<ReportText> reasons = new ArrayList<>();
         titles.forEach((why, of) -> reasons.add(new ReportText(Tone.SOFT, of + ":").then(Tone.PLAIN, why)));
-        return new Section("why", "Explanation" + first(), "", reasons);
+        return new Section("why", "Explanation" + first(), "", reasons).atMost(REASONS_SHOWN);
     }
 
     private Section differences() {

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.RunResult.RunVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,6 +14,8 @@ import java.util.Set;
 
 /** The first screen of a comparison: the status, the answer, and the worst figures of each architecture. */
 public final class ComparisonSummary {
+    private static final double NOTABLE_ABORT_RATE = 0.01;
+
     private final Comparison comparison;
     private final boolean whole;
     private final List<WorstCase> worst;
@@ -47,11 +50,14 @@ public final class ComparisonSummary {
     /** The objectives and the load, in a sentence each. */
     String objectives() {
         List<StatedObjective> stated = stated();
+        String none = hasExpectations()
+                ? "No RTO or RPO objective is stated."
+                : "Nothing was expected: no RTO or RPO objective is stated.";
+        String expected = hasExpectations() && primary().isEmpty()
+                ? " " + comparison.primary() + " meets the scenario's expectations."
+                : "";
         String load = comparison.load() == null ? "" : " Load: " + Figures.digits(comparison.load()) + " tx/s.";
-        return (stated.isEmpty()
-                        ? "Nothing was expected: no RTO or RPO objective is stated."
-                        : Story.objectives(stated))
-                + load;
+        return (stated.isEmpty() ? none : Story.objectives(stated)) + load + expected;
     }
 
     /** Older files have the objectives only in the results. */
@@ -88,15 +94,27 @@ public final class ComparisonSummary {
 
     // ---- the answer
 
-    /** PASS if any architecture meets the objectives and nothing in {@link #failures} fails the comparison. */
+    /** The status, which agrees with the exit status: PASS if any architecture meets the objectives and there are no {@link #failures}. */
     PassStatus status() {
-        if (!failures().isEmpty()) {
+        if (comparison.results().stream().anyMatch(each -> each.verdict() == RunVerdict.VIOLATED)) {
             return PassStatus.FAIL;
         }
-        return PassStatus.best(worst.stream().map(WorstCase::verdict).toList());
+        if (!primary().isEmpty()) {
+            return primary().stream().allMatch(each -> PassStatus.of(each) == PassStatus.UNKNOWN)
+                    ? PassStatus.UNKNOWN
+                    : PassStatus.FAIL;
+        }
+        PassStatus best = PassStatus.best(worst.stream().map(WorstCase::verdict).toList());
+        return best == PassStatus.NO_OBJECTIVES && hasExpectations() ? PassStatus.PASS : best;
     }
 
-    /** The safety violations of any architecture. */
+    private boolean hasExpectations() {
+        return comparison.results().stream()
+                .anyMatch(each -> each.run().architecture().equals(comparison.primary())
+                        && !each.expectations().isEmpty());
+    }
+
+    /** The safety violations of any architecture, and the checks that the scenario's own architecture did not pass. */
     List<String> failures() {
         Set<String> failures = new LinkedHashSet<>();
         for (RunResult result : comparison.results()) {
@@ -104,7 +122,24 @@ public final class ComparisonSummary {
                     .forEach(check -> failures.add(
                             result.run().architecture() + " violated the safety check " + check.check() + "."));
         }
+        primary()
+                .forEach(result -> Story.failures(result)
+                        .forEach(each -> failures.add(result.run().architecture() + where(result) + ": " + each)));
         return List.copyOf(failures);
+    }
+
+    /** The runs that missed a check and determine the exit status. */
+    private List<RunResult> primary() {
+        return comparison.results().stream()
+                .filter(each ->
+                        each.run().architecture().equals(comparison.primary()) && each.verdict() == RunVerdict.MISSED)
+                .toList();
+    }
+
+    private String where(RunResult result) {
+        return comparison.failedRegions().size() > 1
+                ? ", fault in " + result.run().struck()
+                : "";
     }
 
     /** The sentence if there is one, else the title. */
@@ -116,7 +151,7 @@ public final class ComparisonSummary {
     /** The recommended architecture; without objectives, those that recover without data loss. Empty if there is nothing to say. */
     public String sentence() {
         if (worst.stream().allMatch(each -> each.verdict() == null)) {
-            return columns.hasFaults() ? withoutObjectives() : withoutFaults();
+            return columns.isAboutRecovery() ? withoutObjectives() : inNormalOperation();
         }
         List<WorstCase> passing = comparison.passing();
         if (passing.isEmpty()) {
@@ -150,11 +185,21 @@ public final class ComparisonSummary {
                 : Story.listed(intact) + " recover without data loss.";
     }
 
-    private String withoutFaults() {
-        return fastest()
-                .map(each ->
-                        each.architecture() + " has the lowest commit latency (p50 " + columns.latency(each) + ").")
-                .orElse("");
+    private String inNormalOperation() {
+        List<String> sentences = new ArrayList<>();
+        if (columns.hasFaults()) {
+            sentences.add("No architecture has downtime or data loss.");
+        }
+        worst.stream()
+                .filter(each ->
+                        each.ran() && columns.abortRate(each) != null && columns.abortRate(each) >= NOTABLE_ABORT_RATE)
+                .max(Comparator.comparingDouble(columns::abortRate))
+                .ifPresent(each -> sentences.add("Highest abort rate: " + each.architecture() + " ("
+                        + Figures.share(columns.abortRate(each)) + ")."));
+        fastest()
+                .ifPresent(each -> sentences.add(
+                        "Lowest commit p50: " + each.architecture() + " (" + columns.latency(each) + ")."));
+        return String.join(" ", sentences);
     }
 
     private Optional<WorstCase> fastest() {
@@ -213,10 +258,19 @@ public final class ComparisonSummary {
         RecoveryRange range = design.range();
         String assumed = range == null || range.restsOn().isEmpty()
                 ? ""
-                : " " + Story.assumed(result, range.restsOn()) + " Other plausible values give " + range.text() + ".";
+                : " " + Story.assumed(result, range.restsOn()) + " Other plausible values give " + range.text()
+                        + exceeds(design) + ".";
         return spread.isEmpty() && assumed.isEmpty()
                 ? ""
                 : design.architecture() + ": RTO " + rto + spread + "." + assumed;
+    }
+
+    /** Warns if an architecture passes only with the assumed values. */
+    private String exceeds(WorstCase design) {
+        Double high = design.range().high();
+        Double allowed = stated().size() == 1 ? stated().get(0).rto() : null;
+        boolean exceeds = design.verdict() == Verdict.MET && allowed != null && (high == null || high > allowed);
+        return exceeds ? "; the upper end misses the objective" : "";
     }
 
     // ---- outages of single results

@@ -24,10 +24,12 @@ public final class Gist {
     private static String loss(RunResult result) {
         DataLoss loss = DataLoss.of(result, result.faults());
         long others = result.overwritten() - loss.overwritten();
+        String count = loss.isNone()
+                ? Figures.counted(others, "acknowledged write")
+                : "Another " + Figures.counted(others, "write");
         String overwritten = others <= 0
                 ? ""
-                : " Concurrent writes silently overwrote "
-                        + Figures.counted(others, loss.isNone() ? "acknowledged write" : "other write") + ".";
+                : " " + count + (others == 1 ? " was" : " were") + " silently overwritten in normal operation.";
         return (loss.isNone() && (result.faults().isEmpty() || others > 0) ? "" : " " + loss.sentences()) + overwritten;
     }
 
@@ -74,14 +76,15 @@ public final class Gist {
 
     private static String outage(RunResult result) {
         List<String> sentences = new ArrayList<>();
-        WorstOutage.of(result, result.faults())
-                .filter(each -> each.seconds() > 0)
-                .ifPresent(each -> sentences.add(each.sentence()));
+
         result.faults().stream()
                 .filter(WorstOutage::isUnknown)
                 .findFirst()
                 .ifPresent(fault -> sentences.add("The RTO" + (result.faults().size() > 1 ? " of " + fault.id() : "")
                         + " is unknown: " + WorstOutage.reason(fault) + "."));
+        WorstOutage.of(result, result.faults())
+                .filter(each -> each.seconds() > 0)
+                .ifPresent(each -> sentences.add(each.sentence() + each.writes()));
         return sentences.isEmpty() ? degraded(result).orElseGet(() -> slowdown(result)) : String.join(" ", sentences);
     }
 

@@ -8,12 +8,16 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */
 final class RunFigures {
+    /** A smaller share of unfinished transactions is merely in flight. */
+    private static final double BACKLOG_SHARE = 0.02;
+
     private final RunResult result;
 
     RunFigures(RunResult result) {
@@ -34,28 +38,36 @@ final class RunFigures {
         return figures;
     }
 
-    /** RTO and RPO for each type of disruption that has an objective, and for the other faults if they did harm. */
+    /** RTO and RPO for each type of disruption that has an objective, and for other types if they did harm. */
     List<Headline> recovery() {
         Map<String, List<FaultResult>> groups = new LinkedHashMap<>();
+        boolean judged = result.faults().stream().anyMatch(each -> each.objective() != null);
         for (FaultResult fault : result.faults()) {
-            String group = fault.objective() == null ? "other" : fault.disruption();
-            groups.computeIfAbsent(group, none -> new ArrayList<>()).add(fault);
+            groups.computeIfAbsent(judged ? fault.disruption() : "", none -> new ArrayList<>())
+                    .add(fault);
         }
-        if (groups.size() > 1 && groups.containsKey("other") && isHarmless(groups.get("other"))) {
-            groups.remove("other");
-        }
+        groups.values().removeIf(faults -> judged && objective(faults) == null && isHarmless(faults));
         List<Headline> figures = new ArrayList<>();
         groups.forEach((group, faults) -> {
             boolean one = groups.size() == 1;
             Headline rto = rto(one ? "RTO (downtime)" : "RTO (" + group + " faults)", faults);
             Headline rpo = rpo(one ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
-            ObjectiveResult objective = faults.get(0).objective();
+            ObjectiveResult objective = objective(faults);
             figures.add(
                     objective == null ? rto : rto.against(objective.rto(), worst(faults, ObjectiveResult::rtoVerdict)));
             figures.add(
                     objective == null ? rpo : rpo.against(objective.rpo(), worst(faults, ObjectiveResult::rpoVerdict)));
         });
         return figures;
+    }
+
+    /** Faults of one type share their objective; null if they have none. */
+    private static ObjectiveResult objective(List<FaultResult> faults) {
+        return faults.stream()
+                .map(FaultResult::objective)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private boolean isHarmless(List<FaultResult> faults) {
@@ -67,6 +79,7 @@ final class RunFigures {
     private static Verdict worst(List<FaultResult> faults, Function<ObjectiveResult, Verdict> part) {
         return Verdict.worst(faults.stream()
                 .map(FaultResult::objective)
+                .filter(Objects::nonNull)
                 .map(each -> part.apply(each) == null ? each.verdict() : part.apply(each)));
     }
 
@@ -125,9 +138,17 @@ final class RunFigures {
         }
         long failed = Math.round(FigureOverRuns.highest(result, "gave-up", (double)
                 sum(result, each -> each.transactions().gaveUp())));
-        String note =
-                (FigureOverRuns.isRepeated(result) ? "of about " : "of ") + Figures.count(offered) + ", after retries";
+        String note = (FigureOverRuns.isRepeated(result) ? "of about " : "of ") + Figures.count(offered)
+                + ", after retries" + unfinished(result);
         return Optional.of(new Headline("Failed transactions", "transaction", Figures.count(failed), note, Tone.PLAIN));
+    }
+
+    /** A backlog at the end of the run would otherwise hide in a low count of failures. Empty without one. */
+    static String unfinished(RunResult result) {
+        long open = sum(result, each -> each.transactions().open());
+        boolean backlog =
+                open > BACKLOG_SHARE * sum(result, each -> each.transactions().offered());
+        return backlog ? "; " + Figures.count(open) + " unfinished at the end" : "";
     }
 
     private Optional<Headline> aborts() {
@@ -138,7 +159,7 @@ final class RunFigures {
                         "Abort rate",
                         "abort-rate",
                         Figures.share(abortRate(result, each)),
-                        "of attempts" + (abortRate(result, each) > 0 ? codes(each) + where(each) : ""),
+                        "of attempts" + (abortRate(result, each) > 0 ? where(each) + codes(each) : ""),
                         Tone.PLAIN));
     }
 
@@ -147,7 +168,7 @@ final class RunFigures {
         return workload.errors().stream()
                 .filter(each -> each.sqlstate() != null && each.sqlstate().startsWith("40"))
                 .max(Comparator.comparingLong(ErrorCount::attempts))
-                .map(each -> ", " + ErrorTable.sqlState(each))
+                .map(each -> "; SQLSTATE " + ErrorTable.sqlState(each))
                 .orElse("");
     }
 
@@ -185,7 +206,7 @@ final class RunFigures {
     }
 
     private String where(WorkloadResult workload) {
-        return result.workloads().size() > 1 ? " (" + workload.name() + ")" : "";
+        return result.workloads().size() > 1 ? " (workload " + workload.name() + ")" : "";
     }
 
     /** A count over all workloads. */

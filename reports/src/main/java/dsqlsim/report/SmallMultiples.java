@@ -68,7 +68,8 @@ final class SmallMultiples {
         StringBuilder panels = new StringBuilder("<div class=\"panels\">");
         for (int i = 0; i < results.size(); i++) {
             RunSummary run = results.get(i).run();
-            String failed = run.struck() == null ? "" : "<span>Fault in " + Svg.escaped(run.struck()) + "</span>";
+            String failed = "<span>" + (run.struck() == null ? "" : "Fault in " + Svg.escaped(run.struck()) + "; ")
+                    + Figures.duration(run.simulated()) + " simulated</span>";
             panels.append("<figure><figcaption>" + Svg.escaped(run.architecture()) + failed + "</figcaption>")
                     .append(panel(results.get(i), runs.get(i)))
                     .append("</figure>");
@@ -99,12 +100,13 @@ final class SmallMultiples {
     }
 
     private void frame(Svg svg, RunResult result, int row, String title, Scale scale, String unit) {
+        double stop = result.run().simulated();
         for (FaultResult fault : result.faults()) {
             svg.open("class=\"window\"").title(Story.what(fault));
             for (FaultWindow window : Windows.of(fault)) {
-                band(svg, "fault", row, window.at(), window.healed() == null ? end : window.healed());
+                band(svg, "fault", row, window.at(), window.healed() == null ? stop : window.healed());
             }
-            TimeAway.of(fault, end).ifPresent(outage -> band(svg, "outage", row, outage.from(), outage.to()));
+            TimeAway.of(fault, stop).ifPresent(outage -> band(svg, "outage", row, outage.from(), outage.to()));
             svg.close();
         }
         svg.text("title", "start", LEFT, top(row) - 8, title);

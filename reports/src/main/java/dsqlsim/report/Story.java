@@ -73,8 +73,7 @@ public final class Story {
         for (Headline each : new RunFigures(result).recovery()) {
             if (each.status() != null && each.status() != PassStatus.PASS) {
                 failures.add((each.status() == PassStatus.FAIL ? "Objective missed: " : "Objective not verified: ")
-                        + each.label() + " of at most " + each.objective() + ". Result: " + each.value() + " ("
-                        + each.note() + ").");
+                        + each.label() + " at most " + each.objective() + ". Result: " + each.value() + ".");
             }
         }
         result.faults().stream()

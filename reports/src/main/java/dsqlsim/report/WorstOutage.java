@@ -64,14 +64,17 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         Downtime downtime = time.downtime();
         List<String> names = new ArrayList<>();
         if (time.workload() != null) {
-            names.add(time.workload());
+            names.add("workload " + time.workload());
         }
         if (downtime != null && downtime.transaction() != null) {
             names.add("transaction " + downtime.transaction());
         }
-        String share = isPartial() ? Figures.coarseShare(downtime.unserved()) + " of " : "";
-        return share + Story.plural(time.operation()) + " in " + time.region()
+        return share() + Story.plural(time.operation()) + " in " + time.region()
                 + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")");
+    }
+
+    private String share() {
+        return isPartial() ? Figures.coarseShare(time.downtime().unserved()) + " of " : "";
     }
 
     private boolean isPartial() {
@@ -92,6 +95,20 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     private boolean isRepeated() {
         return time.downtime() != null && time.downtime().count() > 1;
+    }
+
+    /** A sentence on the longest write outage of the same fault, if this outage is of another operation; else empty. */
+    String writes() {
+        List<RecoveryTime> writes = fault.rto().stream()
+                .filter(each -> each.operation().equals("write"))
+                .toList();
+        return time.operation().equals("write")
+                ? ""
+                : of(result, List.of(fault.with(writes)))
+                        .filter(each -> each.seconds > 0)
+                        .map(each -> " " + Story.capitalized(each.share() + "writes in " + each.time.region()) + " "
+                                + each.course() + ".")
+                        .orElse("");
     }
 
     /** The outage in full sentences. */

@@ -95,7 +95,7 @@ class ChoiceScreenTest {
                         "in us-east-1 (worst of 3 runs)",
                         "cheap PASS 4 s none 95 % 19 ms $692",
                         "costly PASS",
-                        "slow FAIL RTO+RPO 245 s 588 commits (588 ms)");
+                        "slow FAIL both 245 s 588 commits (588 ms)");
         assertThat(ReportPage.render(ComparisonReport.of(comparison), "0.1.0"))
                 .containsSubsequence("&lt;about&gt; cheap", "objective of 60 s", "class=\"limit\"", "class=\"panels\"");
     }

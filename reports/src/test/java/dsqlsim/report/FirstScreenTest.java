@@ -120,13 +120,14 @@ class FirstScreenTest {
     @Test
     void theWorstOperationIsNamed() {
         assertThat(gist(outage("write", 3.0, null), outage("read", 60.0, null)))
-                .startsWith("Reads in us-east-1 (payments) were unavailable for 60 s.");
+                .startsWith("Reads in us-east-1 (workload payments) were unavailable for 60 s.")
+                .contains("Writes in us-east-1 were unavailable for 3 s.");
     }
 
     @Test
     void partialRepeatedHungAndSharedOutagesAreDescribed() {
         assertThat(gist(outage("write", 180.0, downtime(1, 180, 0.0802, 0, List.of()))))
-                .startsWith("8 % of writes in us-east-1 (payments) failed for 180 s.");
+                .startsWith("8 % of writes in us-east-1 (workload payments) failed for 180 s.");
         assertThat(gist(outage("write", 20.3, downtime(8, 160, 1, 0, List.of()))))
                 .contains("8 times", "160 s in total", "longest: 20.3 s");
         assertThat(gist(outage("write", 120.0, downtime(1, 120, 0.35, 14, List.of()))))
