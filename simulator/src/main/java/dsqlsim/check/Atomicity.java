@@ -17,7 +17,9 @@ final class Atomicity implements Checker {
     private static final long REFUSED = 0;
 
     private final Findings findings = new Findings(
-            "atomicity", "each transaction took effect as a whole or not at all", "Transactions took effect in part.");
+            "atomicity",
+            "each transaction took effect completely or not at all",
+            "Transactions were applied partially.");
     /** Attempt to what its effect was: a hash of when and which rows; or that it was refused. */
     private final ExpiringMap effects = new ExpiringMap(REMEMBERED);
 
@@ -70,8 +72,8 @@ final class Atomicity implements Checker {
             findings.found(
                     refused ? "aborted-visible" : "partial",
                     refused
-                            ? "attempt #%d was refused, and yet its writes are shown"
-                            : "attempt #%d does not show the same rows at the same timestamp everywhere",
+                            ? "attempt #%d was aborted, but its writes are visible"
+                            : "attempt #%d has different rows or timestamps on different replicas",
                     attempt);
         }
     }

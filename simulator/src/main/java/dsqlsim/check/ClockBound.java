@@ -6,7 +6,7 @@ import java.util.Set;
 /** Nobody acts upon a clock bound that excludes true time. */
 final class ClockBound implements Checker {
     private final Findings findings =
-            new Findings("clock-bound", "no clock was acted upon while true time lay outside its bound");
+            new Findings("clock-bound", "no node used a clock that was outside its error bound");
 
     @Override
     public Set<Hears> hears() {
@@ -23,7 +23,7 @@ final class ClockBound implements Checker {
         findings.examined();
         findings.found(
                 "excluded-true-time",
-                "at %.6f s node %d acted upon a bound that true time was %.6f ms outside of",
+                "at %.6f s node %d used a clock that was %.6f ms outside its error bound",
                 now / 1e9,
                 node,
                 errorNanos / 1e6);

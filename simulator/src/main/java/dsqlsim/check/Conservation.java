@@ -14,8 +14,8 @@ import java.util.Set;
 final class Conservation implements Checker {
     private final Findings findings = new Findings(
             "conservation",
-            "what transactions may only move around kept its sum",
-            "What is only moved around did not keep its sum.");
+            "transactions, attempts and transferred amounts add up",
+            "A total that must stay constant changed.");
     private final LongMap open = new LongMap();
     private final LongMap attempts = new LongMap();
     private long offered;
@@ -66,7 +66,7 @@ final class Conservation implements Checker {
     @Override
     public void ended(Attempt attempt) {
         if (attempts.remove(attempt.id) == LongMap.ABSENT) {
-            findings.found("ended-unstarted", "attempt #%d ended and was not open", attempt.id);
+            findings.found("ended-unstarted", "attempt #%d ended without having started", attempt.id);
         }
     }
 
@@ -78,7 +78,11 @@ final class Conservation implements Checker {
         }
         long times = sojournNanos + open.size() * now - openSince;
         if (areaNanos != times) {
-            findings.found("littles-law", "%d ns were spent by transactions, but theirs sum to %d", areaNanos, times);
+            findings.found(
+                    "littles-law",
+                    "transactions were open for %d ns in total, but their latencies sum to %d ns",
+                    areaNanos,
+                    times);
         }
     }
 
@@ -86,7 +90,7 @@ final class Conservation implements Checker {
         advance(now);
         long since = open.remove(transaction);
         if (since == LongMap.ABSENT) {
-            findings.found("finished-unoffered", "transaction #%d finished and was not open", transaction);
+            findings.found("finished-unoffered", "transaction #%d finished without having started", transaction);
             return;
         }
         openSince -= since;

@@ -12,8 +12,7 @@ import java.util.Set;
  */
 final class Convergence implements Checker {
     private final DecidedEntries entries;
-    private final Findings findings =
-            new Findings("convergence", "every place and every copy shows what was committed, and nothing else");
+    private final Findings findings = new Findings("convergence", "every replica holds exactly the committed data");
     /** The last entry of a journal that a place delivered, or got with a snapshot. */
     private final PlaceTable delivered = new PlaceTable();
 
@@ -55,7 +54,7 @@ final class Convergence implements Checker {
         } else if (slot >= 0 ? !journal.is(slot, timestamp, attempt) : journal.remembers(sequence)) {
             findings.found(
                     "diverged",
-                    "place %d delivered attempt #%d as entry %d of shard %d, where another was decided",
+                    "place %d delivered attempt #%d as entry %d of shard %d, although a different entry was committed there",
                     place,
                     attempt,
                     sequence,
@@ -63,7 +62,7 @@ final class Convergence implements Checker {
         } else if (slot >= 0 && sequence > before && before < journal.previous(slot)) {
             findings.found(
                     "skipped",
-                    "place %d went from entry %d of shard %d to %d and left out %d",
+                    "place %d went from entry %d of shard %d to %d and skipped %d",
                     place,
                     before,
                     shard,

@@ -31,7 +31,7 @@ final class DecidedEntries {
     }
 
     private final Findings findings =
-            new Findings("durability", "every acknowledged commit is still there", "Acknowledged commits are missing.");
+            new Findings("durability", "no acknowledged commit was lost", "Acknowledged commits are missing.");
     private Checker[] listeners = {};
     private DecidedJournal[] journals = new DecidedJournal[4];
     private boolean replicated;
@@ -156,7 +156,7 @@ final class DecidedEntries {
         } else if (slot >= 0) {
             findings.found(
                     "decided-twice",
-                    "entry %d of shard %d is attempt #%d's to a quorum under epoch %d, and attempt #%d's to one under"
+                    "entry %d of shard %d was committed twice: for attempt #%d in epoch %d, and for attempt #%d in"
                             + " epoch %d",
                     sequence,
                     shard,
@@ -170,7 +170,7 @@ final class DecidedEntries {
     private void overwritten(int shard, long sequence, long attempt, long epoch, long later) {
         findings.found(
                 "overwritten",
-                "a quorum held attempt #%d as entry %d of shard %d under epoch %d, and the leader of epoch %d goes on"
+                "a quorum held attempt #%d as entry %d of shard %d in epoch %d, but the leader of epoch %d continued"
                         + " without it",
                 attempt,
                 sequence,

@@ -40,7 +40,7 @@ final class Durability implements Checker {
         if (attempt.commit < 0) {
             findings.found(
                     "not-durable",
-                    "attempt #%d wrote or locked rows, and was told that it had committed without any entry",
+                    "attempt #%d wrote or locked rows and was acknowledged without a journal entry",
                     attempt.id);
             return;
         }
@@ -49,7 +49,7 @@ final class Durability implements Checker {
         if (slot >= 0 ? !journal.is(slot, attempt.commit, attempt.id) : attempt.sequence > journal.last()) {
             findings.found(
                     "not-durable",
-                    "attempt #%d was told at %s that it had committed as entry %d of shard %d, which no quorum held",
+                    "attempt #%d was acknowledged at %s as entry %d of shard %d, which no quorum held",
                     attempt.id,
                     new Instant(attempt.endedAt),
                     attempt.sequence,

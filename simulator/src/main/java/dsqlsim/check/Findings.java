@@ -94,7 +94,7 @@ final class Findings {
         List<String> told = new ArrayList<>(evidence);
         if (verdict == SafetyVerdict.UNKNOWN) {
             told.add(undecided + " of " + examined
-                    + " could not be judged: what they would be compared with was forgotten");
+                    + " could not be checked because the history that they need had been discarded");
         }
         return new SafetyResult(
                 check, verdict, meaning, verdict == SafetyVerdict.VIOLATED ? effect : null, examined, false, all, told);

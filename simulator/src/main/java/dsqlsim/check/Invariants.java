@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** The rules that the parts of a database assert themselves, each where it is relied on; a broken one has its own name. */
 final class Invariants implements Checker {
-    private final Findings findings = new Findings("invariants", "no part broke a rule of its own");
+    private final Findings findings = new Findings("invariants", "no component violated a protocol invariant");
 
     @Override
     public Set<Hears> hears() {
@@ -26,10 +26,16 @@ final class Invariants implements Checker {
     @Override
     public void broke(String rule, String node, long found, long limit, long now) {
         if (limit < 0) {
-            findings.found(rule, "%s broke its rule '%s' at %s", node, rule, new Instant(now));
+            findings.found(rule, "%s violated the invariant '%s' at %s", node, rule, new Instant(now));
         } else {
             findings.found(
-                    rule, "%s broke its rule '%s' at %s: %d, not %d", node, rule, new Instant(now), found, limit);
+                    rule,
+                    "%s violated the invariant '%s' at %s: %d, not %d",
+                    node,
+                    rule,
+                    new Instant(now),
+                    found,
+                    limit);
         }
     }
 }

@@ -21,7 +21,7 @@ final class JustifiedAborts implements Checker {
     private final Writers writers;
     private final Limits limits;
     private final boolean serializable;
-    private final Findings findings = new Findings("justified-aborts", "nobody was refused without a reason");
+    private final Findings findings = new Findings("justified-aborts", "no transaction was aborted without a reason");
     private final LockedRows locked;
     /** Refused without a reason, and its client does not know yet: attempt to when. */
     private final LongMap unjustified = new LongMap();
@@ -87,9 +87,9 @@ final class JustifiedAborts implements Checker {
         }
         switch (attempt.outcome) {
             case ABORTED_OCC_DATA ->
-                found("no-conflict", attempt, refusedAt, "a conflict, and nobody had committed a row of it since");
+                found("no-conflict", attempt, refusedAt, "a conflict, although none of its rows had a newer commit");
             case ABORTED_SNAPSHOT_TOO_OLD ->
-                found("not-too-old", attempt, refusedAt, "a snapshot that is too old, and it was not");
+                found("not-too-old", attempt, refusedAt, "an expired snapshot, although the snapshot had not expired");
             default -> found("no-limit", attempt, refusedAt, "a limit that it had not reached");
         }
     }
@@ -97,7 +97,7 @@ final class JustifiedAborts implements Checker {
     private void found(String anomaly, Attempt attempt, long refusedAt, String why) {
         findings.found(
                 anomaly,
-                "attempt #%d, which started at %s, was refused at %s for %s",
+                "attempt #%d, which started at %s, was aborted at %s for %s",
                 attempt.id,
                 new Instant(attempt.start),
                 new Instant(refusedAt),

@@ -17,8 +17,8 @@ final class LinearizableReads implements Checker {
     private final RowHistory rows;
     private final Findings findings = new Findings(
             "linearizable-reads",
-            "whoever began later saw what had been acknowledged before",
-            "Reads missed what had been acknowledged before.");
+            "every read saw all commits that were acknowledged before it began",
+            "Reads missed acknowledged commits.");
 
     LinearizableReads(RowHistory rows) {
         this.rows = rows;
@@ -77,7 +77,7 @@ final class LinearizableReads implements Checker {
                 "stale-read",
                 acknowledged
                         ? "row %d: #%d was acknowledged %.3f ms before attempt #%d began, which did not see it"
-                        : "row %d: #%d's version had been read %.3f ms before attempt #%d began, which did not see it; by #%d",
+                        : "row %d: #%d's version had been read %.3f ms before attempt #%d began, which did not see it; the earlier reader was #%d",
                 row,
                 rows.writer(node),
                 (attempt.beganAt - rows.toldAt(node)) / 1e6,

@@ -15,7 +15,7 @@ import java.util.Set;
 final class MembershipKept implements Checker {
     static final long TOLD_WITHIN = 1_000_000_000L;
 
-    private final Findings findings = new Findings("membership", "a region that had been voted out served nobody");
+    private final Findings findings = new Findings("membership", "no evicted region served a request");
     private int evicted = -1;
     private long epoch;
     private long servesUntil;
@@ -64,7 +64,7 @@ final class MembershipKept implements Checker {
     private void served(Attempt attempt, String what, long at) {
         findings.found(
                 "served-outside",
-                "region %d was voted out and could serve until %s, and yet its endpoint " + what + ", of attempt #%d",
+                "region %d was evicted and could serve only until %s, but its endpoint " + what + " for attempt #%d",
                 evicted,
                 new Instant(servesUntil),
                 new Instant(at),

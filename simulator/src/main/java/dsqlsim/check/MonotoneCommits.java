@@ -10,7 +10,7 @@ import java.util.Set;
  * decided.
  */
 final class MonotoneCommits implements Checker {
-    private final Findings findings = new Findings("monotone-commits", "commit timestamps rise along each journal");
+    private final Findings findings = new Findings("monotone-commits", "commit timestamps increase along each journal");
     private long[] epoch = new long[0];
     private long[] appendedSequence = new long[0];
     private long[] appendedTimestamp = new long[0];

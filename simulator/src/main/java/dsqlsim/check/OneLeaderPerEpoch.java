@@ -9,7 +9,7 @@ final class OneLeaderPerEpoch implements Checker {
     private static final int EPOCH_BITS = 40;
 
     private final Findings findings =
-            new Findings("one-leader-per-epoch", "no two nodes led a journal under one epoch");
+            new Findings("one-leader-per-epoch", "each journal had at most one leader per epoch");
     private final LongMap leaders = new LongMap();
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Set;
  */
 final class PromiseKept implements Checker {
     private final Findings findings =
-            new Findings("promise-kept", "nothing was committed below a time that had been promised closed");
+            new Findings("promise-kept", "no commit had a timestamp below a closed timestamp");
     /** By shard and nothing else: a promise to one place is a promise to all. */
     private final PlaceTable floors = new PlaceTable();
 
@@ -52,7 +52,7 @@ final class PromiseKept implements Checker {
         if (timestamp <= floor) {
             findings.found(
                     "broken-promise",
-                    "place %d was promised nothing more up to %s by shard %d, and then entry %d of attempt #%d was decided at %s",
+                    "place %d received the closed timestamp %s from shard %d, but entry %d of attempt #%d was later committed at %s",
                     floor == released ? releasedAt : toldAt.get(0, shard),
                     new Instant(floor),
                     shard,

@@ -18,8 +18,8 @@ final class SnapshotIsolation implements Checker {
     private final RowHistory rows;
     private final Findings findings = new Findings(
             "snapshot-isolation",
-            "each transaction saw one consistent state, and no update was lost",
-            "Transactions saw no single state, or overwrote others unseen.");
+            "each transaction read a consistent snapshot, and no update was lost",
+            "Transactions read inconsistent snapshots or lost updates.");
     private final LastReads lastReads = new LastReads();
     /** True if this architecture tells what is decided: else a version may be read before anything is known of it. */
     private boolean decisions;
@@ -109,7 +109,7 @@ final class SnapshotIsolation implements Checker {
             if (before > RowHistory.NONE && rows.timestamp(before) > attempt.start) {
                 findings.found(
                         "for-update-ignored",
-                        "attempt #%d started at %s and read row %d FOR UPDATE, which #%d committed at %s, before it did at %s",
+                        "attempt #%d started at %s and read row %d FOR UPDATE, but #%d committed that row at %s, before the attempt's own commit at %s",
                         attempt.id,
                         new Instant(attempt.start),
                         all[i],
@@ -152,7 +152,7 @@ final class SnapshotIsolation implements Checker {
         if ((!writers.commitsOnlyAt(attempt, timestamp) || rows.isTied(node)) && rows.again(node) > 1) {
             findings.found(
                     "G0",
-                    "attempt #%d wrote row %d twice, at %s too, and others wrote it in between",
+                    "attempt #%d wrote row %d twice, also at %s, and other transactions wrote it in between",
                     attempt,
                     row,
                     new Instant(timestamp));
@@ -163,7 +163,7 @@ final class SnapshotIsolation implements Checker {
         if (lastReads.missed(row, timestamp)) {
             findings.found(
                     "late-commit",
-                    "row %d was read at %s, and later #%d turned out to have committed it at %s",
+                    "row %d was read at %s, but #%d later committed it with the earlier timestamp %s",
                     row,
                     new Instant(lastReads.at(row)),
                     attempt,
@@ -220,7 +220,7 @@ final class SnapshotIsolation implements Checker {
         } else if (decisions && rows.find(row, version.timestamp, version.writer) == RowHistory.NONE) {
             findings.found(
                     rows.wroteLately(row, version.writer) ? "G1b" : "G1a",
-                    "attempt #%d read row %d as written by #%d at %s, which never committed that",
+                    "attempt #%d read row %d as written by #%d at %s, but that write was never committed",
                     attempt.id,
                     row,
                     version.writer,
@@ -269,7 +269,7 @@ final class SnapshotIsolation implements Checker {
             if (RowHistory.wrote(of) && seen > of.commit && overwrote(seenWriter, seen)) {
                 findings.found(
                         "G1c",
-                        "attempt #%d, which committed at %s, read row %d as #%d committed it at %s, and that one overwrote #%d's own write",
+                        "attempt #%d, which committed at %s, read row %d as #%d committed it at %s, although that version overwrote the write of #%d",
                         of.id,
                         new Instant(of.commit),
                         seenRow,
@@ -283,7 +283,7 @@ final class SnapshotIsolation implements Checker {
             }
             findings.found(
                     knew() ? "G-single" : "long-fork",
-                    "attempt #%d, which started at %s, saw row %d as #%d committed it at %s, and row %d not as #%d had committed it at %s",
+                    "attempt #%d, which started at %s, saw row %d as #%d committed it at %s, but missed the write of row %d that #%d had committed at %s",
                     of.id,
                     new Instant(of.start),
                     seenRow,

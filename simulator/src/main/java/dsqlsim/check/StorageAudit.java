@@ -163,7 +163,7 @@ final class StorageAudit {
         if (missed > RowHistory.NONE && lacking == complete) {
             ofAll.found(
                     "shown-nowhere",
-                    "row %d: what attempt #%d committed at %s is in none of %d copies that claim to be complete",
+                    "row %d: the write that attempt #%d committed at %s is missing from all %d replicas that claim to be complete",
                     row,
                     rows.writer(missed),
                     new Instant(rows.timestamp(missed)),
@@ -182,7 +182,7 @@ final class StorageAudit {
         }
         ofCopies.found(
                 "wrong-copy",
-                "%s is complete up to %s and has row %d as attempt #%d committed it at %s, not as #%d did at %s",
+                "%s is complete up to %s but holds row %d as attempt #%d committed it at %s, instead of the version that #%d committed at %s",
                 copy.name(),
                 new Instant(copy.watermark()),
                 row,

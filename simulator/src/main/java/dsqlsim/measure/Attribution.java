@@ -57,6 +57,12 @@ final class Attribution {
         return distinct;
     }
 
+    /** True if one of the causes certainly answers for an outage: it started the outage, or only its healing explains the end. */
+    boolean isCertain(Injection fault, List<Injection> causes, ServiceOutage outage, long withinNanos) {
+        return Math.abs(fault.at() - causes.get(0).at()) <= withinNanos
+                || causes.stream().allMatch(each -> endsWith(each, outage) == each.equals(fault));
+    }
+
     private List<Injection> starters(ServiceOutage outage, long onset, long withinNanos) {
         List<Injection> earlier = those(injections, each -> each.at() <= onset + withinNanos);
         List<Injection> active = those(earlier, each -> each.healed() > onset - SOON_NANOS);

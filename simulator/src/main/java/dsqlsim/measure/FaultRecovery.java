@@ -19,8 +19,8 @@ final class FaultRecovery {
 
     private static final double NEARLY = 0.9;
 
-    /** One outage as it is charged to this fault. */
-    private record Charge(ServiceOutage outage, List<Injection> causes) {}
+    /** One outage as it is charged to this fault. {@code certain} is false if another fault may explain all of it. */
+    private record Charge(ServiceOutage outage, List<Injection> causes, boolean certain) {}
 
     /**
      * The result for one series.
@@ -76,7 +76,16 @@ final class FaultRecovery {
                     ofEndpoints.add(time(found, null));
                 }
             }
+            if (!undetermined.isEmpty()) {
+                ofRegions.removeIf(each -> each.operation().equals("connect") && isHarmless(each));
+                ofEndpoints.removeIf(this::isHarmless);
+            }
         }
+    }
+
+    /** Without evidence from transactions, a short recovery time of connections or endpoints would be false comfort. */
+    private boolean isHarmless(RecoveryTime time) {
+        return time.recovered() && time.seconds() * 1e9 <= Math.min(EVIDENCE_NANOS, entry.rtoNanos());
     }
 
     /** The reason why the run does not determine the RTO; null if it does. */
@@ -207,7 +216,8 @@ final class FaultRecovery {
             List<Injection> causes = all.causes(outage, entry.withinNanos());
             for (Injection each : causes) {
                 if (each.fault() == fault) {
-                    charges.add(new Charge(outage.since(each.at()), causes));
+                    boolean certain = all.attribution().isCertain(each, causes, outage, entry.withinNanos());
+                    charges.add(new Charge(outage.since(each.at()), causes, certain));
                 }
             }
         }
@@ -231,7 +241,12 @@ final class FaultRecovery {
         long silence = outage.ended() ? outage.to() - outage.lastEvidence() : 0;
         long proven =
                 !outage.ended() ? observedNanos(charge) : outage.nanos() - (silence > EVIDENCE_NANOS ? silence : 0);
-        provenNanos = Math.max(provenNanos, proven);
+        provenNanos = Math.max(provenNanos, charge.certain ? proven : 0);
+        if (unknown == null && !charge.certain && proven > entry.rtoNanos()) {
+            unknown = "the outage is shared with '"
+                    + plan.faults().get(charge.causes.get(0).fault()).id()
+                    + "', and this fault may not have prolonged it";
+        }
         if (unknown == null && outage.ended() && proven <= entry.rtoNanos() && outage.nanos() > entry.rtoNanos()) {
             unknown = silence(series, silence) + " after the last failure";
         }

@@ -1,7 +1,6 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.FaultWindows.Injection;
-import java.util.List;
 import java.util.function.LongPredicate;
 
 /** Decides whether an operation, such as a failover, responds to a fault or is a disruption of its own. */
@@ -31,11 +30,15 @@ final class OperatorActions {
     }
 
     private boolean responds(MeasurePlan.FaultEntry entry, long now) {
-        List<Injection> lasting = windows.lasting();
-        boolean planned = entry.kind().equals("switchover");
         return (windows.last(now) >= 0 && clientsAreFailing.test(now))
-                || lasting.stream()
-                        .anyMatch(each -> now - each.at() < UNNOTICED_NANOS
-                                || (!planned && plan.faults().get(each.fault()).regional()));
+                || windows.lasting().stream().anyMatch(each -> callsFor(each, entry, now));
+    }
+
+    /** True if a lasting fault is a reason for an operation although no client is failing. */
+    private boolean callsFor(Injection fault, MeasurePlan.FaultEntry operation, long now) {
+        MeasurePlan.FaultEntry entry = plan.faults().get(fault.fault());
+        boolean unnoticed =
+                now - fault.at() < UNNOTICED_NANOS && !entry.disruption().equals("application");
+        return unnoticed || (entry.regional() && !operation.kind().equals("switchover"));
     }
 }

@@ -171,7 +171,7 @@ final class OutageMarks {
                 before = regionOfNode.applyAsInt(mark.node());
             }
         }
-        return before != regionOfNode.applyAsInt(successor.node()) && (evicted == NONE || evicted >= outage.to());
+        return before != regionOfNode.applyAsInt(successor.node());
     }
 
     /** When clients of the region were served by another endpoint, as they found it: by name, or by trying. */

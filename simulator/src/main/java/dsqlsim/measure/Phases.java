@@ -23,6 +23,7 @@ final class Phases {
     private final int[] open;
     private final long[] recoveryUntil;
     private int openFaults;
+    private int orders;
     private boolean injected;
     private boolean healed;
 
@@ -112,6 +113,20 @@ final class Phases {
         replaceFrom(now);
     }
 
+    /** An operation is measured like a fault. It ends {@link #BEFORE}, and its own phase lasts to the end of the run. */
+    void ordered(int operation, long now) {
+        orders++;
+        open[operation]++;
+        replaceFrom(now);
+    }
+
+    /** Undoes {@link #ordered} at the same instant. */
+    void retracted(int operation, long now) {
+        orders--;
+        open[operation]--;
+        replaceFrom(now);
+    }
+
     void healed(int fault, long now) {
         healed = true;
         open[fault]--;
@@ -194,7 +209,7 @@ final class Phases {
         int n = 0;
         if (time >= warmupNanos) {
             set[n++] = WHOLE;
-            if (!injected) {
+            if (!injected && orders == 0) {
                 set[n++] = BEFORE;
             }
             for (int fault = 0; fault < open.length; fault++) {

@@ -228,11 +228,13 @@ public final class Recorder implements Observer {
             ordered = actions.disruption(subject, now);
             orderedAt = now;
             if (ordered >= 0) {
+                phases.ordered(ordered, now);
                 windows.injected(ordered, now);
                 recoveries.injected(now);
                 audit.injected(ordered, now);
             }
         } else if (type.equals(EventTypes.OPERATION_REFUSED) && ordered >= 0 && orderedAt == now) {
+            phases.retracted(ordered, now);
             windows.retract();
             audit.retract(ordered);
             ordered = -1;

@@ -165,7 +165,12 @@ final class RecoverySeries {
                 log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
         long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
         ServiceGrid grid = source == SeriesSource.ROUTE ? null : new ServiceGrid(origin, clients, before.rate());
-        SearchRules rules = new SearchRules(limits, window, share, source == SeriesSource.SUBSET);
+        SearchRules rules = new SearchRules(
+                limits,
+                window,
+                share,
+                source == SeriesSource.SUBSET,
+                carriesConnections() && source != SeriesSource.ROUTE);
         return new SeriesOutages(log, before.sample(limits), windows, rules, slow, grid, listener);
     }
 

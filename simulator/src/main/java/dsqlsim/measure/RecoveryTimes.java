@@ -334,6 +334,10 @@ final class RecoveryTimes {
                 new OutageUnderRule(outage, withinNanos), key -> attribution.causes(outage, withinNanos));
     }
 
+    Attribution attribution() {
+        return attribution;
+    }
+
     /** The fault that started a write outage without an end; -1 if there is no such outage. */
     int unrecoveredFault() {
         for (int i = WRITE; i < origins.length; i += SERIES) {

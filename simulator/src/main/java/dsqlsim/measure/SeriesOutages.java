@@ -47,8 +47,10 @@ final class SeriesOutages {
      *
      * @param share a window is good if this share of the usual is served
      * @param endsAtEvidence true if an outage ends with its last unserved request instead of the next served one
+     * @param onDemand true for connection attempts, which stop when the pool has enough. An outage then ends with the last one.
      */
-    record SearchRules(LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence) {}
+    record SearchRules(
+            LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence, boolean onDemand) {}
 
     private final OperationLog log;
     private final FaultWindows windows;
@@ -84,6 +86,8 @@ final class SeriesOutages {
 
     private Sample beforeLast = Sample.EMPTY;
     private long lastEvidence;
+    /** The requests that were judged to be unserved and are still open. */
+    private long waiting;
     /** The start of the last request that was judged to be served. */
     private long lastServed = NONE;
     /** The window of the next request is counted up to, but not including, this number. */
@@ -159,8 +163,12 @@ final class SeriesOutages {
 
     /** A request has ended. If it was judged while it was open, it was counted as unserved. */
     void ended(long number, long start, long now, boolean succeeded) {
-        if (grid != null && number >= firstNumber && number < next) {
-            grid.ended(start, now, succeeded);
+        if (number >= firstNumber && number < next) {
+            waiting--;
+            lastEvidence = Math.max(lastEvidence, now);
+            if (grid != null) {
+                grid.ended(start, now, succeeded);
+            }
         }
     }
 
@@ -172,7 +180,7 @@ final class SeriesOutages {
             judge(end);
         }
         if (begun != NONE) {
-            add(NEVER);
+            add(rules.onDemand && evidence() < end - SILENT * limits.withinNanos ? evidence() : NEVER);
         }
         if (grid != null) {
             grid.finish(end);
@@ -239,7 +247,7 @@ final class SeriesOutages {
             }
         } else if (in && isGood(number) && (runEnd - start >= rules.windowNanos || lastWindowConvinces(start))) {
             long end = end(number);
-            add(rules.endsAtEvidence ? Math.min(end, lastEvidence) : end);
+            add(rules.endsAtEvidence ? Math.min(end, evidence()) : end);
             begun = NONE;
         }
         if (in || !isUndecided(number)) {
@@ -261,7 +269,8 @@ final class SeriesOutages {
         if (!in) {
             unserved++;
             long seen = log.succeeded(number) ? start + delay(number) : Math.min(now, log.end(number));
-            lastEvidence = Math.max(lastEvidence, log.open(number) && runEnd == NEVER ? NEVER : seen);
+            lastEvidence = Math.max(lastEvidence, seen);
+            waiting += log.open(number) ? 1 : 0;
         }
         if (grid != null && in) {
             grid.served(start);
@@ -271,6 +280,11 @@ final class SeriesOutages {
                 grid.ended(start, log.end(number), log.succeeded(number));
             }
         }
+    }
+
+    /** The last time at which a request was seen to be unserved; {@link #NEVER} while one still waits. */
+    private long evidence() {
+        return waiting > 0 ? NEVER : lastEvidence;
     }
 
     // ---- single requests
@@ -370,7 +384,7 @@ final class SeriesOutages {
         if (Math.min(to, runEnd) - begun <= limits.withinNanos || !sample.worseThan(normal())) {
             return;
         }
-        Absence whole = new Absence(begun, to, sample, Math.min(lastEvidence, Math.min(to, runEnd)));
+        Absence whole = new Absence(begun, to, sample, Math.min(evidence(), Math.min(to, runEnd)));
         Absence last = outages.isEmpty() ? null : outages.get(outages.size() - 1);
         if (last != null && begun - last.to < APART_NANOS && windows.next(last.to) > begun) {
             outages.remove(outages.size() - 1);

@@ -58,11 +58,11 @@ public final class Bill {
         double each = settings.number("cost.dpu-per-transaction");
         double furtherRows = usage.rowsWritten() - usage.writing();
         double writes = (usage.writing() * each + furtherRows * settings.number("cost.dpu-per-row")) * times;
-        dpu("read DPU", usage.reading() * each * times, "transactions that only read");
+        dpu("read DPU", usage.reading() * each * times, "read-only transactions");
         dpu("write DPU", writes, "transactions that write, and their rows");
         double again = (footprint.writesBilled() - 1) * settings.number("cost.dpu-write-share");
-        dpu("multi-region write DPU", writes * again, "the same writes, billed in the other region, too");
-        dpu("DPU without a commit", usage.fruitless() * each * times, "attempts that were aborted");
+        dpu("multi-region write DPU", writes * again, "the same writes, billed again in the second region");
+        dpu("DPU without a commit", usage.fruitless() * each * times, "aborted attempts");
         stored("cost.dsql-storage-price");
     }
 

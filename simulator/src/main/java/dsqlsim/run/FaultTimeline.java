@@ -106,12 +106,13 @@ final class FaultTimeline {
         for (int i = 0; i < hit.length; i++) {
             Fault fault = scenario.faults().get(i);
             if (isMeaningless(fault)) {
-                idle.add(new Trial.Idle(fault.id(), fault.kind() + " means nothing for " + architecture.name()));
+                idle.add(new Trial.Idle(fault.id(), fault.kind() + " does not apply to " + architecture.name()));
             } else if (aimed[i] && !hit[i]) {
                 String what = fault.kind() + " (" + fault.action().describe() + ")";
-                String why =
-                        knowsRoles(fault) ? "there was none at that time" : architecture.name() + " has no such parts";
-                idle.add(new Trial.Idle(fault.id(), what + " hit nothing: " + why));
+                String why = knowsRoles(fault)
+                        ? "no such component existed at that time"
+                        : architecture.name() + " has no such component";
+                idle.add(new Trial.Idle(fault.id(), what + " had no effect: " + why));
             }
         }
         return idle;

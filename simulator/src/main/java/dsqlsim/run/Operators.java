@@ -61,7 +61,7 @@ final class Operators {
     void refuse(Order order, String why) {
         world.observer().noted(EventTypes.OPERATION_REFUSED, order.toString(), why, world.now());
         if (refused.size() < KEPT_MAX) {
-            refused.add(String.format(Locale.ROOT, "%s at %.3f s was refused: %s", order, world.now() / 1e9, why));
+            refused.add(String.format(Locale.ROOT, "%s at %.3f s was rejected: %s", order, world.now() / 1e9, why));
         }
     }
 }

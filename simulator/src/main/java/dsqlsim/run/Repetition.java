@@ -177,7 +177,7 @@ public final class Repetition {
         RunVerdict verdict = violated == 0 ? first.verdict() : RunVerdict.VIOLATED;
         if (missed > 0) {
             warnings.add(missed + " of the other " + (verdicts.size() - 1)
-                    + " replications missed something that was asked for, the first of them number " + firstMissed
+                    + " replications missed an expectation or objective. The first is number " + firstMissed
                     + ": run it alone with --seed " + all.seed(firstMissed) + " --set repeat=1");
             verdict = verdict == RunVerdict.MET ? RunVerdict.MISSED : verdict;
         }

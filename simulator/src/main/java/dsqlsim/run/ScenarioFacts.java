@@ -58,7 +58,8 @@ final class ScenarioFacts {
         }
         for (MeasuredOperations.MeasuredOrder each : MeasuredOperations.of(scenario)) {
             String order = each.order().toString();
-            faults.add(entry(each.id(), each.order().action(), order, each.disruption(), order));
+            String action = each.order().action();
+            faults.add(entry(each.id(), action, order.substring(action.length()).trim(), each.disruption(), order));
         }
         return new MeasurePlan(
                 scenario.durationNanos(),

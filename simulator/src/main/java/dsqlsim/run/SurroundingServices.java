@@ -33,7 +33,7 @@ import java.util.Optional;
  * operators. Only what a scenario uses is there.
  */
 final class SurroundingServices {
-    private static final String NO_NAMES = "no workload goes by DNS";
+    private static final String NO_NAMES = "no workload uses DNS routing";
 
     private final Scenario scenario;
     private final World world;
@@ -152,7 +152,7 @@ final class SurroundingServices {
 
     private Optional<String> operateCluster(Order order) {
         if (!apis[region(order)].up()) {
-            return Optional.of("the control plane of " + order.region() + " does not answer");
+            return Optional.of("the control plane of " + order.region() + " is unavailable");
         }
         return clusters.operate(order);
     }

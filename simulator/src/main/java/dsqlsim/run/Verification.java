@@ -217,14 +217,14 @@ public final class Verification {
         @Override
         public String toString() {
             if (number == 0) {
-                return "all events agree, but the results are not the same bytes";
+                return "all events agree, but the result files differ";
             }
             return "the first event that differs is number " + number + ": " + said(first) + " in the first run, "
                     + said(second) + " in the second";
         }
 
         private static String said(Occurred event) {
-            return event == null ? "none, as it was over," : event.toString();
+            return event == null ? "none (the run had ended)" : event.toString();
         }
     }
 }

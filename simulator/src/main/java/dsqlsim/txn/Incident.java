@@ -8,13 +8,12 @@ import java.util.Locale;
  */
 public enum Incident {
     /** See {@link #meaning}. */
-    CONFLICTS("versions of a row met of which neither had seen the other"),
-    UNNOTICED_CONFLICTS("those of them that were taken for an order, so that nobody can be told"),
-    LOST_UPDATES("acknowledged writes of a row replaced by a version whose writer had not seen them"),
-    CAUSAL_INVERSIONS("versions refused or replaced in favour of one that their writer had seen"),
-    CACHE_STALE_READS(
-            "rows that a cache answered with a version older than one acknowledged before: not the database's fault"),
-    CACHE_LOST_UPDATES("updates of a cache that had not arrived at the secondary that was promoted");
+    CONFLICTS("concurrent writes of a row in which neither writer had seen the other"),
+    UNNOTICED_CONFLICTS("conflicts that the resolver treated as ordered writes, so that they cannot be reported"),
+    LOST_UPDATES("acknowledged writes that were overwritten by a writer that had not seen them"),
+    CAUSAL_INVERSIONS("writes that lost to an older version that their writer had already seen"),
+    CACHE_STALE_READS("rows that a cache returned in a version older than an acknowledged commit"),
+    CACHE_LOST_UPDATES("cache updates that had not reached the secondary when it was promoted");
 
     private final String meaning;
 

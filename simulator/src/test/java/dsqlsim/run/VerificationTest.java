@@ -60,7 +60,7 @@ class VerificationTest {
         assertThat(Verification.of(listener -> TRIAL, listener -> new Trial(TRIAL.result(), Map.of()))
                         .difference())
                 .contains(Difference.ofResults());
-        assertThat(Difference.ofResults().toString()).contains("not the same bytes");
+        assertThat(Difference.ofResults().toString()).contains("result files differ");
     }
 
     @Test

@@ -114,9 +114,9 @@ class GlobalDatabaseTest {
     @Test
     void aSwitchoverNeedsBothRegions() {
         Ran dark = Ran.of(DARK + "  - {id: act, at: 30s, switchover: {to: us-east-2}}\n");
-        assertThat(dark.result().warnings()).anyMatch(each -> each.contains("switchover") && each.contains("refused"));
+        assertThat(dark.result().warnings()).anyMatch(each -> each.contains("switchover") && each.contains("rejected"));
         Ran cut = Ran.of(CUT + "  - {id: act, at: 30s, switchover: {to: us-east-2}}\n");
-        assertThat(cut.result().warnings()).anyMatch(each -> each.contains("refused"));
+        assertThat(cut.result().warnings()).anyMatch(each -> each.contains("rejected"));
         assertThat(cut.at("switchover-ordered")).isEqualTo(-1);
     }
 
