@@ -48,7 +48,7 @@ public final class ComparisonSummary {
     }
 
     /** The objectives and the load, in a sentence each. */
-    String objectives() {
+    public String objectives() {
         List<StatedObjective> stated = stated();
         String none = hasExpectations()
                 ? "No RTO or RPO objective is stated."

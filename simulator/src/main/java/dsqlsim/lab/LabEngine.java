@@ -2,6 +2,7 @@ package dsqlsim.lab;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.DesignComparison;
+import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.json.JsonArray;
@@ -139,13 +140,15 @@ public final class LabEngine {
             throws InvalidScenario, InterruptedException {
         Scenario scenario = ScenarioReader.read(path, text, overrides);
         List<Fit> fits = Fit.all(scenario);
-        DesignComparison contest =
-                new DesignComparison(scenario, fits, scenario.seed(), scenario.repeat(), false, Options.STANDARD);
+        DesignComparison contest = new DesignComparison(
+                        scenario, fits, scenario.seed(), scenario.repeat(), false, Options.STANDARD)
+                .at(Depth.WORST_IN_FULL);
         Comparison comparison = contest.run(by, progress, null);
         ComparisonSummary summary = new ComparisonSummary(comparison, true);
         JsonObject told = new JsonObject()
                 .with("answer", summary.headline())
                 .with("title", summary.title())
+                .with("objectives", summary.objectives())
                 .with("status", status(PassStatus.of(comparison)));
         comparison.worst().forEach(each -> told.array("designs").add(each.architecture()));
         for (ComparisonSummary.Row each : summary.rows()) {
@@ -226,7 +229,7 @@ public final class LabEngine {
     private static void recoveries(FaultResult fault, JsonArray to) {
         for (RecoveryTime each : fault.rto()) {
             JsonObject told = to.addObject()
-                    .with("what", each.operation() + " in " + each.region() + ", " + fault.id())
+                    .with("what", each.operation() + " in " + each.region() + ", fault " + fault.id())
                     .with("time", Figures.duration(each.seconds()));
             told.object("parts").putAll(each.parts());
             each.parts().forEach((part, seconds) -> {

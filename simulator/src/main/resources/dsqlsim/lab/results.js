@@ -62,7 +62,7 @@ function card(figure, earlier) {
     item.append(make('span', 'Objective: ' + figure.objective, 'goal'));
   }
   item.append(make('span', figure.note, 'note'));
-  if (earlier && earlier.value !== figure.value) item.append(make('span', 'Previous run: ' + earlier.value, 'before'));
+  if (earlier && earlier.value !== figure.value) item.append(make('span', 'Previous: ' + earlier.value.replace(' ', '\u00a0'), 'before'));
   return item;
 }
 
@@ -136,6 +136,7 @@ export function showComparison(found) {
   $('designs').hidden = false;
   showBadge($('designs-badge'), found.status);
   $('designs-answer').textContent = found.answer;
+  $('designs-objectives').textContent = found.objectives;
   const all = make('table', '', 'stacks');
   const head = all.createTHead().insertRow();
   for (const each of [found.title, ...found.designs]) head.append(Object.assign(make('th', each), {scope: 'col'}));
