@@ -20,6 +20,7 @@ spec:
         - name: dsqlsim
           image: dsqlsim
           args: [sweep, detection-time, --repeat, "100", --out, /data/study, --batches, $(JOB_COMPLETION_INDEX)/20]
+          env: [{name: JAVA_TOOL_OPTIONS, value: "-XX:MaxRAMPercentage=75"}] # The default heap is a quarter of the limit.
           resources: {requests: {cpu: "2", memory: 2Gi}, limits: {memory: 2Gi}}
           volumeMounts: [{name: studies, mountPath: /data}]
       volumes: [{name: studies, persistentVolumeClaim: {claimName: studies}}]
@@ -39,6 +40,7 @@ spec:
         - name: dsqlsim
           image: dsqlsim
           args: [sweep, detection-time, --repeat, "100", --out, /data/study]
+          env: [{name: JAVA_TOOL_OPTIONS, value: "-XX:MaxRAMPercentage=75"}] # The default heap is a quarter of the limit.
           resources: {requests: {cpu: "2", memory: 2Gi}, limits: {memory: 2Gi}}
           volumeMounts: [{name: studies, mountPath: /data}]
       volumes: [{name: studies, persistentVolumeClaim: {claimName: studies}}]

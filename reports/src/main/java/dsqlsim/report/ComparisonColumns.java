@@ -163,6 +163,10 @@ final class ComparisonColumns {
             notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : ".")
                     + " Availability: of the simulated period only.");
         }
+        if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
+            RowSize.of(comparison.results().get(0))
+                    .ifPresent(size -> notes.add("Cost: list prices, " + size + " per row (cost.row-size)."));
+        }
         return notes;
     }
 

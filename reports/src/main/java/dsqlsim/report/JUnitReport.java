@@ -168,11 +168,15 @@ public final class JUnitReport {
             xml.writeCharacters(valid(one.message()));
         } else {
             attribute(xml, "message", one.message());
-            xml.writeCharacters(
-                    valid(one.detail() + "\nReproduce: " + result.run().reproduce()));
+            xml.writeCharacters(valid(body(one) + "\nReproduce: " + result.run().reproduce()));
         }
         xml.writeEndElement();
         end(xml);
+    }
+
+    /** The body repeats the message, because GitLab shows only the body. */
+    private static String body(JUnitCase one) {
+        return one.detail().isEmpty() ? one.message() : one.message() + "\n" + one.detail();
     }
 
     private static void end(XMLStreamWriter xml) throws XMLStreamException {

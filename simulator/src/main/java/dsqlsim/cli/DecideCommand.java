@@ -7,6 +7,7 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.compare.OwnWorkload;
 import dsqlsim.ledger.AwsRegion;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.Figures;
@@ -76,6 +77,12 @@ public final class DecideCommand implements Callable<Integer> {
             description = "Use the tables, transactions and load of this scenario, split equally over the regions."
                     + " Default: a small read and write mix.")
     private String workload;
+
+    @Option(
+            names = "--row-size",
+            paramLabel = "SIZE",
+            description = "Average row size for the cost estimate, such as 200B. DSQL bills by bytes. Default: 1KiB.")
+    private String rowSize;
 
     @Option(
             names = "--rto",
@@ -190,15 +197,20 @@ public final class DecideCommand implements Callable<Integer> {
                     meant.isEmpty(),
                     "--regions: unknown region '" + each + "'; did you mean '" + meant.orElse("") + "'?");
         }
+        if (rowSize != null) {
+            Optional<String> problem = Ledger.problem("cost.row-size", rowSize.strip());
+            options.require(problem.isEmpty(), "--row-size: " + problem.orElse(""));
+        }
         duration("--rto", rto);
         duration("--rpo", rpo);
         Optional<Double> rate = Shape.RATE.read().apply(load());
         options.require(rate.isPresent(), "--load: expected " + Shape.RATE.expected() + ", not '" + load + "'");
         if (workload == null) {
-            return new DecisionFile(regions, rate.orElseThrow(), trimmed(rto), trimmed(rpo)).text();
+            return new DecisionFile(regions, rate.orElseThrow(), trimmed(rto), trimmed(rpo))
+                    .text(null, trimmed(rowSize));
         }
         OwnWorkload own = own(load == null ? null : rate.orElseThrow());
-        return new DecisionFile(regions, own.perSecond(), trimmed(rto), trimmed(rpo)).text(own);
+        return new DecisionFile(regions, own.perSecond(), trimmed(rto), trimmed(rpo)).text(own, trimmed(rowSize));
     }
 
     private OwnWorkload own(Double rate) throws InvalidScenario {
@@ -228,6 +240,7 @@ public final class DecideCommand implements Callable<Integer> {
         StringBuilder line = new StringBuilder("dsqlsim decide --regions " + String.join(",", regions));
         line.append(workload == null ? "" : " --workload " + Reproduction.quoted(workload));
         line.append(workload != null && load == null ? "" : " --load " + Reproduction.quoted(load().replace(" ", "")));
+        line.append(rowSize == null ? "" : " --row-size " + Reproduction.quoted(rowSize));
         line.append(rto == null ? "" : " --rto " + Reproduction.quoted(rto));
         line.append(rpo == null ? "" : " --rpo " + Reproduction.quoted(rpo));
         line.append(full ? " --full" : "");

@@ -79,7 +79,8 @@ public final class RegionsCommand implements Callable<Integer> {
     }
 
     private static void sets(Output out) {
-        out.line("A DSQL cluster's two regions and its witness must belong to the same set.");
+        out.line(
+                "A multi-region DSQL cluster can use any regions of one set. Its peers can also be in different sets.");
         out.line("Each row shows the median round-trip time to the regions above it.");
         out.line("~ marks an assumption that has no published source.");
         for (RegionSet set : RegionSet.all()) {
@@ -97,14 +98,16 @@ public final class RegionsCommand implements Callable<Integer> {
             out.table(rows);
         }
         out.line("");
-        out.line("Other architectures can use any AWS region, including:");
-        others().forEach(out::line);
+        out.line("Regions with single-region DSQL clusters only:");
+        others(true).forEach(out::line);
+        out.line("Regions without DSQL, for other architectures:");
+        others(false).forEach(out::line);
     }
 
-    private static List<String> others() {
+    private static List<String> others(boolean withDsql) {
         List<String> names = AwsRegion.all().stream()
                 .map(AwsRegion::name)
-                .filter(each -> RegionSet.all().stream().noneMatch(set -> set.has(each)))
+                .filter(each -> !RegionSet.canPeer(each) && RegionSet.hasDsql(each) == withDsql)
                 .toList();
         return Lists.partition(names, IN_A_LINE).stream()
                 .map(each -> "  " + String.join(", ", each))

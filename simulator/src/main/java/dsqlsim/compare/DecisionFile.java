@@ -3,10 +3,15 @@ package dsqlsim.compare;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
+import dsqlsim.ledger.Preset;
+import dsqlsim.ledger.RegionLatency;
 import dsqlsim.ledger.RegionSet;
+import dsqlsim.ledger.Settings;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -36,15 +41,35 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
 
     /** The text of the file. */
     public String text() {
-        return text("workload:\n" + workloads());
+        return text(null, null);
     }
 
     /** The text of the file with the user's own tables and transactions. */
     public String text(OwnWorkload own) {
-        return text(own.sections(regions, pool()));
+        return text(own, null);
     }
 
-    private String text(String workload) {
+    /**
+     * The text of the file.
+     *
+     * @param own the user's tables and transactions; null for the built-in mix
+     * @param rowSize the row size for the cost estimate, in the scenario language; null for the default
+     */
+    public String text(OwnWorkload own, String rowSize) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        if (rowSize != null) {
+            settings.put("cost.row-size", rowSize);
+        }
+        if (needsLongLease()) {
+            settings.put("adjudicator.lease", "1s");
+        }
+        return file(
+                own == null
+                        ? "workload:\n" + workloads() + OwnWorkload.settingsSection(settings)
+                        : own.sections(regions, pool(), settings));
+    }
+
+    private String file(String workload) {
         return """
                 # `dsqlsim compare` runs this against every architecture and fails each region in turn.
                 dsqlsim: 1
@@ -66,11 +91,35 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
 
     /** Uses Aurora as the base architecture if the regions cannot form a DSQL cluster. */
     private String topology() {
-        Optional<String> witness = regions.size() == 2 ? RegionSet.witnessOf(regions) : Optional.empty();
+        Optional<String> witness = witness();
         Architecture design = Architectures.of(witness.isPresent() ? Family.DSQL : Family.AURORA, true);
         return "  architecture: " + design.name() + "\n"
                 + "  regions: [" + String.join(", ", regions) + "]\n"
                 + witness.map(each -> "  witness: " + each + "\n").orElse("");
+    }
+
+    private Optional<String> witness() {
+        return regions.size() == 2 ? RegionSet.witnessOf(regions) : Optional.empty();
+    }
+
+    /** A leader's lease must cover two round trips to the farthest journal replica. */
+    private boolean needsLongLease() {
+        Optional<String> witness = witness();
+        if (witness.isEmpty()) {
+            return false;
+        }
+        Settings defaults = Settings.of(Preset.AWS, true, Map.of());
+        long farthest = 0;
+        for (String from : List.of(regions.get(0), witness.get())) {
+            for (String to : regions) {
+                farthest = Math.max(
+                        farthest,
+                        RegionLatency.between(from, to, defaults)
+                                .map(RegionLatency::p50Nanos)
+                                .orElse(0L));
+            }
+        }
+        return 2 * (farthest + defaults.nanos("adjudicator.lease-renewal")) > defaults.nanos("adjudicator.lease");
     }
 
     private String workloads() {

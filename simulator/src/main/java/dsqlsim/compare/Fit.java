@@ -43,7 +43,9 @@ public record Fit(Architecture architecture, Scenario scenario, List<String> cha
         }
         Topology own = topology.on(architecture);
         if (span.witness() && own.places().witness() < 0) {
-            return refused(architecture, "it needs a witness, and no suitable region is known");
+            return refused(
+                    architecture,
+                    "it needs a witness, and AWS lists no multi-region DSQL clusters in one of the regions");
         }
         boolean alone = span.most() == 1 && regions > 1;
         List<WorkloadSpec> workloads = alone ? atHome(scenario) : scenario.workloads();

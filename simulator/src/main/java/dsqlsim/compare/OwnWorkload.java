@@ -11,7 +11,10 @@ import dsqlsim.workload.Script;
 import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The tables, transactions and load of a user's scenario, as part of the scenario that {@code decide} runs. Each workload is split
@@ -81,8 +84,9 @@ public final class OwnWorkload {
      * The sections {@code tables} and {@code workload}, and those that qualify them.
      *
      * @param pool the connections of one region for {@link #perSecond} short transactions
+     * @param overrides settings that replace the scenario's own
      */
-    String sections(List<String> regions, int pool) {
+    String sections(List<String> regions, int pool, Map<String, String> overrides) {
         StringBuilder text = new StringBuilder();
         List<TableSpec> tables = source.workloads().get(0).tables();
         section(text, "tables", tables.stream().map(TransactionText::table).toList());
@@ -95,17 +99,25 @@ public final class OwnWorkload {
         if (source.isolation() != Scenario.Isolation.SNAPSHOT) {
             text.append("isolation: ").append(source.isolation().label()).append('\n');
         }
-        section(
-                text,
-                "settings",
-                source.settings().all().stream()
-                        .filter(OwnWorkload::describesTransactions)
-                        .map(each -> each.assumption().id() + ": " + quoted(each.text()))
-                        .toList());
+        Map<String, String> settings = new LinkedHashMap<>();
+        source.settings().all().stream()
+                .filter(OwnWorkload::describesTransactions)
+                .forEach(each -> settings.put(each.assumption().id(), each.text()));
+        settings.putAll(overrides);
+        text.append(settingsSection(settings));
         section(
                 text,
                 "caveats",
                 source.caveats().stream().map(each -> "- " + quoted(each)).toList());
+        return text.toString();
+    }
+
+    /** The section {@code settings}; empty if there are none. */
+    static String settingsSection(Map<String, String> settings) {
+        List<String> lines = new ArrayList<>();
+        settings.forEach((id, value) -> lines.add(id + ": " + quoted(value)));
+        StringBuilder text = new StringBuilder();
+        section(text, "settings", lines);
         return text.toString();
     }
 

@@ -71,6 +71,7 @@ final class ListVersions {
                 continue;
             }
             List<String> before = list.subList(0, cut);
+            rejectFutureRead(t, op.key(), before, mine);
             List<String> after = after(t, op.key(), list, before);
             if (after.size() > longest.getOrDefault(op.key(), List.of()).size()) {
                 longest.put(op.key(), after);
@@ -80,6 +81,17 @@ final class ListVersions {
                     .putIfAbsent(t, before);
             if (earlier != null && !earlier.equals(before)) {
                 fail("internal", id(t) + " read " + op.key() + " = " + earlier + " and then " + before);
+            }
+        }
+    }
+
+    /** A snapshot cannot contain an element that the reader has yet to append. Elle classifies this future read as G1c. */
+    private void rejectFutureRead(int t, String key, List<String> snapshot, List<String> appendedSoFar) {
+        Map<String, Integer> owners = writerOf.getOrDefault(key, Map.of());
+        for (String value : snapshot) {
+            if (owners.getOrDefault(value, -1) == t && !appendedSoFar.contains(value)) {
+                fail("G1c", id(t) + " read " + value + " in " + key + " before it appended that element (future read)");
+                return;
             }
         }
     }

@@ -171,6 +171,14 @@ final class RegisterVersions {
                 }
             }
         }
+        for (Op op : reader.ops()) {
+            if (op.writes() && op.key().equals(read.key()) && Objects.equals(op.value(), read.value())) {
+                return Judgement.violated(
+                        "G1c",
+                        reader.id() + " read " + read.key() + " = " + read.value()
+                                + " before it wrote that value (future read)");
+            }
+        }
         return Judgement.violated(
                 "unwritten",
                 reader.id() + " read " + read.key() + " = " + read.value() + ", which no transaction wrote");

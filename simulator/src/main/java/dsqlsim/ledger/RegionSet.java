@@ -8,14 +8,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Regions of one part of the world that a DSQL cluster of two regions and a witness may be made of.
+ * The regions of one continent that have multi-region DSQL clusters.
  *
- * @param documented may be combined at will
- * @param assumed have such clusters, or are about to, but nobody has published with which others; taken for members, too
- * @param source of both
+ * @param documented regions that AWS documents as freely combinable
+ * @param assumed regions that are treated as members without documentation
+ * @param source of both lists
  */
 public record RegionSet(String name, List<String> documented, List<String> assumed, String source) {
-    private static final List<RegionSet> ALL = read(FactFile.resource("dsqlsim/ledger/region-sets.yaml"));
+    private static final String SINGLE_REGION = "single-region";
+    private static final List<RegionSet> ENTRIES = read(FactFile.resource("dsqlsim/ledger/region-sets.yaml"));
+    private static final List<RegionSet> ALL =
+            ENTRIES.stream().filter(each -> !each.name.equals(SINGLE_REGION)).toList();
 
     public RegionSet {
         documented = List.copyOf(documented);
@@ -28,7 +31,7 @@ public record RegionSet(String name, List<String> documented, List<String> assum
             sets.add(new RegionSet(
                     entry.name(),
                     List.of(entry.text("documented").split(", ")),
-                    List.of(entry.text("assumed").split(", ")),
+                    entry.has("assumed") ? List.of(entry.text("assumed").split(", ")) : List.of(),
                     Ledger.cited(entry, "source")));
         }
         file.requireSound();
@@ -45,10 +48,23 @@ public record RegionSet(String name, List<String> documented, List<String> assum
         return ALL.stream().anyMatch(set -> set.documented.containsAll(regions));
     }
 
-    /** The first region that could be the witness of others, or nothing; a documented one before others. */
+    /** True if DSQL is available in a region, with or without multi-region clusters. */
+    public static boolean hasDsql(String region) {
+        return ENTRIES.stream().anyMatch(set -> set.has(region));
+    }
+
+    /** True if a region can be part of a multi-region cluster. */
+    public static boolean canPeer(String region) {
+        return ALL.stream().anyMatch(set -> set.has(region));
+    }
+
+    /** The first free region in the set of the first peer. Returns nothing if one of the regions cannot be a peer. */
     public static Optional<String> witnessOf(Collection<String> regions) {
+        if (!regions.stream().allMatch(RegionSet::canPeer)) {
+            return Optional.empty();
+        }
         return ALL.stream()
-                .filter(set -> regions.stream().allMatch(set::has))
+                .filter(set -> regions.isEmpty() || set.has(regions.iterator().next()))
                 .flatMap(set -> set.members().stream())
                 .filter(each -> !regions.contains(each))
                 .findFirst();

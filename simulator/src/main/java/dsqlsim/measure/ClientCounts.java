@@ -84,6 +84,7 @@ final class ClientCounts implements Observer {
         int workload = attempt.plan.workload;
         for (int phase : phases.at(attempt.startedAt)) {
             tallies[phase][workload].ended(attempt.outcome, attempt.plan.writes());
+            tallies[phase][workload].sizes.add(attempt);
         }
         timeline.of(workload).ended(attempt.outcome, attempt.endedAt);
         duplicates.ended(attempt);

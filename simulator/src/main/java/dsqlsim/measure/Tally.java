@@ -27,6 +27,8 @@ final class Tally {
     /** Rows that committed attempts wrote. */
     long rowsWritten;
 
+    final TransactionSizes sizes = new TransactionSizes();
+
     private final long[] outcomes = new long[OUTCOMES.length];
     /** By operation, then the commits of read-only transactions. Statements exclude reads. Null without samples. */
     private final Latency[] latencies = new Latency[OPERATIONS + 1];
@@ -110,6 +112,7 @@ final class Tally {
         duplicates += other.duplicates;
         writing += other.writing;
         rowsWritten += other.rowsWritten;
+        sizes.add(other.sizes);
         addTimes(other);
     }
 

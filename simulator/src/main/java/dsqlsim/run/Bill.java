@@ -55,15 +55,36 @@ public final class Bill {
     // ---- by what requests use
 
     private void requests() {
+        if (settings.overridden("cost.dpu-per-transaction") || settings.overridden("cost.dpu-per-row")) {
+            flatRates();
+        } else {
+            metered();
+        }
+        stored("cost.dsql-storage-price");
+    }
+
+    private void metered() {
+        DpuMeter meter = new DpuMeter(usage, settings);
+        String rows = ", at " + settings.text("cost.row-size") + " per row";
+        dpu("read DPU", meter.read() * times, "bytes read by all attempts" + rows);
+        writes(meter.write() * times, "bytes written by commits" + rows);
+        dpu("compute DPU", meter.compute() * times, "estimated compute time");
+    }
+
+    /** The deprecated estimate, for scenarios that set its parameters. */
+    private void flatRates() {
         double each = settings.number("cost.dpu-per-transaction");
         double furtherRows = usage.rowsWritten() - usage.writing();
         double writes = (usage.writing() * each + furtherRows * settings.number("cost.dpu-per-row")) * times;
         dpu("read DPU", usage.reading() * each * times, "read-only transactions");
-        dpu("write DPU", writes, "transactions that write, and their rows");
-        double again = (footprint.writesBilled() - 1) * settings.number("cost.dpu-write-share");
-        dpu("multi-region write DPU", writes * again, "the same writes, billed again in the second region");
+        writes(writes, "transactions that write, and their rows");
         dpu("DPU without a commit", usage.fruitless() * each * times, "aborted attempts");
-        stored("cost.dsql-storage-price");
+    }
+
+    private void writes(double quantity, String from) {
+        dpu("write DPU", quantity, from);
+        double again = (footprint.writesBilled() - 1) * settings.number("cost.dpu-write-share");
+        dpu("multi-region write DPU", quantity * again, "the same writes, billed again in the second region");
     }
 
     private void dpu(String name, double quantity, String from) {
@@ -75,13 +96,15 @@ public final class Bill {
     private void capacity() {
         double busy = usage.statements() / usage.seconds() * settings.number("cost.acu-per-statement");
         double each = Math.max(settings.number("cost.acu-least"), busy);
-        add(
-                "ACU hours",
-                each * footprint.machines() * month / HOUR,
-                "ACU h",
-                settings.number("cost.acu-price"),
-                "cost.acu-price",
-                footprint.machines() + " instances that scale together");
+        double units = each * footprint.machines();
+        String from = footprint.machines() + " instances that scale together";
+        if (footprint.sentTo() > 0 && settings.number("cost.acu-least-global") > each) {
+            double inPrimary = Math.min(footprint.machines(), 1 + settings.number("aurora.readers"));
+            units += inPrimary * (settings.number("cost.acu-least-global") - each);
+            from = footprint.machines() + " instances; those in the primary region at the recommended minimum of "
+                    + settings.text("cost.acu-least-global") + " ACU";
+        }
+        add("ACU hours", units * month / HOUR, "ACU h", settings.number("cost.acu-price"), "cost.acu-price", from);
         double ios = Math.max((double) usage.writing(), usage.rowsWritten() * rowSize() / IO_BYTES) * times;
         double price = settings.number("cost.aurora-io-price") / 1e6;
         add("write I/Os", ios, "I/O", price, "cost.aurora-io-price", "commits that write");

@@ -237,10 +237,8 @@ final class Rules {
         /** The assumptions, a sentence each that names the assumption. */
         List<String> assumptions() {
             List<String> all = new ArrayList<>();
-            boolean cluster = scenario.topology().design().span().witness();
-            if (cluster && scenario.preset() == Preset.AWS && !RegionSet.isDocumented(regions)) {
-                all.add("assumed: a DSQL cluster can span " + String.join(", ", regions)
-                        + "; AWS has not published this combination ('dsqlsim regions' lists the published sets)");
+            if (scenario.topology().design().family() == Family.DSQL && scenario.preset() == Preset.AWS) {
+                availability().ifPresent(all::add);
             }
             List<String> guessed = pairs.stream()
                     .flatMap(each -> latency(each).stream())
@@ -254,6 +252,28 @@ final class Rules {
                         + "; set your own one-way delays under 'network'");
             }
             return all;
+        }
+
+        /** A warning if AWS does not document a DSQL cluster in these regions. */
+        private Optional<String> availability() {
+            boolean peered = scenario.topology().design().span().witness();
+            List<String> used = peered ? regions : regions.subList(0, 1);
+            String list = " ('dsqlsim regions' lists the regions)";
+            for (String each : used) {
+                if (AwsRegion.find(each).isPresent() && !RegionSet.hasDsql(each)) {
+                    return Optional.of("Aurora DSQL is not available in " + each + list);
+                }
+                if (peered && RegionSet.hasDsql(each) && !RegionSet.canPeer(each)) {
+                    return Optional.of("AWS lists no multi-region DSQL clusters in " + each + list);
+                }
+            }
+            if (!peered || RegionSet.isDocumented(used)) {
+                return Optional.empty();
+            }
+            String reason = used.stream().allMatch(RegionSet::canPeer)
+                    ? "; AWS allows peers on different continents, but check that it offers this combination"
+                    : "; AWS has not published this combination" + list;
+            return Optional.of("assumed: a DSQL cluster can span " + String.join(", ", used) + reason);
         }
 
         /** Rounded to tenths of a millisecond: it is a guess. */

@@ -82,7 +82,7 @@ final class ExemplarNarrator {
     }
 
     Exemplar exemplar(String kind, String title, String summary, long[] conflict, String loss) {
-        if (loss != null) {
+        if (loss != null && conflict != null) {
             items.add(new Sentence(conflict[1], loss, step -> {}));
         }
         items.sort(Comparator.comparingLong(Sentence::at));

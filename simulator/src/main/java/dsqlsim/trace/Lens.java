@@ -218,10 +218,11 @@ public final class Lens extends MessageFollower {
             return (count == 0 ? "no" : String.valueOf(count)) + " " + noun + (count == 1 ? "" : "s");
         }
 
-        /** From the start timestamp to the decision: whoever commits one of its rows in between, wins. */
+        /** From the start timestamp to the decision. An attempt can lose at a statement, before it sends COMMIT. */
         private static long[] conflictWindow(TracedAttempt seen) {
             Attempt attempt = seen.attempt;
-            if (attempt.start < 0 || attempt.plan.readOnly() || attempt.commitSentAt < 0) {
+            boolean lost = attempt.outcome == Outcome.ABORTED_OCC_DATA;
+            if (attempt.start < 0 || (!lost && (attempt.plan.readOnly() || attempt.commitSentAt < 0))) {
                 return null;
             }
             return new long[] {attempt.start, attempt.commit >= 0 ? attempt.commit : attempt.endedAt};

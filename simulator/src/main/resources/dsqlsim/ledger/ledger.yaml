@@ -25,7 +25,7 @@ sources:
   paper: "Aurora DSQL: Scalable, Multi-Region OLTP (arXiv 2607.13276)"
   talk: AWS re:Invent 2025, DAT442
   quotas: Aurora DSQL user guide, quotas
-  availability: Aurora DSQL user guide, region availability (2025)
+  availability: Aurora DSQL user guide, region availability (October 2026)
   clock-bound: github.com/aws/clock-bound
   time-sync: AWS Compute blog, microsecond-accurate clocks on EC2
   tpc-b: M. Bowes, DSQL and TPC-B (marc-bowes.com)
@@ -37,6 +37,7 @@ sources:
   zones: FlashGrid and xkyle.com, pings between zones
   route53: Route 53 developer guide
   dsql-prices: Aurora DSQL pricing, us-east-1, November 2026
+  dsql-billing: Aurora DSQL user guide, how billing works (2026; figures read in quotation)
   aurora-prices: Aurora pricing, us-east-1, June 2026
   ec2-prices: EC2 on-demand pricing, us-east-1, 2026
   dollar: M. Bowes, How to spend a dollar on DSQL (marc-bowes.com)
@@ -1222,7 +1223,7 @@ cost.month:
   documented: <dsql-prices>
 
 cost.row-size:
-  note: Size of a row in storage and in transit.
+  note: Average size of a row. DSQL bills reads and writes by bytes, so its cost depends strongly on this value.
   size: 1KiB
   plausible: 100B to 10KiB
 
@@ -1240,25 +1241,75 @@ cost.dpu-price:
   unit: USD
   documented: <dsql-prices>
 
+cost.dpu-per-byte-written:
+  note: Write DPU per byte.
+  number: 0.00004883
+  unit: DPU
+  documented: <dsql-billing>
+
+cost.dpu-per-byte-read:
+  note: Read DPU per byte.
+  number: 0.00000183105
+  unit: DPU
+  documented: <dsql-billing>
+
+cost.least-row-written:
+  note: Minimum billed size of a written row. An index entry is assumed to have this size.
+  size: 128B
+  documented: <dsql-billing>
+
+cost.least-written:
+  note: Minimum bytes billed as written for a transaction that writes.
+  size: 1KiB
+  documented: <dsql-billing>
+
+cost.least-read:
+  note: Minimum bytes billed as read for every transaction.
+  size: 2KiB
+  documented: <dsql-billing>
+
+cost.compute-per-statement:
+  note: Billed compute time of a statement. One second is one DPU.
+  duration: 2.74ms
+  plausible: 0.5ms to 10ms
+  inferred: "fitted to two examples in <dsql-billing>: 3 ms to read 5 rows, 8 ms to read 100"
+
+cost.compute-per-row-read:
+  note: Billed compute time of each row read.
+  duration: 52.6us
+  plausible: 10us to 200us
+  inferred: fitted to the same examples as cost.compute-per-statement
+
+cost.compute-per-commit:
+  note: Billed compute time of a commit that writes.
+  duration: 4.53ms
+  plausible: 1ms to 10ms
+  inferred: "fitted to two examples in <dsql-billing>: 8 ms to insert one row, 80 ms to insert 100"
+
+cost.compute-per-row-written:
+  note: Billed compute time of each row written.
+  duration: 0.727ms
+  plausible: 0.1ms to 1.5ms
+  inferred: fitted to the same examples as cost.compute-per-commit
+
+cost.dpu-write-share:
+  note: Share of the write DPU that is billed again for the second region.
+  share: 100%
+  documented: <dsql-billing>
+
 cost.dpu-per-transaction:
-  note: DPU used by a small transaction, including the first row that it writes.
+  note: Deprecated. DPU of a transaction and its first written row. Setting it replaces AWS's formula with flat rates.
   number: 0.03
   plausible: 0.029 to 0.032
   unit: DPU
   measured: <dollar>; <seoul>
 
 cost.dpu-per-row:
-  note: DPU used by each additional row written. An insert of 1,000 rows used 7.6 DPU.
+  note: Deprecated. DPU of each further row written. Setting it replaces AWS's formula with flat rates.
   number: 0.0076
   plausible: 0.0072 to 0.0076
   unit: DPU
   measured: <dollar>
-
-cost.dpu-write-share:
-  note: Share of a writing transaction's DPU that is billed again in the second region. 100% is the upper bound.
-  share: 100%
-  plausible: 25% to 100%
-  inferred: the split of a request into compute, read and write DPU is unpublished
 
 cost.dsql-storage-price:
   note: DSQL storage price per GB-month in each region.
@@ -1280,6 +1331,13 @@ cost.acu-least:
   plausible: 0 to 2
   unit: ACU
   documented: <aurora-prices>
+
+cost.acu-least-global:
+  note: Minimum capacity of each instance in the primary region of a global database, as AWS recommends.
+  number: 8
+  plausible: 0.5 to 8
+  unit: ACU
+  documented: <aurora-guide>, choosing the minimum capacity of Aurora Serverless v2
 
 cost.acu-per-statement:
   note: Capacity used per statement. Assumes 0.3 ms of CPU time, a quarter of a processor per ACU and 50% utilisation.

@@ -1,21 +1,24 @@
-# Region sets. The two regions and the witness of a DSQL cluster must belong to the same set.
+# The regions with multi-region DSQL clusters, by continent. Since 19 November 2026, peers may be in different sets
+# (AWS's announcement, read only in quotation). No list of the allowed combinations was found.
 #
 #   documented   regions that AWS documents as freely combinable
-#   assumed      regions that have or will have multi-region clusters, with unpublished peers; treated as members
+#   assumed      optional: regions that are treated as members without documentation
 #
 # <availability> refers to a source in ledger.yaml.
 
 North America:
-  documented: us-east-1, us-east-2, us-west-2
-  assumed: ca-central-1, ca-west-1
-  source: <availability>; AWS Config's rule dsql-cluster-multi-region-replication-enabled (2026) for those in Canada
+  documented: us-east-1, us-east-2, us-west-2, ca-central-1, ca-west-1
+  source: <availability>
 
 Europe:
-  documented: eu-west-1, eu-west-2, eu-west-3, eu-central-1
-  assumed: eu-north-1, eu-south-2
-  source: <availability>; release notes of 31 July 2026 for eu-north-1 and eu-south-2
+  documented: eu-west-1, eu-west-2, eu-west-3, eu-central-1, eu-north-1, eu-south-2
+  source: <availability>
 
 Asia Pacific:
-  documented: ap-northeast-1, ap-northeast-2, ap-northeast-3
-  assumed: ap-south-1, ap-southeast-1
-  source: <availability>; release notes of 31 July 2026 for ap-south-1 and ap-southeast-1
+  documented: ap-northeast-1, ap-northeast-2, ap-northeast-3, ap-south-1, ap-southeast-1, ap-east-1
+  source: <availability>
+
+# Regions with DSQL that are in no set.
+single-region:
+  documented: ap-southeast-2, ap-southeast-4, sa-east-1
+  source: <availability>

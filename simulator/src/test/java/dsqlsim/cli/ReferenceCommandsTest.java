@@ -84,7 +84,7 @@ class ReferenceCommandsTest {
         assertThat(run("regions")).isZero();
         assertThat(out.toString())
                 .contains("  us-west-2     Oregon             62.4 ms   51.5 ms\n")
-                .contains("~ eu-south-2    Spain ");
+                .contains("  eu-south-2    Spain ", "~41.3 ms", "sa-east-1, ap-southeast-2, ap-southeast-4\n");
         assertThat(run("regions", "eu-nort-1")).isEqualTo(2);
         assertThat(err.toString()).contains("did you mean 'eu-north-1'?");
     }

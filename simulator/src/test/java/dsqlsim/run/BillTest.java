@@ -18,7 +18,8 @@ class BillTest {
     /** 100 writes a second of one row each, for a minute. */
     private static final Usage HUNDRED_WRITES = new Usage("whole", 60, 0, 6000, 6000, 0, 6000);
 
-    private static final Settings SETTINGS = Settings.of(Preset.AWS, false, Map.of());
+    /** Selects the deprecated flat rates. {@link DpuFormulaTest} tests the default. */
+    private static final Settings SETTINGS = Settings.of(Preset.AWS, false, Map.of("cost.dpu-per-transaction", "0.03"));
 
     /** The worked number of the evidence: 100 writes/s x 0.03 DPU is about 7.8 million DPU, $62, a month. */
     @Test

@@ -20,14 +20,12 @@ class RegionRuleTest {
     }
 
     @Test
-    void anUndocumentedClusterRunsAndSaysWhatIsAssumed() throws InvalidScenario {
+    void aClusterWithoutMeasuredRoundTripsSaysWhatIsAssumed() throws InvalidScenario {
         Scenario scenario = with("{regions: [eu-north-1, eu-central-1], witness: eu-south-2}");
         RunResult result =
                 Experiment.run(scenario, Architectures.find("dsql-multi-region").orElseThrow(), 1, Options.STANDARD);
         assertThat(result.warnings())
                 .containsExactly(
-                        "assumed: a DSQL cluster can span eu-north-1, eu-central-1, eu-south-2; AWS has not published"
-                                + " this combination ('dsqlsim regions' lists the published sets)",
                         "round-trip times assumed from the distance (network.detour x1.5), because no measurement is"
                                 + " published: eu-north-1 - eu-south-2 41.3ms, eu-central-1 - eu-south-2 23.9ms; set your"
                                 + " own one-way delays under 'network'");
