@@ -2,7 +2,7 @@
 @param HtmlReport page
 <section id="time" aria-labelledby="time-title">
 <h2 id="time-title">Timeline</h2>
-<ul class="marks"><li><i class="fault"></i>Fault active</li><li><i class="outage"></i>Longest outage (RTO)</li><li class="live" hidden><i class="event"></i>System event (point at the line for its name)</li></ul>
+<ul class="marks">@if(!page.result().faults().isEmpty())<li><i class="fault"></i>Fault active</li><li><i class="outage"></i>Longest outage (RTO)</li>@endif<li class="live" hidden><i class="event"></i>System event (point at the line for its name)</li></ul>
 <div id="charts" hidden>
 <p class="controls" id="zoom" role="group" aria-label="Time range"></p>
 <figure><figcaption><span>Throughput, transactions per second <span class="hint" id="clipped"></span></span> <span class="controls" id="choice"></span></figcaption><div class="chart" id="throughput" role="img" aria-label="Chart: transactions offered, committed, aborted and failed per second"></div></figure>

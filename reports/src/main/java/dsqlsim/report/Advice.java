@@ -5,6 +5,7 @@ import dsqlsim.report.RunResult.AssumptionUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,16 +93,23 @@ final class Advice {
     static Optional<String> on(RunResult result, RecoveryTime time, String outage) {
         List<String> sentences = new ArrayList<>();
         List<String> provider = new ArrayList<>();
+        Set<String> remedies = new LinkedHashSet<>();
         for (Map.Entry<String, Double> part : major(time.parts(), time.seconds())) {
             RecoveryPhase phase = PHASES.get(part.getKey());
             String length = Figures.duration(part.getValue());
+            if (part.getKey().equals("fault")
+                    && time.downtime() != null
+                    && time.downtime().partial()) {
+                continue; // Clients do not fail over while most of their requests succeed.
+            }
             String remedy = remedy(result, phase);
             if (part.getKey().equals(UNEXPLAINED)) {
                 sentences.add("No recorded event explains " + length + " of the " + outage + ".");
             } else if (remedy != null && sentences.size() < NAMED) {
                 String share = length.equals(Figures.duration(time.seconds())) ? "all" : length;
                 sentences.add(Story.capitalized(phase.label) + " accounts for " + share
-                        + (sentences.isEmpty() ? " of the " + outage : "") + ". To reduce this, " + remedy + ".");
+                        + (sentences.isEmpty() ? " of the " + outage : "") + "."
+                        + (remedies.add(remedy) ? " To reduce this, " + remedy + "." : ""));
             } else if (remedy == null
                     && provider.size() < NAMED
                     && !result.run().selfOperated()) {

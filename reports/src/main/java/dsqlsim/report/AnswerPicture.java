@@ -108,7 +108,7 @@ final class AnswerPicture {
     private void name(CoarseTimeline coarse, double left, double y) {
         result.faults().stream().findFirst().ifPresent(fault -> {
             int others = result.faults().size() - 1;
-            String label = "Fault: " + Story.what(fault) + (others == 0 ? "" : ", and " + others + " more");
+            String label = Story.capitalized(Story.what(fault)) + (others == 0 ? "" : ", and " + others + " more");
             String shown = FontOutlines.REGULAR.clipped(label, 15, RIGHT - LEFT - 300);
             double x = Math.min(x(coarse, fault.at(), left), RIGHT - FontOutlines.REGULAR.width(shown, 15));
             poster.text(FontOutlines.REGULAR, "unsure", shown, Math.max(x, LEFT + 290), y, 15);
@@ -177,7 +177,7 @@ final class AnswerPicture {
                 poster.fitted(FontOutlines.BOLD, colour, objective, x + 16, y, 13, inner);
                 y += 17;
             }
-            for (String line : FontOutlines.REGULAR.lines(figure.note(), 12, inner, 2)) {
+            for (String line : FontOutlines.REGULAR.lines(figure.note(), 12, inner, figure.status() == null ? 3 : 2)) {
                 poster.text(FontOutlines.REGULAR, "soft", line, x + 16, y, 12);
                 y += 15;
             }

@@ -225,6 +225,9 @@ public final class ComparisonReport {
                             + RunFigures.unfinished(result))
                     .only(BRIEF));
         }
+        if (errors.stream().allMatch(each -> each.error.transactions() == 0)) {
+            blocks.clear();
+        }
         blocks.add(new TableOf<>(errors)
                 .name("architecture", each -> each.run.architecture())
                 .name("error", each -> ErrorTable.label(each.error))

@@ -57,7 +57,13 @@ final class FaultReport {
                                 "Tolerated partial failure" + FigureOverRuns.firstRun(result) + ": " + each.sentence()))
                         .toList(),
                 REASONS_MAX));
-        blocks.add(regions(fault));
+        if (WorstOutage.of(result, List.of(fault))
+                .filter(each -> each.seconds() > 0)
+                .isPresent()) {
+            blocks.add(regions(fault));
+        } else if (!only && !WorstOutage.isUnknown(fault)) {
+            blocks.add(new ReportText("RTO: 0 s (no outage)").only(BRIEF));
+        }
         blocks.add(recovery(
                         "RTO by client region",
                         "clients in",
@@ -85,7 +91,7 @@ final class FaultReport {
                 .only(FULL));
         return new Section(
                 fault.id(),
-                "Fault " + fault.id(),
+                Story.title(fault),
                 only ? DETAIL : Importance.FIRST,
                 Story.what(fault),
                 blocks,

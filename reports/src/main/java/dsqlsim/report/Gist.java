@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,12 @@ import java.util.Optional;
 
 /** The outcome of a run in a few sentences: downtime, data loss and safety violations. */
 public final class Gist {
+    /** Beside an outage, a slowdown is reported only if the p95 latency reaches this. */
+    private static final double SLOW_SECONDS = 0.9;
+
+    /** Without an outage, an abort rate from this share on is part of the outcome. */
+    private static final double NOTABLE_ABORT_RATE = 0.01;
+
     /** A smaller slowdown is not reported. */
     private static final double SLOWDOWN_MIN = 1.5;
 
@@ -82,10 +89,26 @@ public final class Gist {
                 .findFirst()
                 .ifPresent(fault -> sentences.add("The RTO" + (result.faults().size() > 1 ? " of " + fault.id() : "")
                         + " is unknown: " + WorstOutage.reason(fault) + "."));
-        WorstOutage.of(result, result.faults())
-                .filter(each -> each.seconds() > 0)
-                .ifPresent(each -> sentences.add(each.sentence() + each.writes()));
-        return sentences.isEmpty() ? degraded(result).orElseGet(() -> slowdown(result)) : String.join(" ", sentences);
+        Optional<WorstOutage> worst = WorstOutage.of(result, result.faults()).filter(each -> each.seconds() > 0);
+        worst.ifPresent(each -> sentences.add(
+                WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0, each.sentence() + each.writes()));
+        if (sentences.isEmpty()) {
+            return degraded(result)
+                            .orElseGet(() -> slowest(result)
+                                    .map(time -> "There was no outage, but " + slowdown(time))
+                                    .orElse("There was no outage."))
+                    + aborts(result);
+        }
+        slowest(result)
+                .filter(time -> time.slower().since() >= SLOW_SECONDS)
+                .ifPresent(time -> sentences.add("Outside the outage, " + slowdown(time)));
+        return String.join(" ", sentences);
+    }
+
+    private static String aborts(RunResult result) {
+        Double rate =
+                FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
+        return rate == null || rate < NOTABLE_ABORT_RATE ? "" : " " + Figures.share(rate) + " of attempts aborted.";
     }
 
     /** The longest partial failure that stayed within the tolerated share. */
@@ -97,17 +120,21 @@ public final class Gist {
                 .map(each -> each.sentence() + " This is within the tolerated share and does not count as an outage.");
     }
 
-    private static String slowdown(RunResult result) {
-        return result.faults().stream()
-                .flatMap(fault -> fault.rto().stream())
+    /** The operation with the highest p95 latency among those that a fault slowed down. */
+    private static Optional<RecoveryTime> slowest(RunResult result) {
+        List<RecoveryTime> times = new ArrayList<>();
+        result.faults()
+                .forEach(fault -> times.addAll(fault.workloadRto().isEmpty() ? fault.rto() : fault.workloadRto()));
+        return times.stream()
                 .filter(time -> time.slower().since() != null
                         && time.slower().before() != null
                         && time.slower().since() >= SLOWDOWN_MIN * time.slower().before())
-                .max(Comparator.comparingDouble(time -> time.slower().since()))
-                .map(time -> "There was no outage, but p95 latency of " + Story.plural(time.operation()) + " in "
-                        + time.region() + " rose from "
-                        + Figures.duration(time.slower().before()) + " to "
-                        + Figures.duration(time.slower().since()) + ".")
-                .orElse("There was no outage.");
+                .max(Comparator.comparingDouble(time -> time.slower().since()));
+    }
+
+    private static String slowdown(RecoveryTime time) {
+        return "p95 latency of " + Story.plural(time.operation()) + " in " + time.region() + " rose from "
+                + Figures.duration(time.slower().before()) + " to "
+                + Figures.duration(time.slower().since()) + ".";
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
 /** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */
 final class RunFigures {
     /** A smaller share of unfinished transactions is merely in flight. */
-    private static final double BACKLOG_SHARE = 0.02;
+    private static final double BACKLOG_SHARE = 0.01;
 
     private final RunResult result;
 
@@ -89,14 +89,23 @@ final class RunFigures {
                 faults.stream().filter(WorstOutage::isUnknown).findFirst();
         boolean missed = faults.stream()
                 .anyMatch(each -> each.objective() != null && each.objective().rtoVerdict() == Verdict.MISSED);
-        if (worst.isEmpty() || (unknown.isPresent() && !missed)) {
+        boolean open = unknown.isPresent() && !missed;
+        if (worst.isEmpty()
+                || (open
+                        && (worst.get().seconds() == 0
+                                || WorstOutage.isUnknown(worst.get().fault())))) {
             return new Headline(
                     label, "rto", "unknown", WorstOutage.reason(unknown.orElse(faults.get(0))), Tone.UNSURE);
         }
+        String bound = open
+                        && objective(faults) != null
+                        && !Double.isInfinite(worst.get().seconds())
+                ? "at least "
+                : "";
         return new Headline(
                 label,
                 "rto",
-                worst.get().value(),
+                bound + worst.get().value(),
                 worst.get().note(),
                 tone(worst.get().seconds()));
     }
@@ -113,6 +122,7 @@ final class RunFigures {
     // ---- figures of workloads
 
     private Optional<Headline> availability() {
+        String observed = result.faults().stream().anyMatch(WorstOutage::isUnknown) ? "; observed requests only" : "";
         return result.workloads().stream()
                 .filter(each -> availability(result, each) != null)
                 .min(Comparator.comparingDouble(each -> availability(result, each)))
@@ -122,7 +132,7 @@ final class RunFigures {
                         Figures.share(availability(result, each)),
                         "over "
                                 + Figures.duration(
-                                        result.run().simulated() - result.run().warmup()) + where(each),
+                                        result.run().simulated() - result.run().warmup()) + where(each) + observed,
                         Tone.PLAIN));
     }
 

@@ -101,7 +101,7 @@ public final class RunReport {
         List<ReportBlock> blocks = new ArrayList<>();
         result.faults().stream()
                 .limit(FAULTS_NAMED)
-                .forEach(each -> blocks.add(new ReportText("Fault " + each.id() + ": " + Story.what(each))));
+                .forEach(each -> blocks.add(new ReportText(Story.title(each) + ": " + Story.what(each))));
         if (result.faults().size() > FAULTS_NAMED) {
             blocks.add(
                     new ReportText("... and " + Figures.counted(result.faults().size() - FAULTS_NAMED, "more fault")));

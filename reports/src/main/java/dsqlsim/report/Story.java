@@ -20,6 +20,10 @@ public final class Story {
     /** Users who are away so soon after an injection are away since then. */
     private static final double LATER_SECONDS = 1;
 
+    /** Kinds that are actions of an operator. They happen at one moment and do not end. */
+    private static final List<String> OPERATIONS =
+            List.of("failover", "switchover", "promote-reader", "restore", "take-out", "delete");
+
     private Story() {}
 
     /** The counts behind the status: {@code Objectives 2/2, expectations 6/6, safety checks 12/12 passed.} */
@@ -145,12 +149,26 @@ public final class Story {
 
     /** A fault with its times: {@code partition (us-east-2 isolated) from 60 s to 180 s}. */
     public static String what(FaultResult fault) {
+        if (OPERATIONS.contains(fault.kind()) && fault.description() != null) {
+            String verb = fault.description().startsWith(fault.kind())
+                    ? ""
+                    : fault.kind().replace('-', ' ') + " ";
+            return verb + fault.description() + " " + when(fault);
+        }
         String described = fault.description() == null ? "" : " (" + fault.description() + ")";
         return fault.kind().replace('-', ' ') + described + " " + when(fault);
     }
 
+    /** The heading of a fault or an operation: {@code Fault ohio-dark}. */
+    static String title(FaultResult fault) {
+        return (OPERATIONS.contains(fault.kind()) ? "Operation " : "Fault ") + fault.id();
+    }
+
     private static String when(FaultResult fault) {
         String first = Figures.moment(fault.at());
+        if (OPERATIONS.contains(fault.kind())) {
+            return "at " + first;
+        }
         String times = fault.windows().size() > 1 ? fault.windows().size() + " times " : "";
         return times
                 + (fault.healed() == null

@@ -15,6 +15,9 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     /** If at least this share of the unserved requests failed, the outage is reported as failures and not as delays. */
     private static final double MOSTLY = 0.9;
 
+    /** An open outage that is shorter than this says little about whether service would have recovered. */
+    private static final double SHORT_SECONDS = 30;
+
     /** Empty if no recovery time is known. Of equally long outages, that of writes is chosen. */
     static Optional<WorstOutage> of(RunResult result, List<FaultResult> faults) {
         List<WorstOutage> all = new ArrayList<>();
@@ -119,9 +122,15 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     private String course() {
         boolean runs = FigureOverRuns.isRepeated(result);
         if (Double.isInfinite(seconds)) {
+            double begun = Story.begun(fault, time);
+            double observed = result.run().simulated() - begun;
+            if (!runs && observed < SHORT_SECONDS) {
+                return effect() + " from " + Figures.moment(begun) + " until the run ended "
+                        + Figures.duration(observed) + " later";
+            }
             return runs
                     ? "did " + value().replace("recovered", "recover")
-                    : effect() + " from " + Figures.moment(Story.begun(fault, time)) + " and did not recover";
+                    : effect() + " from " + Figures.moment(begun) + " and did not recover";
         }
         if (isRepeated() && !runs) {
             Downtime downtime = time.downtime();
