@@ -46,7 +46,8 @@ public final class DiffReport {
                         each -> side(each).architecture() + ", seed "
                                 + side(each).seed())
                 .name("fingerprint", each -> side(each).fingerprint())
-                .table("Runs compared");
+                .table("Runs compared")
+                .asRecords();
         return new Section("runs", "Runs compared", List.of(table));
     }
 

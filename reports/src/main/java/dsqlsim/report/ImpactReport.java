@@ -33,10 +33,11 @@ public final class ImpactReport {
         blocks.add(new ReportText("Legend: | baseline, - change at the low value, = change at the high value.")
                 .only(Importance.BRIEF));
         impact.metrics().forEach(each -> blocks.add(report.tornado(each)));
+        List<ReportText> skipped = impact.refused().stream()
+                .map(each ->
+                        new ReportText("Skipped " + each.id() + " = " + each.setting() + ": " + each.reason() + "."))
+                .toList();
         List<ReportBlock> again = new ArrayList<>();
-        impact.refused()
-                .forEach(each -> again.add(
-                        new ReportText("Skipped " + each.id() + " = " + each.setting() + ": " + each.reason() + ".")));
         again.add(new ReportText("seed " + impact.seed() + ", " + Story.program(impact.version(), impact.model())));
         again.add(new CommandToRepeat(impact.reproduce()));
         return new ComposedReport(
@@ -48,7 +49,10 @@ public final class ImpactReport {
                                 + impact.runs() + " runs with common random numbers",
                         "Each model parameter is set to both ends of its plausible range, one parameter at a time.",
                         ""),
-                List.of(new Section("metrics", "", blocks), new Section("again", "Reproduce", again)));
+                List.of(
+                        new Section("metrics", "", blocks),
+                        new Section("skipped", "Skipped values", skipped),
+                        new Section("again", "Reproduce", again)));
     }
 
     private Section tornado(Impact.Tornado tornado) {

@@ -348,7 +348,7 @@ public final class Story {
     public static String slower(RecoveryTime time) {
         Slower slower = time.slower();
         return slower.since() == null
-                ? Figures.duration(slower.before())
+                ? Figures.duration(slower.before()) + " / " + Figures.NONE
                 : Figures.duration(slower.before()) + " / " + Figures.duration(slower.since());
     }
 
