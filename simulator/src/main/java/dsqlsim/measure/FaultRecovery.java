@@ -141,7 +141,7 @@ final class FaultRecovery {
             if (worst.longest != null) {
                 SeriesResult named = worst.series.workload >= 0 ? worst : worstWorkload;
                 ofRegions.add(time(worst, named == null || named.longest == null ? null : name(named.series)));
-            } else if (known) {
+            } else if (known && metFault(region)) {
                 ofRegions.add(time(worst, null));
             }
         }
@@ -303,6 +303,12 @@ final class FaultRecovery {
             }
         }
         return null;
+    }
+
+    /** False if a series of transactions sent nothing during any occurrence of the fault. */
+    private boolean metFault(RecoverySeries series) {
+        return !series.carriesTransactions()
+                || injections.stream().anyMatch(each -> !missesFault(each, series.firstRequest(each.at()) - each.at()));
     }
 
     private boolean missesFault(Injection injection, long silenceNanos) {

@@ -150,6 +150,21 @@ final class OutageMarks {
                 .anyMatch(mark -> mark.shard() == shard && Arrays.asList(types).contains(mark.type()));
     }
 
+    /** The time at which the failure was detected. After a takeover, failed candidacies in the old leader's region do not count. */
+    long detected() {
+        if (!tookOver()) {
+            return first(EventTypes.CANDIDACY, EventTypes.FAILURE_DETECTED);
+        }
+        int successor = regionOfNode.applyAsInt(marks.get(firstElection()).node());
+        return marks.stream()
+                .filter(mark -> mark.type().equals(EventTypes.FAILURE_DETECTED)
+                        || (mark.type().equals(EventTypes.CANDIDACY)
+                                && regionOfNode.applyAsInt(mark.node()) == successor))
+                .findFirst()
+                .map(this::at)
+                .orElse(NONE);
+    }
+
     /** The time at which a region was evicted, if the new leaders were elected after it. */
     long evicted() {
         return tookOver() ? NONE : first(EventTypes.EVICTION_DECIDED);

@@ -116,7 +116,7 @@ final class RecoveryParts {
                         marks.struck(outage.from()) ? "detect" : "unexplained",
                         lost); // Ill, and nobody noticed until it was gone.
             }
-            step("detect", marks.first(EventTypes.CANDIDACY, EventTypes.FAILURE_DETECTED));
+            step("detect", marks.detected());
         }
         step("rebuild", marks.first(EventTypes.INSTANCE_CREATED));
         step("elect", Math.max(elected, marks.first(EventTypes.STANDBY_PROMOTED)));

@@ -165,12 +165,7 @@ final class RecoverySeries {
                 log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
         long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
         ServiceGrid grid = source == SeriesSource.ROUTE ? null : new ServiceGrid(origin, clients, before.rate());
-        SearchRules rules = new SearchRules(
-                limits,
-                window,
-                share,
-                source == SeriesSource.SUBSET,
-                carriesConnections() && source != SeriesSource.ROUTE);
+        SearchRules rules = new SearchRules(limits, window, share, source == SeriesSource.SUBSET);
         return new SeriesOutages(log, before.sample(limits), windows, rules, slow, grid, listener);
     }
 
@@ -193,9 +188,17 @@ final class RecoverySeries {
     }
 
     void finish(long end) {
+        finish(end, -1);
+    }
+
+    /**
+     * Ends the run. A pool stops connecting when it has enough connections, so an outage of connections may have no served request
+     * at its end. A transaction that succeeded later, at {@code lastSuccess}, shows that it is over.
+     */
+    void finish(long end, long lastSuccess) {
         firstRequests.request(end);
         for (Judge judge : judges) {
-            judge.outages.finish(end);
+            judge.outages.finish(end, carriesConnections() ? lastSuccess : -1);
             judge.times.finish();
             if (source != SeriesSource.ROUTE) {
                 judge.result =

@@ -47,6 +47,10 @@ final class RecoveryTimes {
     /** Of each workload the first of its kinds of transactions; before them come the connections of all. */
     private final int[] firstKind;
 
+    /** The time of the last successful transaction, by client region and by endpoint. */
+    private final long[] lastSuccessFrom;
+
+    private final long[] lastSuccessAt;
     private final boolean[] writesRecovered;
     /** Numbers of open operations: of attempts and connections at endpoints with the endpoint, and of connections at their origin. */
     private final LongMap attempts = new LongMap();
@@ -77,6 +81,8 @@ final class RecoveryTimes {
         Arrays.setAll(requests, region -> series(SeriesSource.ROUTE));
         this.queues = new ConnectionQueue[origins.length];
         Arrays.setAll(queues, i -> new ConnectionQueue());
+        this.lastSuccessFrom = new long[plan.regions().size()];
+        this.lastSuccessAt = new long[plan.regions().size()];
         this.writesRecovered = new boolean[plan.faults().size()];
         this.firstKind = new int[plan.workloads().size()];
         int kinds = firstKind.length;
@@ -144,6 +150,10 @@ final class RecoveryTimes {
     void succeeded(Attempt last) {
         if (!idle()) {
             queues[index(last.region, last.plan)].succeeded(last);
+            lastSuccessFrom[last.region] = last.endedAt;
+            if (last.endpoint >= 0) {
+                lastSuccessAt[last.endpoint] = last.endedAt;
+            }
         }
     }
 
@@ -267,8 +277,8 @@ final class RecoveryTimes {
         attribution = new Attribution(plan, windows, marks.all(), end);
         subsets.all().forEach(each -> each.finish(end));
         for (int i = 0; i < origins.length; i++) {
-            origins[i].finish(end);
-            endpoints[i].finish(end);
+            origins[i].finish(end, lastSuccessFrom[i / SERIES]);
+            endpoints[i].finish(end, lastSuccessAt[i / SERIES]);
             for (RecoverySeries[] each : requests) {
                 each[i].finish(end);
             }
@@ -401,39 +411,5 @@ final class RecoveryTimes {
             most = requests[i].usual() > most.usual() ? requests[i] : most;
         }
         return most;
-    }
-
-    /**
-     * A test if users who were served late at the end of an outage had mostly waited for a free connection: work had piled up at
-     * their pool.
-     */
-    static final class ConnectionQueue {
-        private static final long LATE_NANOS = 1_000_000_000L;
-
-        private final List<Long> ends = new ArrayList<>();
-        private long late;
-        private long queued;
-
-        /** A transaction succeeded with this attempt. */
-        void succeeded(Attempt last) {
-            long nanos = last.endedAt - last.offeredAt;
-            if (nanos > LATE_NANOS) {
-                late += nanos;
-                queued += last.beganAt - last.startedAt;
-            }
-        }
-
-        /** An outage is over, and has been for longer than anybody who was served late had to wait. */
-        void over(Absence outage) {
-            if (2 * queued > late) {
-                ends.add(outage.to());
-            }
-            late = 0;
-            queued = 0;
-        }
-
-        boolean ended(Absence outage) {
-            return ends.contains(outage.to());
-        }
     }
 }

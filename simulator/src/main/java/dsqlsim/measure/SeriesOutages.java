@@ -47,10 +47,8 @@ final class SeriesOutages {
      *
      * @param share a window is good if this share of the usual is served
      * @param endsAtEvidence true if an outage ends with its last unserved request instead of the next served one
-     * @param onDemand true for connection attempts, which stop when the pool has enough. An outage then ends with the last one.
      */
-    record SearchRules(
-            LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence, boolean onDemand) {}
+    record SearchRules(LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence) {}
 
     private final OperationLog log;
     private final FaultWindows windows;
@@ -172,15 +170,15 @@ final class SeriesOutages {
         }
     }
 
-    /** Judges the remaining requests at the end of the run. */
-    void finish(long end) {
+    /** Judges the remaining requests. An open outage ends with its last request if {@code workingAt} is well after that. */
+    void finish(long end, long workingAt) {
         runEnd = end;
         slow.advance(Long.MAX_VALUE);
         while (next < log.next()) {
             judge(end);
         }
         if (begun != NONE) {
-            add(rules.onDemand && evidence() < end - SILENT * limits.withinNanos ? evidence() : NEVER);
+            add(evidence() < workingAt - 2 * limits.withinNanos ? evidence() : NEVER);
         }
         if (grid != null) {
             grid.finish(end);

@@ -139,7 +139,8 @@ public final class StoredReplications implements JudgedReplications {
                 asked.within(),
                 verdict(Verdict.class, both.verdict(r)),
                 verdict(Verdict.class, rto.verdict(r)),
-                verdict(Verdict.class, rpo.verdict(r))));
+                verdict(Verdict.class, rpo.verdict(r)),
+                asked.served()));
     }
 
     @Override

@@ -208,6 +208,15 @@ class VerdictEvidenceTest {
         assertThat(detectionTimer("20s")).isEqualTo("adjudicator.takeover-timeout");
     }
 
+    @Test
+    void failedCandidaciesInAnIsolatedRegionDoNotEndDetection() {
+        RunResult result = twoRegions(
+                "duration=16s",
+                "settings={membership.detect: 20s}",
+                "faults=[{id: f, at: 4s, partition: {isolate: [us-east-2]}}]");
+        assertThat(writes(result, "f").parts().get("detect")).isCloseTo(5, within(0.5));
+    }
+
     private static String detectionTimer(String detect) {
         RunResult result = twoRegions(
                 "duration=16s",
