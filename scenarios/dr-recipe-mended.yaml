@@ -51,10 +51,10 @@ expect:
   - availability(us-east-1) < 1% during no-connections
   - events(operator-decided) == 0 during no-connections     # no alarm covers a data plane failure
   - events(alarm-raised) == 1 during no-connections         # a false alarm, because Ohio is IDLE
-  - time-to(alarm-raised) > 10m during virginia-dark
-  - time-to(alarm-raised) < 14m during virginia-dark
-  - time-to(operator-decided) > 15m during virginia-dark
-  - rto(us-east-1, write) > 15m
-  - rto(us-east-1, write) < 21m during virginia-dark
+  - time-to(alarm-raised) > 8m during virginia-dark         # ten minutes after the last healthy probe
+  - time-to(alarm-raised) < 12m during virginia-dark
+  - time-to(operator-decided) > 13m during virginia-dark
+  - rto(us-east-1, write) > 13m
+  - rto(us-east-1, write) < 19m during virginia-dark
   - rpo == 0s
   - violations == 0

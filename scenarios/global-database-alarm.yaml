@@ -36,8 +36,8 @@ faults:
     region-outage: us-east-1
 
 expect:
-  - time-to(alarm-raised) > 2m
-  - time-to(operator-decided) > 7m
+  - time-to(alarm-raised) > 1m         # two probes must fail
+  - time-to(operator-decided) > 6m
   - rto(us-east-1, write) > 7m       # the database failover itself takes one minute of this
   - rto(us-east-1, write) < 15m
   - rpo > 0s

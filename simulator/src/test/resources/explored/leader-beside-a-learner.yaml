@@ -36,7 +36,7 @@ faults:
     clock: {role: journal, zone: us-east-1b, shard: 1, drift: 40ppm}
   - {id: f2, at: 5520ms, for: 240ms, every: 630ms, count: 4, partition: {between: [us-east-1a, us-east-1c]}}
   - {id: f3, at: 6280ms, for: 120ms, disk: {role: journal, zone: us-east-1a, lose: true}}
-  - {id: f4, at: 6620ms, for: 400ms, every: 550ms, count: 2, connection-failure: {target: us-east-1, share: 50%}}
+  - {id: f4, at: 6620ms, for: 400ms, every: 550ms, count: 2, connection-failure: {target: us-east-1, share: 50%, mode: drop}}
   - {id: f5, at: 9430ms, for: 570ms, disk: {role: journal, zone: us-east-1c, stall: true}}
   - {id: f6, at: 9880ms, for: 90ms, every: 890ms, count: 2, hot-keys: {workload: w1, share: 50%, keys: 1}}
 settings:

@@ -1,5 +1,7 @@
 package dsqlsim.event;
 
+import java.util.List;
+
 /**
  * The types of the events on a run's timeline. The simulator reports them to its observers, results store them, and metrics and
  * reports match on them. The values are part of the result format and must not change.
@@ -196,6 +198,69 @@ public final class EventTypes {
 
     /** A secondary cache region was promoted. */
     public static final String CACHE_PROMOTED = "cache-promoted";
+
+    /** Every type above. Expectations can name each of them. */
+    public static final List<String> ALL = List.of(
+            FAULT_INJECTED,
+            FAULT_HEALED,
+            LEADER_LOST,
+            LEADER_LOST_CRASH,
+            LEADER_ELECTED,
+            FAILURE_DETECTED,
+            REPLICA_REPLACED,
+            CANDIDACY,
+            ELECTED,
+            FENCED,
+            STEPPED_DOWN,
+            HAND_OVER,
+            PROMISE_EXPIRED,
+            WATERMARK_RESUMED,
+            EVICTION_PROPOSED,
+            EVICTION_DECIDED,
+            EVICTION_LEARNED,
+            REGION_CAUGHT_UP,
+            READMITTED,
+            READER_MISSED,
+            FAILOVER_STARTED,
+            WRITER_PROMOTED,
+            WRITER_STEPPED_DOWN,
+            INSTANCE_ORDERED,
+            INSTANCE_CREATED,
+            SWITCHOVER_ORDERED,
+            SWITCHOVER_DONE,
+            SWITCHOVER_ABANDONED,
+            FAILOVER_ORDERED,
+            FAILOVER_DONE,
+            WRITES_STOPPED,
+            WRITES_RESUMED,
+            MARKER_REACHED,
+            COMMITS_BLOCKED,
+            COMMITS_UNBLOCKED,
+            SNAPSHOT_KEPT,
+            REBUILD_STARTED,
+            REBUILT,
+            RESTARTED,
+            STANDBY_PROMOTED,
+            STANDBY_READY,
+            BACKUP_STORED,
+            BACKUP_UNUSABLE,
+            RESTORE_BEGUN,
+            RESTORED,
+            REPAIR_ABANDONED,
+            REROUTED,
+            ENDPOINT_UNHEALTHY,
+            ENDPOINT_HEALTHY,
+            ENDPOINT_TAKEN_OUT,
+            ENDPOINT_PUT_BACK,
+            FAIL_OPEN,
+            ALARM_RAISED,
+            ALARM_CLEARED,
+            ALARM_WITHOUT_DATA,
+            OPERATOR_DECIDED,
+            OPERATION_REFUSED,
+            CLUSTER_STATE,
+            CACHE_FAILED_OVER,
+            CACHE_PROMOTED);
 
     private EventTypes() {}
 }

@@ -33,7 +33,10 @@ final class RunFigures {
         if (result.cost() != null) {
             Double total = FigureOverRuns.highest(result, "cost", result.cost().total());
             String value = Figures.value(total, result.cost().currency());
-            figures.add(new Headline("Monthly cost", "cost", value, "at this load, list prices", Tone.PLAIN));
+            String basis = RowSize.of(result)
+                    .map(size -> "list prices, " + size + " per row")
+                    .orElse("at this load, list prices");
+            figures.add(new Headline("Monthly cost", "cost", value, basis, Tone.PLAIN));
         }
         return figures;
     }

@@ -364,7 +364,7 @@ final class FaultKinds {
     private Map.Entry<String, Object> front(Dice dice) {
         String region = dice.pick("region", places.fullRegionNames());
         return switch (dice.between("front", 0, 2)) {
-            case 0 -> Map.entry("connection-failure", Draft.entries("target", region, "share", "50%"));
+            case 0 -> Map.entry("connection-failure", Draft.entries("target", region, "share", "50%", "mode", "drop"));
             case 1 -> Map.entry("conflict", Draft.entries("share", "20%"));
             default ->
                 Map.entry(

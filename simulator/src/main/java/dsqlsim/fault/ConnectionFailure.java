@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** A share of connections is refused or dropped, as AWS FIS does it to a cluster. {@code endpoints} null is all. */
+/** A share of connections is refused, and optionally dropped. {@code endpoints} null is all.
+ * AWS describes its FIS action as failing a share of connection attempts (read in quotation), and says nothing about open connections. */
 public record ConnectionFailure(List<Target> endpoints, double share, String mode) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "connection-failure",
-                    "A share of connections is refused or dropped (the AWS FIS action for DSQL).",
+                    "A share of new connections is refused (the AWS FIS action for DSQL). `mode: drop` also closes open ones.",
                     "connection-failure: {target: us-east-1, share: 30%}",
                     ConnectionFailure::parse)
             .everywhere("The affected clients reconnect and retry their transactions.");
@@ -24,8 +25,8 @@ public record ConnectionFailure(List<Target> endpoints, double share, String mod
                 fields.field("share", "Share of connections that fail.").value(Shape.SHARE),
                 fields.optional(
                                 "mode",
-                                "`refuse` rejects new connections; `drop` also closes open ones. Default: drop.")
-                        .or("drop", Shape.word(List.of("drop", "refuse")))));
+                                "`refuse` rejects new connections; `drop` also closes open ones. Default: refuse.")
+                        .or("refuse", Shape.word(List.of("drop", "refuse")))));
     }
 
     @Override

@@ -13,7 +13,7 @@ public final class MetricCatalog {
     public static final List<String> STATISTICS = Latency.STATISTICS;
     /** The operations that an RTO is about. */
     public static final List<String> OPERATIONS = List.of("read", "write", "connect");
-    /** The types of events that {@code time-to} and {@code events} are asked about, in the order of a story. */
+    /** The event types whose {@code time-to} every result records. Expectations can name any type. */
     public static final List<String> EVENTS = List.of(
             EventTypes.ENDPOINT_UNHEALTHY,
             EventTypes.ENDPOINT_HEALTHY,

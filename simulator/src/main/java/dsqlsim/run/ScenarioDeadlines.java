@@ -118,7 +118,7 @@ final class ScenarioDeadlines {
     private static long alarmNanos(MonitorSpec monitor) {
         double nanos = (double) monitor.everyNanos() * (1 + monitor.alarm().of())
                 + monitor.lateness().quantile(BOUND)
-                + (double) monitor.alarm().periodNanos() * (1 + monitor.alarm().of())
+                + (double) monitor.alarm().periodNanos() * (1 + monitor.alarm().range())
                 + monitor.alarm().delayNanos()
                 + monitor.alarm().evaluationNanos()
                 + monitor.notification().quantile(BOUND)

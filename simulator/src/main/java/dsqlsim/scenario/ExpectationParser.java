@@ -2,6 +2,7 @@ package dsqlsim.scenario;
 
 import dsqlsim.architecture.Topology;
 import dsqlsim.check.Checkers;
+import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
 import dsqlsim.kernel.Numeral;
 import dsqlsim.measure.Metric;
@@ -147,7 +148,7 @@ final class ExpectationParser {
             case REGION_OR_WORKLOAD -> both;
             case OPERATION -> MetricCatalog.OPERATIONS;
             case CHECK -> Checkers.ids();
-            case EVENT -> MetricCatalog.EVENTS;
+            case EVENT -> EventTypes.ALL;
             case TABLE -> WorkloadRules.tableNames(specs);
         };
     }

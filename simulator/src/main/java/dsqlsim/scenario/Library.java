@@ -53,6 +53,13 @@ public final class Library {
                             "storage-replica-loss",
                             "query-processor-crash",
                             "rolling-maintenance")),
+            new Group(
+                    "AWS Resilience Hub tests",
+                    List.of(
+                            "hub-zone-recovery",
+                            "hub-dependency-validation",
+                            "hub-region-isolation",
+                            "hub-region-recovery")),
             new Group("Load", List.of("hot-key", "retry-storm", "connection-storm")),
             new Group("Tables and contention", List.of("tpc-b", "tpc-c")),
             new Group("Clocks", List.of("clock-sync-loss", "clock-lie")),

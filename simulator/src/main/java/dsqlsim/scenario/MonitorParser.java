@@ -135,7 +135,8 @@ final class MonitorParser {
                 AlarmSpec.Statistic.valueOf(constant(statistic)),
                 dimensions,
                 Math.max(1, settings.nanos("monitoring.evaluation-every")),
-                settings.nanos("monitoring.metric-delay"));
+                settings.nanos("monitoring.metric-delay"),
+                (int) settings.number("monitoring.extra-periods"));
     }
 
     private static List<String> dimensions(Cursor yaml) {

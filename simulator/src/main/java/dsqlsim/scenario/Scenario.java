@@ -244,7 +244,7 @@ public record Scenario(
     public List<String> assumed() {
         List<String> warnings = new ArrayList<>(new RegionRule(this).assumptions());
         warnings.addAll(caveats);
-        warnings.addAll(WorkloadRules.warnings(this));
+        warnings.addAll(ServiceWarnings.of(this));
         return warnings;
     }
 

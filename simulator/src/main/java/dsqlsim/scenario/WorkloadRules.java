@@ -5,7 +5,6 @@ import dsqlsim.fault.HotKeys;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Suggestion;
 import java.util.ArrayList;
@@ -13,25 +12,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The rules and warnings that relate the tables and steps of a scenario to its other parts. */
+/** The rules that relate the tables and steps of a scenario to its other parts. */
 final class WorkloadRules {
     private WorkloadRules() {}
-
-    /** Warns of transactions that can write more rows than Aurora DSQL allows. */
-    static List<String> warnings(Scenario scenario) {
-        Set<String> warnings = new LinkedHashSet<>();
-        for (WorkloadSpec workload : scenario.workloads()) {
-            for (TransactionSpec each : workload.transactions()) {
-                int most = each.script() == null ? 0 : each.script().limitedWritesMax();
-                if (most > 0 && most > scenario.settings().number("limits.rows")) {
-                    warnings.add(workload.name() + "/" + each.name() + " can write up to " + most
-                            + " rows; Aurora DSQL aborts a transaction that writes more than "
-                            + scenario.settings().text("limits.rows") + " (limits.rows)");
-                }
-            }
-        }
-        return new ArrayList<>(warnings);
-    }
 
     /** The names {@code workload/transaction} that expectations can use. */
     static Set<String> transactionNames(List<WorkloadSpec> workloads) {

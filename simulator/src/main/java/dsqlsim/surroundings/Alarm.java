@@ -4,7 +4,10 @@ import dsqlsim.surroundings.MonitorSpec.AlarmSpec;
 import dsqlsim.surroundings.MonitorSpec.AlarmSpec.Missing;
 import dsqlsim.surroundings.MonitorSpec.AlarmSpec.Statistic;
 
-/** An alarm's state, from the last periods of a metric, as CloudWatch evaluates M of N. */
+/**
+ * An M-of-N alarm, evaluated as the CloudWatch user guide describes. The alarm uses the N most recent real datapoints of an evaluation
+ * range that is longer than N periods. The treatment of missing data applies only if the range has fewer.
+ */
 final class Alarm {
     private static final double THRESHOLD = 0.5;
 
@@ -18,7 +21,6 @@ final class Alarm {
     private final AlarmSpec spec;
     private final Datapoints metric;
     private AlarmState state = AlarmState.OK;
-    private int breaching;
     private int missing;
 
     /** {@code metric} null: it looks at one that nobody writes. */
@@ -36,41 +38,52 @@ final class Alarm {
         return missing;
     }
 
-    /** Looks at the periods that ended by now; answers the new state. */
+    /** Evaluates the periods that have ended, and returns the new state. */
     AlarmState evaluate(long now) {
-        breaching = 0;
         missing = 0;
-        long until = now - spec.delayNanos();
-        for (int period = 0; period < spec.of(); period++) {
-            count(until - (period + 1) * spec.periodNanos(), until - period * spec.periodNanos());
+        int real = 0;
+        int breaching = 0;
+        int oldestBreaching = 0;
+        for (int age = 1; age <= spec.range() && real < spec.of(); age++) {
+            double value = value(now - spec.delayNanos() - (age - 1) * spec.periodNanos());
+            if (Double.isNaN(value)) {
+                missing += age <= spec.of() ? 1 : 0;
+                continue;
+            }
+            real++;
+            if (value < THRESHOLD) {
+                breaching++;
+                oldestBreaching = age;
+            }
         }
-        state = judged();
+        state = judged(real, breaching, oldestBreaching);
         return state;
     }
 
-    private void count(long after, long until) {
-        double value = metric == null ? Datapoints.NO_DATA : metric.statistic(spec.statistic(), after, until);
-        if (Double.isNaN(value)) {
-            missing++;
-            if (spec.missing() == Missing.BREACHING) {
-                breaching++;
-            }
-        } else {
-            if (value < THRESHOLD) {
-                breaching++;
-            }
-        }
+    private double value(long periodEnd) {
+        return metric == null
+                ? Datapoints.NO_DATA
+                : metric.statistic(spec.statistic(), periodEnd - spec.periodNanos(), periodEnd);
     }
 
-    private AlarmState judged() {
-        if (breaching >= spec.breaching()) {
+    /** {@code oldestBreaching} is an age in periods; the latest period has age 1. */
+    private AlarmState judged(int real, int breaching, int oldestBreaching) {
+        int filled = spec.missing() == Missing.BREACHING ? spec.of() - real : 0;
+        if (breaching + filled >= spec.breaching()) {
             return AlarmState.ALARM;
         }
-        boolean undecided = spec.missing() == Missing.IGNORE && breaching + missing >= spec.breaching();
-        if (undecided) {
-            return state;
+        if (real > breaching) {
+            return AlarmState.OK;
         }
-        return spec.missing() == Missing.MISSING && missing == spec.of() ? AlarmState.INSUFFICIENT_DATA : AlarmState.OK;
+        // No datapoint is healthy, but too few are breaching.
+        return switch (spec.missing()) {
+            case BREACHING, NOT_BREACHING -> AlarmState.OK;
+            case IGNORE -> state;
+            case MISSING ->
+                real == 0
+                        ? AlarmState.INSUFFICIENT_DATA
+                        : oldestBreaching >= spec.breaching() ? AlarmState.ALARM : state;
+        };
     }
 
     /** The datapoints of a metric, as far back as its alarm looks: healthy is 1, unhealthy 0. */

@@ -50,7 +50,7 @@ public final class Monitor extends Node {
         this.operator = operator;
         this.state = state;
         AlarmSpec rule = spec.alarm();
-        long looksBack = rule.delayNanos() + rule.of() * rule.periodNanos();
+        long looksBack = rule.delayNanos() + rule.range() * rule.periodNanos();
         int kept = (int) Math.min(100_000, 4 + looksBack / spec.everyNanos());
         this.metric = new Datapoints(kept);
         this.alarm = new Alarm(rule, spec.alarmSeesMetric() ? metric : null);

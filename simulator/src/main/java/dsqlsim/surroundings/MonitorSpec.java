@@ -87,6 +87,7 @@ public record MonitorSpec(
      * @param dimensions of the metric it looks at: it sees data only if they are exactly the metric's
      * @param evaluationNanos how often it is evaluated
      * @param delayNanos how long a datapoint takes to be readable: the last period ended so long ago
+     * @param extraPeriods older periods that are searched when some of the last N have no data
      */
     public record AlarmSpec(
             long periodNanos,
@@ -96,7 +97,26 @@ public record MonitorSpec(
             Statistic statistic,
             List<String> dimensions,
             long evaluationNanos,
-            long delayNanos) {
+            long delayNanos,
+            int extraPeriods) {
+
+        /** An alarm that evaluates exactly N periods. */
+        public AlarmSpec(
+                long periodNanos,
+                int breaching,
+                int of,
+                Missing missing,
+                Statistic statistic,
+                List<String> dimensions,
+                long evaluationNanos,
+                long delayNanos) {
+            this(periodNanos, breaching, of, missing, statistic, dimensions, evaluationNanos, delayNanos, 0);
+        }
+
+        /** The evaluation range, in periods. */
+        public int range() {
+            return of + extraPeriods;
+        }
 
         /** The meanings of a period without data. */
         public enum Missing {

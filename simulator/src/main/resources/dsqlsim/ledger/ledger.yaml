@@ -1168,8 +1168,8 @@ routing.dns-ttl:
 # Route 53 health checks and DNS failover
 
 route53.interval:
-  note: "Interval between the probes of one health checker: 30s (standard) or 10s (fast)."
-  duration: 10s
+  note: "Interval between the probes of one health checker: 30s (standard) or 10s (fast, at extra cost)."
+  duration: 30s
   plausible: 10s to 30s
   documented: <route53>
 
@@ -1515,12 +1515,17 @@ monitoring.evaluation-every:
   plausible: 10s to 60s
   documented: <cloudwatch>
 
+monitoring.extra-periods:
+  note: Older periods that an alarm searches for real data points when some of its last N periods have none.
+  number: 2
+  plausible: 0 to 5
+  inferred: "<cloudwatch>: its examples retrieve 5 periods for N = 3; the exact range is unpublished"
+
 monitoring.metric-delay:
-  note: Time until a data point is certain to be readable. Alarms evaluate periods that ended at least this long ago.
-  duration: 2m
-  ideal: 0s
+  note: Time until a data point is readable. Alarms evaluate periods that ended at least this long ago.
+  duration: 0s
   plausible: 0s to 120s
-  documented: "<cloudwatch>: up to two minutes"
+  inferred: "<cloudwatch> states a delay, of up to two minutes, only for a newly created metric"
 
 monitoring.notification:
   note: Time from an alarm until an operator is notified.

@@ -22,7 +22,7 @@ class OutagePartsTest {
                         Told.ONE_REGION,
                         "duration=150s",
                         "workload.orders.arrivals=20/s",
-                        "faults=[{at: 10s, for: 2m, connection-failure: {target: us-east-1, share: 100%}}]"),
+                        "faults=[{at: 10s, for: 2m, connection-failure: {target: us-east-1, share: 100%, mode: drop}}]"),
                 "us-east-1");
         assertThat(time.parts().get("fault")).isCloseTo(120, within(0.01));
         assertThat(time.parts()).doesNotContainKeys("detect", "catch-up", "unexplained");
@@ -151,8 +151,9 @@ class OutagePartsTest {
                 "workload.virginia.arrivals=10/s",
                 "workload.ohio.arrivals=1/s",
                 "workload.virginia.routing={failover: [us-east-2], by: dns}",
+                "settings.route53.interval=10s",
                 "faults=[{at: 20s, for: 60s, pause: {role: query-processor, region: us-east-1}},"
-                        + " {at: 120s, for: 2m, connection-failure: {target: us-east-1, share: 100%}}]");
+                        + " {at: 120s, for: 2m, connection-failure: {target: us-east-1, share: 100%, mode: drop}}]");
         assertThat(result.faults())
                 .allSatisfy(fault -> assertThat(fault.rto().stream()
                                 .filter(each -> each.region().equals("us-east-1")))

@@ -43,6 +43,7 @@ final class Net {
         Respondent[] pages = {new HealthPage(world, 0, new Door()), new HealthPage(world, 1, new Door())};
         Map<String, String> all = new LinkedHashMap<>(settings);
         all.put("route53.probe", "connect");
+        all.putIfAbsent("route53.interval", "10s");
         route53 = new Route53(world, Settings.of(Preset.IDEAL, true, all), pages, new boolean[] {true, true});
         route53.begin();
     }

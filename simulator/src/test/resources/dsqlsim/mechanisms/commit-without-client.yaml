@@ -13,5 +13,5 @@ workload:
       - {at: 400ms, writes: [0]}
 faults:
   - {id: f3, at: 40ms, for: 400ms, impair: {isolate: [us-east-1a], delay: 172ms}}
-  - {id: f4, at: 440ms, for: 10ms, connection-failure: {target: us-east-1, share: 50%}}
+  - {id: f4, at: 440ms, for: 10ms, connection-failure: {target: us-east-1, share: 50%, mode: drop}}
 settings: {engine.isolation: repeatable-read}

@@ -1,0 +1,62 @@
+package dsqlsim.scenario;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.ledger.Settings;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Warnings about parts of a scenario that the real Aurora DSQL rejects or does not offer. */
+final class ServiceWarnings {
+    private static final List<String> FLAT_RATES = List.of("cost.dpu-per-transaction", "cost.dpu-per-row");
+
+    private ServiceWarnings() {}
+
+    static List<String> of(Scenario scenario) {
+        boolean dsql = scenario.topology().design().family() == Family.DSQL;
+        Settings settings = scenario.settings();
+        Set<String> warnings = new LinkedHashSet<>();
+        for (WorkloadSpec workload : scenario.workloads()) {
+            for (TransactionSpec each : workload.transactions()) {
+                if (dsql || each.script() != null) {
+                    limits(workload.name() + "/" + each.name(), each, settings, warnings);
+                }
+            }
+        }
+        if (dsql && scenario.isolation() == Scenario.Isolation.SERIALIZABLE) {
+            warnings.add("Aurora DSQL has no serializable isolation level; it offers snapshot isolation only."
+                    + " This run simulates a hypothetical variant.");
+        }
+        FLAT_RATES.stream()
+                .filter(id -> dsql && settings.overridden(id))
+                .forEach(id -> warnings.add(id + " is deprecated; it replaces AWS's billing formula with flat rates."
+                        + " Set cost.row-size instead."));
+        return new ArrayList<>(warnings);
+    }
+
+    private static void limits(String name, TransactionSpec spec, Settings settings, Set<String> warnings) {
+        int most = spec.script() == null ? spec.writes() : spec.script().limitedWritesMax();
+        if (most == 0) {
+            return;
+        }
+        String writes = name + " can write up to " + most + " rows";
+        if (most > settings.number("limits.rows")) {
+            warnings.add(writes + aborts("writes more than", "limits.rows", settings));
+        } else if (most * settings.number("limits.row-size") > settings.number("limits.bytes")) {
+            warnings.add(writes + " of " + settings.text("limits.row-size")
+                    + aborts("writes more than", "limits.bytes", settings));
+        }
+        if (spec.work().median() > settings.nanos("limits.transaction-age")) {
+            warnings.add(name + " spends too long in 'work'"
+                    + aborts("lasts longer than", "limits.transaction-age", settings));
+        }
+    }
+
+    private static String aborts(String condition, String limit, Settings settings) {
+        return "; Aurora DSQL aborts a transaction that " + condition + " " + settings.text(limit) + " (" + limit
+                + ") with SQLSTATE 54000";
+    }
+}
