@@ -59,8 +59,13 @@ final class Attribution {
 
     /** True if one of the causes certainly answers for an outage: it started the outage, or only its healing explains the end. */
     boolean isCertain(Injection fault, List<Injection> causes, ServiceOutage outage, long withinNanos) {
-        return Math.abs(fault.at() - causes.get(0).at()) <= withinNanos
-                || causes.stream().allMatch(each -> endsWith(each, outage) == each.equals(fault));
+        boolean endedByAnother = causes.stream().anyMatch(each -> !each.equals(fault) && endsWith(each, outage));
+        if (Math.abs(fault.at() - causes.get(0).at()) > withinNanos) {
+            return endsWith(fault, outage) && !endedByAnother;
+        }
+        boolean servedWhileItLasted = outage.ended() && fault.healed() > outage.to() + EARLY_NANOS;
+        return !servedWhileItLasted
+                || causes.stream().noneMatch(each -> each.at() < fault.at() - withinNanos && endsWith(each, outage));
     }
 
     private List<Injection> starters(ServiceOutage outage, long onset, long withinNanos) {

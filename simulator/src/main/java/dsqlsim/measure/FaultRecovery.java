@@ -168,7 +168,7 @@ final class FaultRecovery {
     }
 
     private void addDegraded(RecoverySeries series) {
-        List<Charge> charges = charges(series.outages(entry).tolerated());
+        List<Charge> charges = charges(series, series.outages(entry).tolerated());
         if (!charges.isEmpty()) {
             degraded.add(time(new SeriesResult(series, charges, longest(charges), true), name(series)));
         }
@@ -177,7 +177,7 @@ final class FaultRecovery {
     // ---- one series
 
     private SeriesResult find(RecoverySeries series, boolean ofClients) {
-        List<Charge> charges = charges(series.outages(entry).outages());
+        List<Charge> charges = charges(series, series.outages(entry).outages());
         boolean requests = ofClients && series.carriesTransactions();
         Double failing = requests ? series.failingBefore(entry) : null;
         if (failing != null && series.transaction == null) {
@@ -201,6 +201,10 @@ final class FaultRecovery {
             }
         } else if (last == null && requests) {
             doubt = withoutEvidence(series, failing);
+        } else if (requests
+                && longest(charges).outage.nanos() <= entry.rtoNanos()
+                && entry.rtoNanos() != MeasurePlan.NONE) {
+            doubt = withoutRequests(series);
         }
         Charge longest = longest(charges);
         if (ofClients) {
@@ -210,13 +214,14 @@ final class FaultRecovery {
         return new SeriesResult(series, charges, longest, longest != null || doubt == null);
     }
 
-    private List<Charge> charges(List<ServiceOutage> outages) {
+    private List<Charge> charges(RecoverySeries series, List<ServiceOutage> outages) {
         List<Charge> charges = new ArrayList<>();
         for (ServiceOutage outage : outages) {
-            List<Injection> causes = all.causes(outage, entry.withinNanos());
+            ServiceOutage incident = all.incident(series, outage, entry);
+            List<Injection> causes = all.causes(incident, entry.withinNanos());
             for (Injection each : causes) {
                 if (each.fault() == fault) {
-                    boolean certain = all.attribution().isCertain(each, causes, outage, entry.withinNanos());
+                    boolean certain = all.attribution().isCertain(each, causes, incident, entry.withinNanos());
                     charges.add(new Charge(outage.since(each.at()), causes, certain));
                 }
             }
@@ -243,8 +248,7 @@ final class FaultRecovery {
                 !outage.ended() ? observedNanos(charge) : outage.nanos() - (silence > EVIDENCE_NANOS ? silence : 0);
         provenNanos = Math.max(provenNanos, charge.certain ? proven : 0);
         if (unknown == null && !charge.certain && proven > entry.rtoNanos()) {
-            unknown = "the outage is shared with '"
-                    + plan.faults().get(charge.causes.get(0).fault()).id()
+            unknown = "the outage is shared with '" + otherCauses(charge).get(0)
                     + "', and this fault may not have prolonged it";
         }
         if (unknown == null && outage.ended() && proven <= entry.rtoNanos() && outage.nanos() > entry.rtoNanos()) {
@@ -257,12 +261,9 @@ final class FaultRecovery {
         return (isStale(charge) ? charge.outage.lastEvidence() : runEnd) - charge.outage.from();
     }
 
-    /** True if the faults have healed and no request has tested the service for a long time. */
+    /** True if no request has tested the service for a long time before the end of the run. */
     private boolean isStale(Charge charge) {
-        long evidence = charge.outage.lastEvidence();
-        return runEnd - evidence > EVIDENCE_NANOS
-                && charge.causes.stream()
-                        .allMatch(each -> each.healed() != NEVER && each.healed() > evidence - EVIDENCE_NANOS);
+        return runEnd - charge.outage.lastEvidence() > EVIDENCE_NANOS;
     }
 
     private String endedDuring(Charge charge) {
@@ -291,6 +292,11 @@ final class FaultRecovery {
             return "the system was failing before the fault: " + Figures.value(failing, "share") + " of "
                     + subject(series) + " were not served";
         }
+        return withoutRequests(series);
+    }
+
+    /** The reason why a silence after an injection may hide an outage; null if there is no such silence. */
+    private String withoutRequests(RecoverySeries series) {
         for (Injection each : injections) {
             long anyone = all.firstRequest(each.at()) - each.at();
             long own = series.firstRequest(each.at()) - each.at();
@@ -372,10 +378,14 @@ final class FaultRecovery {
                 longest.failed(),
                 longest.hungClients(),
                 found.series.clients,
-                found.longest.causes.stream()
-                        .filter(each -> each.fault() != fault)
-                        .map(each -> plan.faults().get(each.fault()).id())
-                        .toList(),
+                otherCauses(found.longest),
                 timers);
+    }
+
+    private List<String> otherCauses(Charge charge) {
+        return charge.causes.stream()
+                .filter(each -> each.fault() != fault)
+                .map(each -> plan.faults().get(each.fault()).id())
+                .toList();
     }
 }

@@ -344,6 +344,22 @@ final class RecoveryTimes {
                 new OutageUnderRule(outage, withinNanos), key -> attribution.causes(outage, withinNanos));
     }
 
+    /**
+     * The period by which an outage is attributed. A pool connects only on demand, so a connection outage that starts during an
+     * outage of the region's transactions counts from the start of that one.
+     */
+    ServiceOutage incident(RecoverySeries series, ServiceOutage outage, MeasurePlan.FaultEntry rules) {
+        long from = outage.from();
+        for (RecoverySeries other : series.operation.equals("connect") ? origins() : List.<RecoverySeries>of()) {
+            if (other.place == series.place && other.carriesTransactions() && other.known()) {
+                for (ServiceOutage each : other.outages(rules).outages()) {
+                    from = each.to() > outage.from() ? Math.min(from, each.from()) : from;
+                }
+            }
+        }
+        return outage.startingAt(from);
+    }
+
     Attribution attribution() {
         return attribution;
     }

@@ -170,7 +170,7 @@ final class SeriesOutages {
         }
     }
 
-    /** Judges the remaining requests. An open outage ends with its last request if {@code workingAt} is well after that. */
+    /** Judges the remaining requests. An open outage ends with its last request if that succeeded or {@code workingAt} is later. */
     void finish(long end, long workingAt) {
         runEnd = end;
         slow.advance(Long.MAX_VALUE);
@@ -178,7 +178,7 @@ final class SeriesOutages {
             judge(end);
         }
         if (begun != NONE) {
-            add(evidence() < workingAt - 2 * limits.withinNanos ? evidence() : NEVER);
+            add(evidence() < (log.succeeded(next - 1) ? end : workingAt) - 2 * limits.withinNanos ? evidence() : NEVER);
         }
         if (grid != null) {
             grid.finish(end);
@@ -360,7 +360,10 @@ final class SeriesOutages {
             return during;
         }
         long injected = windows.lastLasting(lastServed, start);
-        return injected < 0 ? start : injected;
+        // After a long silence, a request that was only briefly delayed does not show that service was down since the
+        // injection.
+        boolean brief = start - injected > Math.max(APART_NANOS, delay(number));
+        return injected < 0 || brief ? start : injected;
     }
 
     private long end(long number) {

@@ -26,6 +26,10 @@ record ServiceOutage(long from, long to, long lastEvidence, double unserved, dou
 
     /** The part from a time on. */
     ServiceOutage since(long time) {
-        return time <= from ? this : new ServiceOutage(time, to, lastEvidence, unserved, failed, hungClients);
+        return startingAt(Math.max(from, time));
+    }
+
+    ServiceOutage startingAt(long time) {
+        return new ServiceOutage(time, to, lastEvidence, unserved, failed, hungClients);
     }
 }

@@ -122,7 +122,13 @@ final class OutageOracle {
             }
         }
         if (begun >= 0) {
-            add(all, begun, NEVER, ops.subList(first, ops.size()));
+            long evidence = ops.subList(first, ops.size()).stream()
+                    .filter(op -> !served(op) && !leftOut(op))
+                    .mapToLong(op -> op.succeeded() ? op.start + delay(op) : op.end)
+                    .max()
+                    .orElseThrow();
+            boolean over = ops.get(ops.size() - 1).succeeded() && evidence < runEnd - 2 * within;
+            add(all, begun, over ? evidence : NEVER, ops.subList(first, ops.size()));
         }
         return all;
     }

@@ -86,6 +86,33 @@ class VerdictEvidenceTest {
     }
 
     @Test
+    void connectionsThatFailDuringAnOutageBelongToItsCause() {
+        RunResult result = VerdictCases.run(
+                "{architecture: aurora-multi-az, regions: [us-east-1]}",
+                "{name: orders, region: us-east-1, transactions: {writes: 1}, clients: {count: 20, think: 1s}}",
+                "duration=60s",
+                "faults=[{id: zone, at: 10s, zone-outage: us-east-1a}, {id: busy, at: 13s, for: 2s, " + LOAD + "}]",
+                "objectives={zone: {rto: 1m}, application: {rto: 5s}}");
+        assertThat(rto(fault(result, "zone"), "us-east-1", "connect").seconds()).isGreaterThan(10);
+        assertThat(RunStatus.of(result)).isEqualTo(RunStatus.PASS);
+    }
+
+    @Test
+    void aRareClientThatSucceedsAfterOneTimeoutHasRecovered() {
+        RunResult result = VerdictCases.run(
+                "{regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}",
+                writer("busy", "us-east-1", "10/s") + ", "
+                        + VerdictCases.workload(
+                                "rare", "us-east-2", "schedule: [{at: 1s, writes: [1]}, {at: 25s, writes: [2]}]"),
+                "duration=50s",
+                "workload.rare.routing={home: us-east-2, failover: [us-east-1]}",
+                "settings={routing.failures: 1}",
+                "faults=[{id: f, at: 4s, region-outage: us-east-2}]",
+                REGION_OBJECTIVE);
+        assertThat(rto(fault(result, "f"), "us-east-2", "write").seconds()).isBetween(1.0, 7.0);
+    }
+
+    @Test
     void aSwitchoverIsNotChargedToAnEarlierFault() {
         RunResult result = globalDatabase(
                 "duration=100s",
