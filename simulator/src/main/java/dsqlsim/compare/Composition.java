@@ -58,7 +58,9 @@ final class Composition {
         if (designs.isEmpty()) {
             throw all.get(0).thrown();
         }
-        List<String> warnings = new ArrayList<>(scenario.caveats());
+        Set<String> assumed = new LinkedHashSet<>(scenario.caveats());
+        designs.forEach(each -> assumed.addAll(each.fit().scenario().assumed()));
+        List<String> warnings = new ArrayList<>(assumed);
         if (scenario.workloads().stream().anyMatch(each -> !each.tables().isEmpty())) {
             designs.forEach(each -> Contention.warning(each.result()).ifPresent(warnings::add));
         }

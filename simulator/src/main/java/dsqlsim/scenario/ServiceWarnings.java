@@ -28,12 +28,12 @@ final class ServiceWarnings {
         }
         if (dsql && scenario.isolation() == Scenario.Isolation.SERIALIZABLE) {
             warnings.add("Aurora DSQL has no serializable isolation level; it offers snapshot isolation only."
-                    + " This run simulates a hypothetical variant.");
+                    + " This run simulates a hypothetical variant");
         }
         FLAT_RATES.stream()
                 .filter(id -> dsql && settings.overridden(id))
                 .forEach(id -> warnings.add(id + " is deprecated; it replaces AWS's billing formula with flat rates."
-                        + " Set cost.row-size instead."));
+                        + " Set cost.row-size instead"));
         return new ArrayList<>(warnings);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.RegionSet;
+import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -58,6 +59,20 @@ class DecisionRegionsTest {
                 .isEmpty();
         assertThat(warnings("{architecture: aurora-multi-az, regions: [us-west-1]}"))
                 .isEmpty();
+    }
+
+    @Test
+    void aComparisonRepeatsTheWarningsOfItsArchitectures() throws Exception {
+        Scenario scenario = read("""
+                dsqlsim: 1
+                duration: 2s
+                topology: {architecture: aurora-multi-az, regions: [us-west-1]}
+                workload: [{name: w, arrivals: 5/s, transactions: {writes: 1}}]
+                """);
+        DesignComparison designs = new DesignComparison(scenario, Fit.all(scenario), 1, 1, false, Options.STANDARD);
+        assertThat(designs.run(1, null).warnings())
+                .filteredOn(each -> each.startsWith("Aurora DSQL is not available in us-west-1"))
+                .hasSize(1);
     }
 
     @Test
