@@ -28,6 +28,14 @@ public interface Architecture {
         return bug == PlantedBug.NONE;
     }
 
+    /**
+     * True if its sessions follow a plan's order of execution and row modes. Scenarios with {@code steps} need this. An architecture
+     * that treats a statement as a range of {@code Plan.rows} must return false.
+     */
+    default boolean runsSteps() {
+        return false;
+    }
+
     /** True if those who use it also operate it, and no provider does: then it is they who can shorten any outage. */
     default boolean selfOperated() {
         return false;

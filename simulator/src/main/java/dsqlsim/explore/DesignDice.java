@@ -50,7 +50,7 @@ final class DesignDice {
         if (engineBug) {
             settings.put("engine.isolation", "repeatable-read");
         }
-        if (engineBug || dice.chance("steps", StepsDice.SHARE)) {
+        if (design.runsSteps() && (engineBug || dice.chance("steps", StepsDice.SHARE))) {
             StepsDice.addTo(draft, dice.of("steps"));
         }
         return draft.put("settings", settings);

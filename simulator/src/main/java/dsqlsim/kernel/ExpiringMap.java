@@ -27,6 +27,9 @@ public final class ExpiringMap {
     /** By series: the highest id that is not among the latest. */
     private final long[] highest = new long[SERIES];
 
+    /** By series: the highest id of all. A higher one is absent without a look-up. */
+    private final long[] highestPut = new long[SERIES];
+
     private long latestFrom;
     private long sortedInBefore;
     private long searched;
@@ -37,10 +40,14 @@ public final class ExpiringMap {
     public ExpiringMap(long span) {
         this.span = span;
         Arrays.fill(highest, Long.MIN_VALUE);
+        Arrays.fill(highestPut, Long.MIN_VALUE);
     }
 
     /** The value of an id, or {@link LongMap#ABSENT}. */
     public long get(long id) {
+        if (id > highestPut[series(id)]) {
+            return LongMap.ABSENT;
+        }
         long position = latest.get(id);
         if (position == LongMap.ABSENT && id <= highest[series(id)]) {
             position = findEarlier(id);
@@ -60,6 +67,7 @@ public final class ExpiringMap {
         if (latest.size() == 2 * LATEST) {
             thinOut();
         }
+        highestPut[series(id)] = Math.max(highestPut[series(id)], id);
         latest.put(id, pairs.end());
         pairs.add(id);
         pairs.add(value);

@@ -29,6 +29,8 @@ public final class Simulation {
     private long listensAfter = Long.MAX_VALUE;
     private long now;
     private long horizon;
+    /** No event in {@link #far} is due before this time, so most steps need not look there. */
+    private long farNotBefore;
     /** The last turn of the events that ran ahead, and the rank of the one whose turn it is. */
     private long aheadUntil = -1;
 
@@ -57,6 +59,7 @@ public final class Simulation {
     public void at(long timeNanos, Event event) {
         reserve(timeNanos, event);
         if (pending >= FEW || !near.offer(event, now)) {
+            farNotBefore = Math.min(farNotBefore, timeNanos);
             far.add(event, now);
         }
     }
@@ -112,7 +115,7 @@ public final class Simulation {
         reserve(timeNanos, event);
         event.rank = rank;
         if (!near.offer(event, now)) {
-            far.addRanked(event);
+            addRanked(event);
         }
     }
 
@@ -153,12 +156,12 @@ public final class Simulation {
     /** Goes on to what is due next; false if that is beyond the horizon. */
     private boolean step() {
         Event event = near.first(now);
-        long farTime = far.firstTime();
-        if (event == null || farTime < event.time || farTime == event.time && far.firstRank() < event.rank) {
-            if (farTime <= horizon) {
-                stepFar(farTime);
+        if ((event == null || event.time >= farNotBefore) && farComesBefore(event)) {
+            boolean due = farNotBefore <= horizon;
+            if (due) {
+                stepFar(farNotBefore);
             }
-            return farTime <= horizon;
+            return due;
         }
         if (event.time > horizon) {
             return false;
@@ -167,6 +170,14 @@ public final class Simulation {
         near.removeFirst(event);
         fire(event);
         return true;
+    }
+
+    /** Makes {@link #farNotBefore} exact. Returns true if the first far event precedes a near one, which may be null. */
+    private boolean farComesBefore(Event event) {
+        farNotBefore = far.firstTime();
+        return event == null
+                || farNotBefore < event.time
+                || (farNotBefore == event.time && far.firstRank() < event.rank);
     }
 
     private void stepFar(long time) {
@@ -228,7 +239,12 @@ public final class Simulation {
     }
 
     void arm(LaneAlarm alarm) {
-        far.addRanked(alarm);
+        addRanked(alarm);
+    }
+
+    private void addRanked(Event event) {
+        farNotBefore = Math.min(farNotBefore, event.time);
+        far.addRanked(event);
     }
 
     void fire(Event event) {

@@ -12,15 +12,6 @@ final class TimingWheel extends WaitingEvents {
     /** So many events it passes at most to find the place of one. */
     private static final int STEPS_MAX = 8;
 
-    private static final long DE_BRUIJN = 0x03F79D71B4CB0A89L;
-    private static final byte[] BIT_OF = new byte[Long.SIZE];
-
-    static {
-        for (int bit = 0; bit < Long.SIZE; bit++) {
-            BIT_OF[(int) (DE_BRUIJN << bit >>> 58)] = (byte) bit;
-        }
-    }
-
     private final Event[] heads = new Event[TICKS];
     /** One bit for each tick that has an event, and one for each word of those. */
     private final long[] filled = new long[Long.SIZE];
@@ -127,6 +118,6 @@ final class TimingWheel extends WaitingEvents {
 
     /** {@link Long#numberOfTrailingZeros} without its branches, which only the optimising compiler takes away. */
     private static int lowestBit(long bits) {
-        return BIT_OF[(int) ((bits & -bits) * DE_BRUIJN >>> 58)];
+        return Long.bitCount(~bits & (bits - 1));
     }
 }

@@ -37,6 +37,15 @@ final class Rules {
                         "no latency is known for '" + pair
                                 + "', because one of them is not an AWS region; set the one-way delay under 'network'"
                                 + regionCode())));
+        boolean steps = scenario.workloads().stream()
+                .flatMap(workload -> workload.transactions().stream())
+                .anyMatch(transaction -> transaction.script() != null);
+        if (steps && !whole.design().runsSteps()) {
+            broken.add(new BrokenRule(
+                    false,
+                    whole.design().name()
+                            + " cannot run transactions with 'steps'; describe them with 'reads' and 'writes'"));
+        }
         if (dsql) {
             journals(scenario.settings());
             lease(scenario.settings());

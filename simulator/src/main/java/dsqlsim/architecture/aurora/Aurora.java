@@ -42,6 +42,11 @@ public final class Aurora implements Architecture {
     }
 
     @Override
+    public boolean runsSteps() {
+        return true;
+    }
+
+    @Override
     public Family family() {
         return Family.AURORA;
     }

@@ -133,6 +133,7 @@ final class Coordination {
         for (Adjudicator voter : ballot.voters) {
             goAhead(voter, m.attempt(), m.tryNumber, timestamp);
         }
+        ballot.dropVotes();
     }
 
     private void giveUp(Ballot ballot) {
@@ -152,6 +153,7 @@ final class Coordination {
         } else {
             certifier.abandoned(m);
         }
+        ballot.dropVotes();
         certifier.retry();
     }
 
@@ -188,7 +190,7 @@ final class Coordination {
         Vote no;
 
         /** The leaders of other shards that hold a reservation for this try. */
-        final List<Adjudicator> voters = new ArrayList<>(2);
+        List<Adjudicator> voters = new ArrayList<>(2);
 
         /** Abandoned or refused: late votes are released, a re-sent request is told again. */
         boolean closed;
@@ -217,6 +219,13 @@ final class Coordination {
             } else {
                 no = vote;
             }
+        }
+
+        /** A decided ballot is remembered for up to a minute. Dropping its messages spares the garbage collector copying them. */
+        void dropVotes() {
+            certify = null;
+            no = null;
+            voters = List.of();
         }
 
         boolean complete() {

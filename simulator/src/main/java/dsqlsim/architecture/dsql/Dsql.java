@@ -33,6 +33,11 @@ public final class Dsql implements Architecture {
     }
 
     @Override
+    public boolean runsSteps() {
+        return true;
+    }
+
+    @Override
     public Family family() {
         return Family.DSQL;
     }

@@ -3,6 +3,7 @@ package dsqlsim.architecture.dsql;
 import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
 import dsqlsim.kernel.ExpiringMap;
 import dsqlsim.kernel.LongMap;
+import dsqlsim.kernel.LongQueue;
 import dsqlsim.txn.Outcome;
 
 /** A leader's memory of the attempts that it committed or refused for good, for as long as they may be sent again. */
@@ -13,16 +14,14 @@ final class GivenVerdicts {
     /** By attempt: its position among those. */
     private final ExpiringMap committed;
 
-    /** By attempt: the row of the conflict in the upper half, and the ordinal of the outcome in the lower. */
+    /** Two numbers per refusal: its row and the ordinal of its outcome, packed, and then the winner. */
+    private final LongQueue refusals = new LongQueue();
+    /** By attempt: its position in {@link #refusals}. */
     private final ExpiringMap refused;
-
-    /** By refused attempt: the attempt that it lost to. */
-    private final ExpiringMap winners;
 
     GivenVerdicts(long spanNanos) {
         committed = new ExpiringMap(spanNanos);
         refused = new ExpiringMap(spanNanos);
-        winners = new ExpiringMap(spanNanos);
     }
 
     /** The entry of an attempt, or null. */
@@ -33,10 +32,12 @@ final class GivenVerdicts {
 
     /** The reason for which an attempt was refused, or null. */
     Aborted refused(long attempt) {
-        long why = refused.get(attempt);
-        return why == LongMap.ABSENT
-                ? null
-                : new Aborted(OUTCOMES[(int) why], (int) (why >> Integer.SIZE), winners.get(attempt));
+        long position = refused.get(attempt);
+        if (position == LongMap.ABSENT) {
+            return null;
+        }
+        long why = refusals.get(position);
+        return new Aborted(OUTCOMES[(int) why], (int) (why >> Integer.SIZE), refusals.get(position + 1));
     }
 
     void commit(Entry entry, long now) {
@@ -48,7 +49,9 @@ final class GivenVerdicts {
     }
 
     void refuse(long attempt, Aborted why, long now) {
-        refused.put(attempt, ((long) why.row() << Integer.SIZE) | why.refusal().ordinal(), now);
-        winners.put(attempt, why.winner(), now);
+        refused.put(attempt, refusals.end(), now);
+        refusals.add(((long) why.row() << Integer.SIZE) | why.refusal().ordinal());
+        refusals.add(why.winner());
+        refusals.dropFirst((int) (refusals.end() - refusals.first() - 2 * refused.size()));
     }
 }

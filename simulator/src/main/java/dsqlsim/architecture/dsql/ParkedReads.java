@@ -14,6 +14,9 @@ final class ParkedReads {
 
     private long arrivals;
 
+    /** Start timestamp of the first read in the queue. Every release of the stream asks for it. */
+    private long firstStart = Long.MAX_VALUE;
+
     void add(Read read, long now) {
         ParkedRead parked = byIdentity.get(read.identity());
         if (parked == null || parked.read != read) {
@@ -23,21 +26,24 @@ final class ParkedReads {
         parked.arrivedAt = now;
         parked.order = arrivals++;
         queue.add(parked);
+        firstStart = Math.min(firstStart, read.start);
     }
 
     /** Returns true if a waiting read can be answered at a watermark. */
     boolean anyReady(long watermark) {
-        return !queue.isEmpty() && queue.peek().read.start <= watermark;
+        return firstStart <= watermark && !queue.isEmpty();
     }
 
     ParkedRead removeFirst() {
         ParkedRead first = queue.remove();
         byIdentity.remove(first.read.identity());
+        firstStart = queue.isEmpty() ? Long.MAX_VALUE : queue.peek().read.start;
         return first;
     }
 
     void clear() {
         queue.clear();
+        firstStart = Long.MAX_VALUE;
         byIdentity = new LongObjectMap<>();
     }
 

@@ -20,6 +20,11 @@ public final class Lww implements Architecture {
     }
 
     @Override
+    public boolean runsSteps() {
+        return true;
+    }
+
+    @Override
     public Family family() {
         return Family.ACTIVE_ACTIVE;
     }

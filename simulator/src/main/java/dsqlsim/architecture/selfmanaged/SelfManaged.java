@@ -20,6 +20,11 @@ public final class SelfManaged implements Architecture {
     }
 
     @Override
+    public boolean runsSteps() {
+        return true;
+    }
+
+    @Override
     public Family family() {
         return Family.SELF_MANAGED;
     }
