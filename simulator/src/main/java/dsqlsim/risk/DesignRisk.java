@@ -39,8 +39,8 @@ public final class DesignRisk {
         /** The outcome of an episode, with the seconds after the last repair; {@code key} keys all that is left to chance. */
         EpisodeOutcome suffer(Episode episode, double watched, long key);
 
-        /** Returns the outcome of a run at full length and load. */
-        default EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
+        /** Returns the outcome of a run that keeps its full load while any failure lasts. */
+        default EpisodeOutcome sufferAtFullLoad(Episode episode, double watched, long key) {
             return suffer(episode, watched, key);
         }
     }
@@ -173,7 +173,7 @@ public final class DesignRisk {
     private Observed observed(PlannedRun task, boolean pilot) {
         Episode held = task.episode.held(settled);
         EpisodeOutcome outcome =
-                pilot ? system.sufferInFull(held, watched, task.key) : system.suffer(held, watched, task.key);
+                pilot ? system.sufferAtFullLoad(held, watched, task.key) : system.suffer(held, watched, task.key);
         boolean usual = task.episode.failures().stream()
                 .allMatch(each -> lasting.contains(hazards.get(each.hazard()).kind()));
         boolean followed = task.kind.single() && !outcome.interrupted().isEmpty();

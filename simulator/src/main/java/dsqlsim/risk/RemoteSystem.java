@@ -20,7 +20,7 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem {
     }
 
     @Override
-    public EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
+    public EpisodeOutcome sufferAtFullLoad(Episode episode, double watched, long key) {
         return workers.answer(new RemoteEpisode(plan, episode, watched, key, true));
     }
 
@@ -44,14 +44,14 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem {
     }
 
     /** An episode, as it travels to another machine. */
-    private record RemoteEpisode(SystemPlan plan, Episode episode, double watched, long key, boolean inFull)
+    private record RemoteEpisode(SystemPlan plan, Episode episode, double watched, long key, boolean atFullLoad)
             implements RemoteTask<EpisodeOutcome> {
         private static final Latest<SystemPlan, SimulatedSystem> SYSTEM = new Latest<>();
 
         @Override
         public EpisodeOutcome answer() {
             SimulatedSystem system = SYSTEM.of(plan, SystemPlan::system);
-            return inFull ? system.sufferInFull(episode, watched, key) : system.suffer(episode, watched, key);
+            return atFullLoad ? system.sufferAtFullLoad(episode, watched, key) : system.suffer(episode, watched, key);
         }
     }
 }

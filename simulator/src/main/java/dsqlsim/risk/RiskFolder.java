@@ -135,10 +135,10 @@ public final class RiskFolder {
             }
 
             @Override
-            public EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
+            public EpisodeOutcome sufferAtFullLoad(Episode episode, double watched, long key) {
                 return stored(
-                        file(name + " in full", episode, watched, key),
-                        () -> system.sufferInFull(episode, watched, key));
+                        file(name + " at full load", episode, watched, key),
+                        () -> system.sufferAtFullLoad(episode, watched, key));
             }
         };
     }

@@ -105,8 +105,8 @@ final class SimulatedSystem implements FailingSystem {
     }
 
     @Override
-    public EpisodeOutcome sufferInFull(Episode episode, double watched, long key) {
-        return suffer(episode, watched, key, Shortening.NONE);
+    public EpisodeOutcome sufferAtFullLoad(Episode episode, double watched, long key) {
+        return suffer(episode, watched, key, shorten ? Shortening.SETTLED : Shortening.NONE);
     }
 
     private EpisodeOutcome suffer(Episode episode, double watchedAtFirst, long key, Shortening shortening) {

@@ -107,11 +107,14 @@ final class ScenarioDeadlines {
                 && scenario.workloads().stream().allMatch(this::isSteady);
     }
 
-    /** False for a schedule, and for a pool that replaces all its connections during the run. */
+    /** False for a schedule, for a pool that replaces its connections during the run, and for client work that can time out by chance. */
     private boolean isSteady(WorkloadSpec workload) {
         double firstExpiry = workload.connections().maxAgeNanos()
                 * (1 - workload.connections().maxAgeJitter());
-        return !(workload.arrivals() instanceof ArrivalsSpec.Schedule) && firstExpiry > scenario.durationNanos();
+        return !(workload.arrivals() instanceof ArrivalsSpec.Schedule)
+                && firstExpiry > scenario.durationNanos()
+                && workload.transactions().stream()
+                        .allMatch(each -> each.work().quantile(BOUND) < workload.timeoutNanos());
     }
 
     /** Returns the longest time from a failure to the operator's action. */

@@ -128,6 +128,9 @@ class ShortenedRunTest {
         runs++;
         if (run.shortened()) {
             shortened++;
+            if (CAMPAIGN > 0) {
+                System.out.println("comparing " + name + " on " + architecture.name());
+            }
             Trial full = Experiment.trial(scenario, architecture, scenario.seed(), options);
             softly.assertThat(figures(run.trial()))
                     .as(name + " on " + architecture.name())
