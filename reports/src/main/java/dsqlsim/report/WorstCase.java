@@ -283,8 +283,9 @@ public record WorstCase(
                 detail);
     }
 
+    /** Ranks an unknown RTO above every known one, because the worst case is then unknown too. */
     private double outage() {
-        return !recovered ? Double.POSITIVE_INFINITY : rto == null ? -1 : rto;
+        return !recovered ? Double.POSITIVE_INFINITY : rto == null ? Double.MAX_VALUE : rto;
     }
 
     /** Compares by RTO, then by loss. A tie goes to this case, unless no fault affected it. */

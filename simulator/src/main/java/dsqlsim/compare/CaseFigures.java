@@ -37,18 +37,20 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
      *
      * @param region the failed region; null if the faults name none
      * @param affected false if the scenario has faults and none of them hit the architecture
+     * @param downAtEnd true if the database was down when the run ended
      */
     record Base(
             String architecture,
             String region,
             boolean affected,
             boolean rtoKnown,
+            boolean downAtEnd,
             Map<String, Double> commitP50,
             Map<String, Double> commitP50Struck,
             Double costMonth,
             Double availabilityTime) {}
 
-    static CaseFigures of(RunResult result, boolean affected, Double availabilityTime) {
+    static CaseFigures of(RunResult result, boolean affected, boolean downAtEnd, Double availabilityTime) {
         String regionFault = result.faults().stream()
                 .filter(each -> each.disruption().equals("region"))
                 .map(FaultResult::id)
@@ -59,6 +61,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 result.run().struck(),
                 affected,
                 ComparisonSummary.knowsOutages(result),
+                downAtEnd,
                 commitMedians(result, "before"),
                 commitMedians(result, regionFault),
                 result.cost() == null ? null : (Double) result.cost().total(),
@@ -116,8 +119,11 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 objective.rto(), objective.rpo(), objective.within(), Verdict.MISSED, rto, rpo, objective.served());
     }
 
+    /** False if an outage had not ended, or if the run was too short to measure one and ended with the database down. */
     boolean recovered() {
-        return faults.stream().flatMap(each -> each.rto().stream()).noneMatch(Reasons::away);
+        boolean unmeasured = !extended && base.downAtEnd && faults.stream().anyMatch(each -> each.rtoUnknown() != null);
+        return !unmeasured
+                && faults.stream().flatMap(each -> each.rto().stream()).noneMatch(Reasons::away);
     }
 
     /**

@@ -24,13 +24,16 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Shortened runs have the same verdicts, RTOs and lost commits as full runs. By default this checks a sample.
- * {@code -Ddsqlsim.shortened=N} checks every bundled scenario on every architecture, and N generated scenarios per architecture.
+ * {@code -Ddsqlsim.shortened=N} checks every bundled scenario, and N generated scenarios per architecture.
  */
 class ShortenedRunTest {
     private static final int CAMPAIGN = Integer.getInteger("dsqlsim.shortened", 0);
 
     /** Each scenario is lengthened by this, so that there is a steady state to skip. */
     private static final long TAIL_NANOS = 90_000_000_000L;
+
+    /** A longer bundled scenario runs only on its own architecture: days of DSQL take too long. */
+    private static final long MAX_FOREIGN_NANOS = 300_000_000_000L;
 
     private static final String TWO_REGIONS = """
         dsqlsim: 1
@@ -50,7 +53,11 @@ class ShortenedRunTest {
         for (String name : CAMPAIGN > 0 ? Library.NAMES : List.of("region-loss")) {
             Scenario scenario = Library.load(name, List.of());
             for (Fit fit : scenario.faults().isEmpty() ? List.<Fit>of() : Fit.all(scenario)) {
-                if (fit.fits() && (CAMPAIGN > 0 || fit.architecture().name().equals("active-active-lww"))) {
+                boolean own = fit.architecture().equals(scenario.topology().design());
+                boolean wanted = CAMPAIGN > 0
+                        ? own || scenario.durationNanos() <= MAX_FOREIGN_NANOS
+                        : fit.architecture().name().equals("active-active-lww");
+                if (fit.fits() && wanted) {
                     compare(
                             name,
                             Decisions.in(fit.scenario(), fit.architecture()).scenario(),
