@@ -100,9 +100,9 @@ public final class Plan {
         return !readOnly() || keySharesEnd > 0;
     }
 
-    /** True if a read replica cannot run it. The counting form's FOR UPDATE reads are allowed there; locks of steps are not. */
+    /** True if a read replica cannot run it. PostgreSQL refuses row locks in a read-only transaction. */
     public boolean needsWriter() {
-        return !readOnly() || (hasSteps() && claimsRows());
+        return claimsRows();
     }
 
     /** The strongest mode of the row at an index of {@link #rows}. */

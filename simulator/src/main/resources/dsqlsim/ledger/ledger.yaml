@@ -74,10 +74,10 @@ network.zone:
   measured: <zones>
 
 network.clients:
-  note: Extra one-way delay between clients and the database, for example through a load balancer. 1 ms was measured from a host in the region.
+  note: Extra one-way delay between clients and the database, for example through a load balancer. It adds to the model's own network and processing time, so do not set it to half of a measured query time.
   duration: 0ms
   plausible: 0ms to 5ms
-  inferred: assumes clients next to the query processor; <tpc-b> reports a round trip of 2 ms
+  inferred: assumes clients next to the query processor; <tpc-b> reports 2 ms for a whole trivial query
 
 network.region:
   note: One-way delay between regions. With 'table', it is lognormal and fitted to half of the pair's median and p99 round trip.
@@ -1002,6 +1002,16 @@ aurora.recreation-time:
   plausible: 5m to 20m
   engineer: "<talk>: 10 to 15 min; <aurora-guide>, high availability: typically under 10"
 
+aurora.recreation-zone:
+  note: Zone in which a writer is recreated when no reader can take over. With 'same', a zone outage lasts until the zone recovers or an operator adds an instance.
+  choice: same, any
+  documented: "<aurora-guide>, high availability: recreated in the same zone (read in quotation)"
+
+aurora.demotion:
+  note: With 'restart', a planned failover stops the writer at once, and a replaced writer needs aurora.restart-time to return as a reader. With 'instant', it serves until it is fenced and then reads at once.
+  choice: restart, instant
+  inferred: "<jdbc-wrapper>, issue 1075: reads fail during a planned failover (second hand)"
+
 aurora.instance-creation:
   note: Time to create an instance that an operator adds.
   distribution: uniform(5m, 15m)
@@ -1036,7 +1046,7 @@ aurora.topology-poll:
   documented: <jdbc-wrapper>
 
 aurora.driver-detect:
-  note: Time for a topology-aware driver to detect an unresponsive writer.
+  note: Time for a topology-aware driver to detect an unresponsive writer. The default assumes tuned keep-alive; an untuned wrapper 4.4.0 needs about 45 s (second hand).
   duration: 5s
   plausible: 3s to 45s
   documented: TCP keep-alive 1/1/5, as the wrapper's documentation advises
@@ -1087,6 +1097,11 @@ aurora-global.db-rpo:
   plausible: 20s to 3600s
   documented: "<aurora-guide>, global databases: off by default, at least 20 s"
 
+aurora-global.db-rpo-in:
+  note: Regions that have aurora-global.db-rpo set. With 'all-regions', a promoted region blocks commits until a secondary has been rebuilt. AWS advises 'first-region' for two regions.
+  choice: all-regions, first-region
+  documented: "<aurora-guide>, global databases, managing RPOs (read in quotation)"
+
 aurora-global.headless:
   note: With 'on', secondary regions have storage but no instance.
   choice: off, on
@@ -1132,10 +1147,10 @@ aurora-global.write-forwarding:
   documented: <aurora-guide>, global databases, write forwarding
 
 aurora-global.forwarding-idle:
-  note: Time after which the primary closes a forwarded session whose secondary is unreachable.
-  duration: 60s
-  plausible: 5s to 300s
-  documented: <aurora-guide>, global databases, aurora_fwd_writer_idle_timeout
+  note: Time after which the primary closes a forwarded session whose secondary is unreachable, and releases its locks. Aurora MySQL uses 60 s.
+  duration: 300s
+  plausible: 5s to 24h
+  inferred: "<aurora-guide>, write forwarding in PostgreSQL: 300 s when idle and 24 h within a transaction; assumes that TCP keep-alive (300 s) ends it first"
 
 
 # Client connections and routing

@@ -29,6 +29,8 @@ final class AuroraConfig {
     final Distribution promotionTime;
     final Distribution restartTime;
     final Distribution recreationTime;
+    final boolean recreatesInSameZone;
+    final boolean restartsOnDemotion;
     final Distribution instanceCreation;
     final boolean wrapper;
     final Distribution dnsUpdate;
@@ -43,6 +45,7 @@ final class AuroraConfig {
     final long resend;
     final long applyInterval;
     final long dbRpo;
+    final boolean dbRpoEverywhere;
     final boolean headless;
     final Distribution failoverTime;
     final Distribution switchoverTime;
@@ -68,6 +71,8 @@ final class AuroraConfig {
         promotionTime = settings.distribution("aurora.promotion-time");
         restartTime = settings.distribution("aurora.restart-time");
         recreationTime = settings.distribution("aurora.recreation-time");
+        recreatesInSameZone = settings.text("aurora.recreation-zone").equals("same");
+        restartsOnDemotion = settings.text("aurora.demotion").equals("restart");
         instanceCreation = settings.distribution("aurora.instance-creation");
         wrapper = settings.text("aurora.driver").equals("wrapper");
         dnsUpdate = settings.distribution("aurora.dns-update");
@@ -81,6 +86,7 @@ final class AuroraConfig {
         resend = Math.max(1, settings.nanos("aurora-global.resend"));
         applyInterval = settings.nanos("aurora-global.apply-interval");
         dbRpo = settings.nanos("aurora-global.db-rpo");
+        dbRpoEverywhere = settings.text("aurora-global.db-rpo-in").equals("all-regions");
         headless = settings.on("aurora-global.headless");
         failoverTime = settings.distribution("aurora-global.failover-time");
         switchoverTime = settings.distribution("aurora-global.switchover-time");

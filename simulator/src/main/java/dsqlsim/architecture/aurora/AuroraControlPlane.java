@@ -1,6 +1,7 @@
 package dsqlsim.architecture.aurora;
 
 import dsqlsim.architecture.aurora.ClusterMessages.Beat;
+import dsqlsim.architecture.aurora.ClusterMessages.DemotionOrder;
 import dsqlsim.architecture.aurora.ClusterMessages.PromotionOrder;
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
 import dsqlsim.architecture.aurora.Takeover.Closing;
@@ -131,6 +132,7 @@ final class AuroraControlPlane extends Node {
 
     private void check() {
         check.set(config.heartbeat);
+        promoteIfStranded();
         if (!primary || creating) {
             return;
         }
@@ -151,10 +153,7 @@ final class AuroraControlPlane extends Node {
     private void replace() {
         DbInstance best = null;
         for (DbInstance each : cluster.instances) {
-            if (each != writer
-                    && hears(each)
-                    && each.state() == DbInstance.InstanceState.READER
-                    && better(each, best)) {
+            if (hears(each) && each.state() == DbInstance.InstanceState.READER && better(each, best)) {
                 best = each;
             }
         }
@@ -184,7 +183,7 @@ final class AuroraControlPlane extends Node {
         if (writer != null && hears(writer) && writer.state() == DbInstance.InstanceState.WRITER) {
             return;
         }
-        DbInstance instance = create();
+        DbInstance instance = writerZoneIsDown() ? null : create(config.recreatesInSameZone ? writer : null);
         waitsForPlace = instance == null;
         if (instance == null) {
             creating = true;
@@ -194,16 +193,44 @@ final class AuroraControlPlane extends Node {
         }
     }
 
-    /** Creates an instance where there is none and there is power; null if there is no such place. */
-    DbInstance create() {
+    /** True if the writer must be recreated in its own zone, and no instance there can be reached. */
+    private boolean writerZoneIsDown() {
+        if (!config.recreatesInSameZone || writer == null) {
+            return false;
+        }
+        boolean hasSpare = false;
         for (DbInstance each : cluster.instances) {
-            if (each.state() == DbInstance.InstanceState.ABSENT && world.reachable(this, each)) {
-                each.create();
-                heardAt[index(each)] = world.now();
-                return each;
+            if (each.zone == writer.zone && world.reachable(this, each)) {
+                return false;
+            }
+            hasSpare |= each.zone == writer.zone && each.state() == DbInstance.InstanceState.ABSENT;
+        }
+        return hasSpare || writer.lostPower();
+    }
+
+    /** A reader that appears in another zone is promoted if the writer cannot be recreated. */
+    private void promoteIfStranded() {
+        if (creating && writerZoneIsDown() && hasReader()) {
+            creating = false;
+            creation.cancel();
+            replace();
+        }
+    }
+
+    /** Creates an instance in a reachable zone, preferably that of {@code beside}. Returns null if no zone can host it. */
+    private DbInstance create(DbInstance beside) {
+        DbInstance chosen = null;
+        for (DbInstance each : cluster.instances) {
+            boolean free = each.state() == DbInstance.InstanceState.ABSENT && world.reachable(this, each);
+            if (free && (chosen == null || (beside != null && each.zone == beside.zone))) {
+                chosen = each;
             }
         }
-        return null;
+        if (chosen != null) {
+            chosen.create();
+            heardAt[index(chosen)] = world.now();
+        }
+        return chosen;
     }
 
     /** An instance writes under a new epoch. */
@@ -243,6 +270,9 @@ final class AuroraControlPlane extends Node {
         for (DbInstance each : cluster.instances) {
             if (each != writer && hears(each) && each.state() == DbInstance.InstanceState.READER) {
                 replace();
+                if (writer != null && config.restartsOnDemotion) {
+                    world.send(this, writer, new DemotionOrder(epoch));
+                }
                 return Optional.empty();
             }
         }
@@ -363,7 +393,8 @@ final class AuroraControlPlane extends Node {
 
         private void done() {
             underWay = false;
-            self.create();
+            self.create(null);
+            self.promoteIfStranded();
         }
 
         /** The control plane is back, and begins again what it was about to do. */

@@ -90,4 +90,30 @@ final class ClusterMessages {
             return AuroraKinds.ORDER;
         }
     }
+
+    /** Orders the writer of an epoch to restart as a reader, at the start of a planned failover. */
+    static final class DemotionOrder extends Message<DbInstance> {
+        private final long epoch;
+
+        DemotionOrder(long epoch) {
+            this.epoch = epoch;
+        }
+
+        @Override
+        protected void deliver() {
+            if (to.state() == DbInstance.InstanceState.WRITER && to.epoch() == epoch) {
+                to.stepDown();
+            }
+        }
+
+        @Override
+        protected long identity() {
+            return epoch;
+        }
+
+        @Override
+        protected int kind() {
+            return AuroraKinds.ORDER;
+        }
+    }
 }

@@ -200,12 +200,24 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     /** Another writes: whoever is connected has to find it. */
     void stepDown() {
+        boolean wasWriter = state == InstanceState.WRITER;
+        stopWriting();
+        readers.catchUp();
+        if (wasWriter && aurora.restartsOnDemotion) {
+            beat.cancel();
+            boot.set(aurora.restartTime.sample(draw(21, world.now())));
+        }
+        world.observer().happened(EventTypes.WRITER_STEPPED_DOWN, id, 0, epoch, world.now());
+    }
+
+    private void stopWriting() {
         log.stop();
         dropAll();
         state = InstanceState.READER;
         ordered = false;
-        readers.catchUp();
-        world.observer().happened(EventTypes.WRITER_STEPPED_DOWN, id, 0, epoch, world.now());
+        if (cluster.global != null) {
+            cluster.global.rpo.forget(this);
+        }
     }
 
     @Override
@@ -247,10 +259,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     /** Another region writes from now on: what this one wrote past the promotion is nobody's. */
     void retire() {
-        log.stop();
-        dropAll();
-        state = InstanceState.READER;
-        ordered = false;
+        stopWriting();
         if (up()) {
             boot.cancel();
             beat();
@@ -359,7 +368,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected long silence(Connection connection) {
-        return aurora.wrapper ? Math.min(aurora.driverDetect, world.connectionTimeout()) : world.connectionTimeout();
+        return aurora.wrapper ? aurora.driverDetect : super.silence(connection);
     }
 
     @Override

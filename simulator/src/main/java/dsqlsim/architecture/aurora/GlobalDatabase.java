@@ -64,7 +64,13 @@ final class GlobalDatabase {
 
     /** Returns the time of the next step of a failover or switchover, or {@code Long.MAX_VALUE} if none is in progress. */
     long deadlineNanos() {
-        return takeover == null || takeover.over() ? Long.MAX_VALUE : takeover.deadlineNanos();
+        long next = takeover == null || takeover.over() ? Long.MAX_VALUE : takeover.deadlineNanos();
+        if (!rpo.held.isEmpty()) { // Commits resume when a secondary has been rebuilt.
+            for (Timer rebuild : rebuilds) {
+                next = Math.min(next, rebuild.dueNanos());
+            }
+        }
+        return next;
     }
 
     long epochAbove() {
@@ -131,6 +137,7 @@ final class GlobalDatabase {
         if (takeover != null && takeover.to() == cluster && !takeover.over()) {
             cluster.volume.enter(timelines.begin(cluster.volume.timeline(), adopted), adopted);
             primary = cluster;
+            cluster.server.promotedAt(adopted);
             follows[cluster.region] = takeover.order();
             takeover.done();
         }
@@ -277,7 +284,7 @@ final class GlobalDatabase {
             return true;
         }
 
-        /** A writer has crashed: what it held back is durable, and the next writer finds it. */
+        /** A writer has crashed or lost its role: what it held back is durable, and the next writer finds it. */
         void forget(DbInstance writer) {
             if (holder == writer) {
                 held.clear();
@@ -286,7 +293,10 @@ final class GlobalDatabase {
 
         private void check() {
             while (!held.isEmpty() && !exceeded(holder)) {
-                holder.release(held.poll());
+                Redo redo = held.poll();
+                if (redo.lsn > holder.cluster.volume.installed()) { // Otherwise a successor has installed it.
+                    holder.release(redo);
+                }
             }
             if (!held.isEmpty()) {
                 check.set(CHECK_AGAIN);
@@ -296,11 +306,11 @@ final class GlobalDatabase {
         }
 
         private boolean exceeded(DbInstance writer) {
-            ReplicationServer server = writer.cluster.server;
+            if (!global.config.dbRpoEverywhere && writer.cluster.region != 0) {
+                return false;
+            }
             for (AuroraCluster each : global.clusters()) {
-                SecondaryStream channel = each == writer.cluster ? null : server.channel(each.region);
-                boolean secondary = each != writer.cluster;
-                if (secondary && (channel == null || channel.lag(writer.now()) <= limit)) {
+                if (each != writer.cluster && writer.cluster.server.lag(each.region) <= limit) {
                     return false;
                 }
             }

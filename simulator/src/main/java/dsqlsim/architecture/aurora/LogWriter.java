@@ -29,6 +29,8 @@ final class LogWriter {
     }
 
     private static final long CLAIM_AGAIN = 500_000_000L;
+    /** The position of a copy that has not answered. It is below 0, the position of an empty log. */
+    private static final long NO_ANSWER = -1;
 
     private final World world;
     private final AuroraConfig config;
@@ -145,7 +147,7 @@ final class LogWriter {
         last = behind;
         durable = behind;
         opening = false;
-        Arrays.fill(acknowledged, 0);
+        Arrays.fill(acknowledged, NO_ANSWER);
     }
 
     // ---- writing
@@ -207,7 +209,7 @@ final class LogWriter {
 
     /** The place that four copies have reached. */
     private long quorum() {
-        long best = 0;
+        long best = NO_ANSWER;
         for (long candidate : acknowledged) {
             int count = 0;
             for (long each : acknowledged) {

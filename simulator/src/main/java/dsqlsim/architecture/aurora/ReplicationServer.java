@@ -5,11 +5,14 @@ import dsqlsim.engine.Redo;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
+import java.util.Arrays;
 
 /** Sends what is durable in its region to the agents of the others, each at its own pace. */
 final class ReplicationServer extends Node {
     private final AuroraCluster cluster;
     private final SecondaryStream[] channels;
+    /** By region: the last acknowledged position, for a secondary that has no stream now. */
+    private final long[] lastAcknowledged;
     /** Up to where the writer has told it. */
     private long known;
 
@@ -17,6 +20,7 @@ final class ReplicationServer extends Node {
         super(world, "replication-server", name, cluster.region, zone, -1);
         this.cluster = cluster;
         channels = new SecondaryStream[regions];
+        lastAcknowledged = new long[regions];
     }
 
     World world() {
@@ -68,15 +72,26 @@ final class ReplicationServer extends Node {
         channels[region].received(upTo, hello);
     }
 
-    /** The channel to a region; null if there is none. */
-    SecondaryStream channel(int region) {
-        return channels[region];
+    /** Returns the age of the oldest commit that a secondary has not acknowledged, whether or not it has a stream. */
+    long lag(int region) {
+        long acknowledged = channels[region] == null ? lastAcknowledged[region] : channels[region].acknowledged();
+        if (acknowledged >= cluster.volume.installed()) {
+            return 0;
+        }
+        Redo oldest = cluster.volume.log.get(acknowledged + 1);
+        return oldest == null ? Long.MAX_VALUE : world.now() - oldest.durableAt;
+    }
+
+    /** Its region was promoted at a log position. No secondary has anything after it. */
+    void promotedAt(long lsn) {
+        Arrays.fill(lastAcknowledged, lsn);
     }
 
     /** Sends nothing any more. */
     void stop() {
         for (int i = 0; i < channels.length; i++) {
             if (channels[i] != null) {
+                lastAcknowledged[i] = channels[i].acknowledged();
                 channels[i].stop();
                 channels[i] = null;
             }

@@ -39,13 +39,6 @@ final class SecondaryStream {
         return acknowledged;
     }
 
-    /** How far the secondary is behind, in nanoseconds: since when what it lacks has been acknowledged. */
-    long lag(long now) {
-        Volume volume = server.cluster().volume;
-        Redo oldest = acknowledged < volume.installed() ? volume.log.get(acknowledged + 1) : null;
-        return oldest == null ? 0 : now - oldest.durableAt;
-    }
-
     void stop() {
         departure.cancel();
         resend.cancel();
