@@ -160,6 +160,12 @@ public final class EventTypes {
     /** Clients or a DNS name moved to another endpoint. */
     public static final String REROUTED = "rerouted";
 
+    /** A client gave up a connection after a long wait for a silent server. */
+    public static final String DEAD_CONNECTION_CLOSED = "dead-connection-closed";
+
+    /** A pool closed a connection that it had kept after a read-only error. */
+    public static final String READ_ONLY_CONNECTION_CLOSED = "read-only-connection-closed";
+
     /** Health checks marked an endpoint unhealthy. */
     public static final String ENDPOINT_UNHEALTHY = "endpoint-unhealthy";
 
@@ -248,6 +254,8 @@ public final class EventTypes {
             RESTORED,
             REPAIR_ABANDONED,
             REROUTED,
+            DEAD_CONNECTION_CLOSED,
+            READ_ONLY_CONNECTION_CLOSED,
             ENDPOINT_UNHEALTHY,
             ENDPOINT_HEALTHY,
             ENDPOINT_TAKEN_OUT,

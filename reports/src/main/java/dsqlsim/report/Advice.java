@@ -69,6 +69,11 @@ final class Advice {
         phase("dns", "DNS update", "lower routing.dns-ttl or use a topology-aware driver");
         phase("fault", "waiting for the fault to end", otherRegion);
         phase("readmit", "region readmission", otherRegion, "membership.stable-time");
+        phase("dead-connection", "waiting on dead connections", "set a shorter timeout or connections.dead-after");
+        phase(
+                "read-only-connection",
+                "writing to a read-only instance",
+                "set connections.on-read-only to reconnect or lower connections.max-age");
         phase("retry", "client retry", "tune timeout, retry or connections");
         phase("catch-up", "backlog catch-up", null, "router.connect-rate", "journal.catch-up-rate");
         phase(UNEXPLAINED, UNEXPLAINED, null);

@@ -139,6 +139,14 @@ public final class ClientMessages {
             this.what = what;
         }
 
+        /** With autocommit, the statement travels with BEGIN and the server commits by itself. */
+        @Override
+        protected final boolean implicit() {
+            return attempt != null
+                    && attempt.autocommit
+                    && (what == ClientRequest.STATEMENT || what == ClientRequest.COMMIT);
+        }
+
         @Override
         protected final void describe(Subject subject) {
             if (attempt != null) {
@@ -201,6 +209,12 @@ public final class ClientMessages {
             journal = -1;
             sequence = -1;
             outcome = null;
+        }
+
+        /** With autocommit, only the final answer crosses the network. */
+        @Override
+        protected final boolean implicit() {
+            return what <= ANSWERED && attempt.autocommit;
         }
 
         /** True if it answers this statement. */

@@ -28,6 +28,15 @@ public final class Connection {
     /** The design's own end of the connection. */
     public Object server;
 
+    /** The time that the client waits for a silent server; 0 for the network's connection timeout. */
+    public long deadAfterNanos;
+    /** True if the client keeps the connection after a read-only error. */
+    public boolean keptWhenReadOnly;
+    /** True once the server has gone silent. Only reports may use this: the client cannot know it. */
+    public boolean silent;
+    /** True if the server has refused the running attempt because it is read-only (SQLSTATE 25006). */
+    public boolean refusedWrite;
+
     public Connection(long id, int workload, int clientRegion, int clientZone, int endpoint, Client client) {
         this(id, workload, clientRegion, clientZone, endpoint, false, client);
     }
@@ -41,5 +50,10 @@ public final class Connection {
         this.endpoint = endpoint;
         this.readers = readers;
         this.client = client;
+    }
+
+    /** Returns the time that the client waits for a silent server, given the time that applies without a setting of its own. */
+    public long silenceLimit(long usualNanos) {
+        return deadAfterNanos == 0 ? usualNanos : deadAfterNanos;
     }
 }

@@ -169,6 +169,7 @@ public final class OwnWorkload {
         long timeout = workload.timeoutNanos() == WorkloadSpec.NONE ? timeoutNanos(workload) : workload.timeoutNanos();
         text.append("    retry: " + DecisionFile.RETRY + "\n    timeout: " + Distribution.constant(timeout) + "\n");
         text.append("    connections: {pool: " + pool + "}\n");
+        text.append(workload.autocommit() ? "    autocommit: true\n" : "");
         text.append("    routing: {home: " + region + ", failover: [" + String.join(", ", others) + "]}\n");
     }
 

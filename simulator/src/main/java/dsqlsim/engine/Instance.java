@@ -2,6 +2,7 @@ package dsqlsim.engine;
 
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.DeadConnection;
 import dsqlsim.engine.SqlMessages.ConnectionBroken;
 import dsqlsim.engine.SqlMessages.SqlReply;
 import dsqlsim.kernel.Event;
@@ -96,7 +97,12 @@ public abstract class Instance extends Node {
 
     /** A session wants to write where nobody may: its client should look elsewhere. */
     protected void turnAway(SqlSession session) {
-        drop(session);
+        if (session.connection.keptWhenReadOnly && session.origin == null) {
+            session.connection.refusedWrite = true;
+            session.reject(Outcome.FAILED_UNAVAILABLE);
+        } else {
+            drop(session);
+        }
     }
 
     /** Why a commit is refused; null if it is not. */
@@ -114,7 +120,7 @@ public abstract class Instance extends Node {
 
     /** How long a client takes to find out that this machine is gone, when nobody is left to tell it. */
     protected long silence(Connection connection) {
-        return world.connectionTimeout();
+        return connection.silenceLimit(world.connectionTimeout());
     }
 
     /** Has something happen when a client gives up waiting for this database. */
@@ -202,6 +208,22 @@ public abstract class Instance extends Node {
         end(session);
     }
 
+    /** Ends a connection that a partition has broken. A client with a longer time limit goes on waiting. */
+    final void cutOff(SqlSession session) {
+        long limit = silence(session.connection);
+        session.connection.silent = true;
+        if (limit <= world.connectionTimeout()) {
+            drop(session);
+            return;
+        }
+        sessions.remove(session);
+        if (!session.commits()) {
+            locks.release(session);
+        }
+        session.die();
+        DeadConnection.afterPartition(world, session.peer, this, limit, new ConnectionBroken(session));
+    }
+
     /** Ends every connection. */
     protected final void dropAll() {
         while (!sessions.isEmpty()) {
@@ -243,9 +265,14 @@ public abstract class Instance extends Node {
     @Override
     protected void onCrash() {
         for (SqlSession session : sessions) {
-            session.die(lostPower() ? silence(session.connection) : world.nominalDelay(this, session.peer));
             if (lostPower()) {
+                session.die();
+                session.connection.silent |= session.origin == null;
+                DeadConnection.afterPowerLoss(
+                        world, session.peer, this, silence(session.connection), new ConnectionBroken(session));
                 forgotten.add(session);
+            } else {
+                session.die(world.nominalDelay(this, session.peer));
             }
         }
         sessions.clear();

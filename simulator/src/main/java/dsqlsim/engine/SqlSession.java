@@ -342,18 +342,23 @@ public final class SqlSession extends Locker implements ServerEnd {
     @Override
     public void brokeOff() {
         if (!dead && origin == null) {
-            instance.drop(this);
+            instance.cutOff(this);
         }
     }
 
     /** The database is gone, and with it its locks: the client learns it after so many nanoseconds. */
     void die(long clientLearnsAfter) {
+        die();
+        instance.simulation().after(clientLearnsAfter, new ConnectionBroken(this));
+    }
+
+    /** Ends the session without telling the client. */
+    void die() {
         dead = true;
         stopTimers();
         instance.simulation().cancel(execute);
         committing = null;
         start = -1;
-        instance.simulation().after(clientLearnsAfter, new ConnectionBroken(this));
     }
 
     private void reply(int what, int number, long after) {

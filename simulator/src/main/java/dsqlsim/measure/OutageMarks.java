@@ -19,6 +19,9 @@ final class OutageMarks {
     /** An outage is over when most are served of those who begin in the next second: it may end so long before the reason for it. */
     private static final long SECOND_NANOS = 1_000_000_000L;
 
+    /** The usual limit of the wait for a connection. */
+    private static final long POOL_WAIT_NANOS = 30_000_000_000L;
+
     private final MeasurePlan plan;
     private final IntUnaryOperator regionOfNode;
     private final int region;
@@ -196,6 +199,23 @@ final class OutageMarks {
                         .anyMatch(load -> load.name().equals(mark.subject())
                                 && load.region() == region
                                 && load.byName() == byName));
+    }
+
+    /**
+     * The last time at which clients of the region closed a stale connection, of an event type. The event can follow the end of the
+     * outage, because requests are counted by their start and may wait for the connection that replaces it.
+     */
+    long closedStale(String type) {
+        long at = NONE;
+        for (Mark mark : all) {
+            boolean meant = mark.type().equals(type)
+                    && mark.at() >= outage.from()
+                    && mark.at() - outage.to() <= POOL_WAIT_NANOS
+                    && plan.workloads().stream()
+                            .anyMatch(load -> load.name().equals(mark.subject()) && load.region() == region);
+            at = meant ? at(mark) : at;
+        }
+        return at;
     }
 
     /** When the name of the database came to mean another machine. */

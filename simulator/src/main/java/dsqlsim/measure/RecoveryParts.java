@@ -89,7 +89,20 @@ final class RecoveryParts {
         } else {
             database();
             step("dns", Math.max(marks.renamed(), chosen));
+            stale("dead-connection", marks.closedStale(EventTypes.DEAD_CONNECTION_CLOSED));
+            stale("read-only-connection", marks.closedStale(EventTypes.READ_ONLY_CONNECTION_CLOSED));
             turn(marks.rerouted(false));
+        }
+    }
+
+    /** Stale connections are the cause if the outage ended soon after the clients closed them. */
+    private void stale(String name, long closed) {
+        if (closed > reached && MUCH * (outage.to() - closed) <= closed - reached) {
+            if (!explained) {
+                fault(closed);
+            }
+            part(name, closed);
+            explained = true;
         }
     }
 

@@ -195,6 +195,7 @@ final class ResultOfRun {
             WorkloadSpec load = scenario.workloads().get(i);
             double waited = builder.waitForConnection(i);
             if (waited > 0
+                    && !of.clients.hangs(load.name())
                     && of.clients.connections(load.name()) >= load.connections().pool()) {
                 found.add(load.name() + ": at the end of the run, transactions wait " + Figures.duration(waited)
                         + " for one of the " + load.connections().pool()

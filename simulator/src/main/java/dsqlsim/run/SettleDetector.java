@@ -100,6 +100,9 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** A deadline that has just passed counts as pending, because messages may be in flight before the next timer is set. */
     private long nextDeadline(long now, Outlook outlook, long lastFaultChangeNanos) {
         long deadline = Math.min(outlook.deadlineNanos(), deadlines.next(now, lastFaultChangeNanos));
+        if (run.clients.holdStaleConnections()) {
+            deadline = now;
+        }
         if (deadline > Math.max(ShortRun.MAX_RECOVERY_NANOS, endNanos)) {
             return now - lastDeadlineNanos <= IN_FLIGHT_NANOS && now >= lastDeadlineNanos ? now : Outlook.NONE;
         }

@@ -9,9 +9,6 @@ import dsqlsim.scenario.ScheduleParser.TransactionParser;
 import dsqlsim.scenario.StepsParser.StepScope;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.RetrySpec;
-import dsqlsim.workload.RetrySpec.BackoffLaw;
-import dsqlsim.workload.RetrySpec.Jitter;
-import dsqlsim.workload.RetrySpec.RetryTokens;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -21,7 +18,6 @@ import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +27,7 @@ import java.util.Map;
 final class WorkloadParser {
     private final Topology topology;
     private final RoutingParser routing;
-    private final ConnectionsSpec usualConnections;
+    private final ClientPreset.Defaults usualClient;
     private final List<TableSpec> declared;
     private final Map<String, TableSpec> tables = new LinkedHashMap<>();
     private final List<String> names = new ArrayList<>();
@@ -41,8 +37,9 @@ final class WorkloadParser {
         declared.forEach(each -> tables.put(each.name(), each));
         this.topology = topology;
         this.routing = new RoutingParser(topology, settings);
-        this.usualConnections = (preset == Preset.IDEAL ? ConnectionsSpec.UNLIMITED : ConnectionsSpec.DEFAULT)
+        ConnectionsSpec connections = (preset == Preset.IDEAL ? ConnectionsSpec.UNLIMITED : ConnectionsSpec.DEFAULT)
                 .waitingFor(settings.nanos("connections.wait"));
+        this.usualClient = new ClientPreset.Defaults(RetrySpec.DEFAULT, connections);
     }
 
     WorkloadSpec parse(Cursor yaml) {
@@ -62,15 +59,23 @@ final class WorkloadParser {
         ArrivalsSpec arrivals = fields.exactlyOne("kind of arrivals", arrivals());
         List<TransactionSpec> transactions = transactions(fields, arrivals);
         KeysSpec keys = keys(fields, transactions);
+        ClientPreset.Defaults client = fields.optional(
+                        "client",
+                        "A connector or pool library, or a list of them, whose defaults apply to 'retry' and 'connections'.")
+                .or(usualClient, each -> ClientPreset.parse(each, usualClient));
+        boolean autocommit = fields.optional(
+                        "autocommit",
+                        "Sends transactions of one statement without BEGIN and COMMIT, in one round trip. Default: false.")
+                .or(false, Shape.SWITCH);
         RetrySpec retry = fields.optional("retry", "The retry policy for attempts that do not commit, or 'none'.")
-                .or(RetrySpec.DEFAULT, RetryParser::parse);
+                .or(client.retry(), each -> RetryParser.parse(each, client.retry()));
         long timeout = fields.optional(
                         "timeout", "Time limit per attempt, counted from when it has a connection. Default: none.")
                 .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
         long deadline = fields.optional("deadline", "Time limit per transaction, including retries. Default: none.")
                 .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
         ConnectionsSpec connections = fields.optional("connections", "The connection pool that the clients share.")
-                .or(usualConnections, each -> connections(each, usualConnections));
+                .or(client.connections(), each -> ConnectionsParser.parse(each, client.connections()));
         RoutingSpec routing = fields.optional("routing", "The endpoints that the clients use.")
                 .or(this.routing.usual(region), each -> this.routing.parse(each, region));
         if (arrivals instanceof ArrivalsSpec.Schedule schedule) {
@@ -92,7 +97,8 @@ final class WorkloadParser {
                                 deadline,
                                 connections,
                                 routing,
-                                declared),
+                                declared,
+                                autocommit),
                         null);
     }
 
@@ -211,30 +217,6 @@ final class WorkloadParser {
     private List<TransactionSpec> only(Cursor yaml, StepScope scope) {
         TransactionSpec spec = yaml.record(fields -> TransactionParser.parse(fields, 0, topology, scope));
         return spec == null ? List.of() : List.of(spec);
-    }
-
-    private static ConnectionsSpec connections(Cursor yaml, ConnectionsSpec usual) {
-        return yaml.record(fields -> new ConnectionsSpec(
-                fields.optional("pool", "Maximum number of connections.")
-                        .or(
-                                (long) usual.pool(),
-                                each -> each.value(endless(
-                                        "unlimited",
-                                        ConnectionsSpec.POOL_MAX,
-                                        Shape.integer(1, ConnectionsSpec.POOL_MAX))))
-                        .intValue(),
-                fields.optional("max-age", "Age at which a connection is replaced.")
-                        .or(usual.maxAgeNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
-                fields.optional(
-                                "max-age-jitter",
-                                "Each connection's max-age is shortened by a random share of up to this.")
-                        .or(usual.maxAgeJitter(), Shape.SHARE),
-                fields.optional("connect-timeout", "Time after which a connection attempt counts as refused.")
-                        .or(usual.connectTimeoutNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
-                fields.optional(
-                                "wait",
-                                "Maximum wait for a free connection. It does not count towards the attempt's timeout.")
-                        .or(usual.waitNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN))));
     }
 
     /** A value, or a word for the largest. */
@@ -364,79 +346,6 @@ final class WorkloadParser {
 
         private String region(Cursor yaml) {
             return yaml.value(Shapes.region(topology.places().fullRegionNames()));
-        }
-    }
-
-    /** Reads {@code retry}. */
-    static final class RetryParser {
-        private static final RetrySpec.ExponentialBackoff USUAL =
-                (RetrySpec.ExponentialBackoff) RetrySpec.DEFAULT.backoff();
-        private static final List<String> JITTERS = Arrays.stream(Jitter.values())
-                .map(each -> each.name().toLowerCase(Locale.ROOT))
-                .toList();
-
-        private RetryParser() {}
-
-        static RetrySpec parse(Cursor yaml) {
-            return yaml.byForm(
-                    "'none' or a retry policy",
-                    RetryParser::none,
-                    null,
-                    each -> each.<RetrySpec>record(RetryParser::policy));
-        }
-
-        private static RetrySpec none(Cursor yaml) {
-            yaml.value(Shape.word(List.of("none")));
-            return RetrySpec.NEVER;
-        }
-
-        private static RetrySpec policy(Cursor fields) {
-            Shape<Long> count =
-                    WorkloadParser.endless("unlimited", RetrySpec.UNLIMITED, Shape.integer(1, RetrySpec.UNLIMITED));
-            int attempts = fields.optional("attempts", "Maximum number of attempts, including the first.")
-                    .or((long) RetrySpec.DEFAULT.attempts(), count)
-                    .intValue();
-            BackoffLaw backoff = backoff(fields);
-            RetryTokens bucket = fields.optional("token-bucket", "A retry budget that the whole workload shares.")
-                    .or(null, RetryParser::bucket);
-            String unknown = fields.optional(
-                            "unknown",
-                            "Action after an unknown outcome. A retry may apply the transaction twice. Default: stop.")
-                    .or("stop", Shape.word(List.of("stop", "retry")));
-            return new RetrySpec(attempts, backoff, bucket, unknown.equals("retry"));
-        }
-
-        private static BackoffLaw backoff(Cursor fields) {
-            Cursor delay =
-                    fields.optional("delay", "A delay distribution for every retry, instead of exponential backoff.");
-            Cursor base = fields.optional("base", "The first backoff. It doubles with each retry.");
-            Cursor cap = fields.optional("cap", "The maximum backoff.");
-            Cursor jitter = fields.optional("jitter", "The randomization of the backoff. Default: full.");
-            Distribution constant = delay.or(Distribution.ZERO, Shapes.DISTRIBUTION);
-            long first = base.or(USUAL.baseNanos(), Shape.DURATION);
-            long longest = cap.or(Math.max(first, USUAL.capNanos()), Shape.DURATION);
-            String law = jitter.or("full", Shape.word(JITTERS));
-            if (longest < first) {
-                cap.reject("the cap is below the base");
-            }
-            if (!delay.present()) {
-                return new RetrySpec.ExponentialBackoff(
-                        first, Math.max(first, longest), Jitter.valueOf(law.toUpperCase(Locale.ROOT)));
-            }
-            if (base.present() || cap.present() || jitter.present()) {
-                delay.reject("expected either a delay, or base, cap and jitter");
-            }
-            return new RetrySpec.Delay(constant);
-        }
-
-        private static RetryTokens bucket(Cursor yaml) {
-            return yaml.record(fields -> new RetryTokens(
-                    fields.field("capacity", "The maximum and initial number of tokens. A retry takes one.")
-                            .value(Shape.number(0, 1e9)),
-                    fields.optional("refill", "The rate at which tokens are refilled. Default: no refill.")
-                            .or(0.0, Shape.RATE),
-                    fields.optional("refill-per-success", "Tokens refilled by each successful transaction. Default: 0.")
-                            .or(0.0, Shape.number(0, 1e6))));
         }
     }
 }

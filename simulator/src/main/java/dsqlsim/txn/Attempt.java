@@ -49,6 +49,9 @@ public final class Attempt {
     /** True if a fault aborted it, and no other transaction. */
     public boolean abortInjected;
 
+    /** True if the client sends its only statement without BEGIN and COMMIT, so that the attempt takes one round trip. */
+    public boolean autocommit;
+
     public Attempt(long id, Plan plan, int number, int region, long offeredAt, long startedAt) {
         this.id = id;
         this.plan = plan;

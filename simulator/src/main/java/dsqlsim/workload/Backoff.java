@@ -28,6 +28,7 @@ public final class Backoff {
                     case NONE -> e;
                     case FULL -> e * uniform(key);
                     case EQUAL -> e / 2 + e / 2 * uniform(key);
+                    case ADDITIVE -> e + e * law.jitterShare() * uniform(key);
                     case DECORRELATED -> decorrelated(law, attempt == 1 ? law.baseNanos() : previousNanos, key);
                 });
     }

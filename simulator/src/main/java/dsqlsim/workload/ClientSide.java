@@ -46,6 +46,7 @@ record ClientSide(
         static final int ATTEMPT_TIMEOUT = 103;
         static final int PAUSE = 104;
         static final int CONNECT_TIMEOUT = 105;
+        static final int REFILL = 106;
 
         private EventKinds() {}
     }

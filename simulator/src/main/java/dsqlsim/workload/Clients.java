@@ -155,7 +155,7 @@ public final class Clients {
         return workloads.get(Ids.workloadOf(attempt)).kind(Ids.serialOf(attempt));
     }
 
-    /** Warnings about steps whose keys were outside their tables or could not be evaluated. */
+    /** Warnings about steps whose keys were outside their tables or could not be evaluated, and about stale connections. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         workloads.forEach(each -> warnings.addAll(each.warnings()));
@@ -185,6 +185,16 @@ public final class Clients {
     /** How many transactions have been offered and have not ended. */
     public long open() {
         return workloads.stream().mapToLong(Workload::open).sum();
+    }
+
+    /** True if a pool holds a dead or read-only connection that one of its timers will remove. */
+    public boolean holdStaleConnections() {
+        return workloads.stream().anyMatch(each -> each.pool().stale().expirePending());
+    }
+
+    /** True if a transaction of a workload has been waiting on a dead connection for long. */
+    public boolean hangs(String workload) {
+        return find(workload).pool().stale().hangs();
     }
 
     /** How many connections the pool of a workload has, those that are being opened included. */

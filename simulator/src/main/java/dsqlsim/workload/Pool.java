@@ -15,7 +15,7 @@ import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
  * connection in each zone and opens more when somebody waits, up to its size. Idle connections are used in turn.
  *
  * <p>A connection that is refused is an error to whom it was meant for: the one who waits longest, unless others that are
- * under way suffice for all.
+ * under way suffice for all. A pool that is kept full opens its connections in the background instead, and a refusal fails nobody.
  */
 final class Pool {
     private final ClientSide at;
@@ -25,6 +25,8 @@ final class Pool {
     private final Router router;
     private final PoolSlots slots;
     private final Answers answers;
+    private final StaleConnections stale;
+    private final Refill refill;
     private final Chain<Slot> idle = new Chain<>();
     private final Chain<Transaction> waiting = new Chain<>();
     private int opening;
@@ -43,11 +45,17 @@ final class Pool {
         this.router = router;
         this.slots = new PoolSlots(this, at.workload(), spec.pool());
         this.answers = new Answers(this, slots);
+        this.stale = new StaleConnections(at, slots);
+        this.refill = new Refill(at, this::serve);
         this.endpoint = router.home();
         this.servedBy = endpoint;
     }
 
     void start() {
+        if (spec.policy().keptFull()) {
+            open(endpoint, false);
+            return;
+        }
         for (int i = 0; i < at.zones() && !slots.full(); i++) {
             open(endpoint, false);
         }
@@ -78,6 +86,8 @@ final class Pool {
         } else {
             router.failed(slot.connection.endpoint, at.now());
         }
+        stale.released(slot);
+        slot.idleSince = at.now();
         slot.transaction = null;
         slot.connection.attempt = null;
         slot.trial &= !served;
@@ -102,7 +112,12 @@ final class Pool {
 
     /** An attempt was given up in the middle: nobody knows what may still arrive over its connection. */
     void abandon(Slot slot) {
-        if (hadItsChance(slot)) {
+        abandon(slot, hadItsChance(slot));
+    }
+
+    /** The same; {@code blamesEndpoint} counts it as a failure of the endpoint. */
+    void abandon(Slot slot, boolean blamesEndpoint) {
+        if (blamesEndpoint) {
             router.failed(slot.connection.endpoint, at.now());
         }
         at.gateway().rollback(slot.connection);
@@ -119,6 +134,10 @@ final class Pool {
     /** The endpoint that new connections go to now. */
     int endpoint() {
         return router.endpoint(at.now());
+    }
+
+    StaleConnections stale() {
+        return stale;
     }
 
     int size() {
@@ -138,9 +157,13 @@ final class Pool {
             slot.grantedAt = at.now();
             slot.transaction.granted(slot);
         }
-        while (opening < waiting.size() && !slots.full()) {
+        while (wantsConnection() && !slots.full()) {
             open(endpoint, false);
         }
+    }
+
+    private boolean wantsConnection() {
+        return spec.policy().keptFull() ? opening == 0 && !refill.pending() : opening < waiting.size();
     }
 
     /** When the endpoint has changed, connections that are being opened elsewhere are not waited for. */
@@ -183,6 +206,8 @@ final class Pool {
                 to,
                 at.spec().routing().reads() == RoutingSpec.Reads.READER,
                 answers);
+        slot.connection.deadAfterNanos = spec.policy().deadAfterNanos();
+        slot.connection.keptWhenReadOnly = spec.policy().keepsReadOnly();
         slot.askedAt = at.now();
         slot.trial = trial;
         slot.open = false;
@@ -221,7 +246,7 @@ final class Pool {
     /** Closes a connection that is too old and opens another, whether or not somebody waits for it. */
     private void replace(Slot slot) {
         close(slot);
-        if (!slots.full()) {
+        if (!slots.full() && !spec.policy().keptFull()) {
             open(router.endpoint(at.now()), false);
         }
     }
@@ -232,6 +257,7 @@ final class Pool {
     }
 
     private void free(Slot slot) {
+        stale.closing(slot);
         if (slot.chained()) {
             idle.remove(slot);
         }
@@ -257,6 +283,8 @@ final class Pool {
 
     void opened(Slot slot) {
         connected(slot, true);
+        refill.succeeded();
+        slot.idleSince = at.now();
         slot.open = true;
         slot.connection.openedAt = at.now();
         slot.expiresAt = at.now() + lifetime(slot.connection);
@@ -278,7 +306,9 @@ final class Pool {
         connected(slot, false);
         boolean trial = slot.trial;
         free(slot);
-        if (!trial && waiting.size() > opening) {
+        if (!trial && spec.policy().keptFull()) {
+            refill.failed();
+        } else if (!trial && waiting.size() > opening) {
             waiting.poll().refused();
         }
         serve();

@@ -84,6 +84,11 @@ final class PoolSlots {
         /** When the running attempt got this connection, in nanoseconds. */
         long grantedAt;
 
+        /** When the connection was opened or last released. */
+        long idleSince;
+        /** True if the server has refused a write on this connection because it is read-only. */
+        boolean readOnly;
+
         boolean open;
         /** True if this connection is to find out if home serves again. */
         boolean trial;

@@ -9,8 +9,10 @@ import dsqlsim.kernel.Distribution;
  * @param backoff the pause before each retry
  * @param bucket a budget that all retries of the workload share, or null
  * @param retryUnknown whether an unknown outcome is retried too (it may then commit twice); false by default
+ * @param conflictsOnly whether SQLSTATE 40001 is the only error that is retried, as in the official DSQL connectors
  */
-public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, boolean retryUnknown) {
+public record RetrySpec(
+        int attempts, BackoffLaw backoff, RetryTokens bucket, boolean retryUnknown, boolean conflictsOnly) {
     /** {@code attempts: unlimited}; in fact 65 535, the most tries that can be numbered. */
     public static final int UNLIMITED = 65_535;
 
@@ -18,8 +20,8 @@ public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, bo
     public static final RetrySpec NEVER = new RetrySpec(1, new Delay(Distribution.ZERO), null, false);
 
     /**
-     * As the Java and Go connectors of Aurora DSQL do it: 3 retries from 100 ms, doubling, up to 5 s. Full jitter from 200 ms gives
-     * the same mean pauses (100, 200, 400 ms) as they have.
+     * An application that retries every error 3 times, with mean pauses of 100, 200 and 400 ms. The official connectors retry only
+     * conflicts.
      */
     public static final RetrySpec DEFAULT =
             new RetrySpec(4, new ExponentialBackoff(200_000_000L, 5_000_000_000L, Jitter.FULL), null, false);
@@ -30,9 +32,20 @@ public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, bo
     /** A pause drawn afresh each time, whatever the number of the attempt. */
     public record Delay(Distribution delay) implements BackoffLaw {}
 
-    /** A pause that doubles, the first being the base, in nanoseconds; see {@link Jitter}. */
-    public record ExponentialBackoff(long baseNanos, long capNanos, Jitter jitter) implements BackoffLaw {
+    /** A pause that doubles, the first being the base, in nanoseconds; see {@link Jitter}. Only additive jitter uses the share. */
+    public record ExponentialBackoff(long baseNanos, long capNanos, Jitter jitter, double jitterShare)
+            implements BackoffLaw {
+        /** The share that all but one of the official connectors use. */
+        public static final double DEFAULT_JITTER_SHARE = 0.25;
+
+        public ExponentialBackoff(long baseNanos, long capNanos, Jitter jitter) {
+            this(baseNanos, capNanos, jitter, DEFAULT_JITTER_SHARE);
+        }
+
         public ExponentialBackoff {
+            if (!(jitterShare >= 0 && jitterShare <= 1)) {
+                throw new IllegalArgumentException("jitter-share must be from 0 to 1, not " + jitterShare);
+            }
             if (baseNanos < 0 || capNanos < baseNanos) {
                 throw new IllegalArgumentException(
                         "a backoff needs a base of at least 0 and a cap of at least the base");
@@ -49,7 +62,9 @@ public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, bo
         /** e/2 + U(0, e/2). */
         EQUAL,
         /** min(cap, U(base, 3 * previous pause)), where the pause before the first is base. */
-        DECORRELATED
+        DECORRELATED,
+        /** e + U(0, share * e), which can exceed the cap. */
+        ADDITIVE
     }
 
     /**
@@ -64,6 +79,11 @@ public record RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, bo
                 throw new IllegalArgumentException("the capacity and refills of a token bucket must not be negative");
             }
         }
+    }
+
+    /** A policy that retries every error. */
+    public RetrySpec(int attempts, BackoffLaw backoff, RetryTokens bucket, boolean retryUnknown) {
+        this(attempts, backoff, bucket, retryUnknown, false);
     }
 
     public RetrySpec {

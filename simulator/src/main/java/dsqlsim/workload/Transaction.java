@@ -15,10 +15,14 @@ import dsqlsim.workload.PoolSlots.Slot;
 
 /** One transaction and its client, from the offer to the end, retries included. The object then serves the next one. */
 final class Transaction extends Chain.ChainLink<Transaction> {
+    /** A connection that was used more recently is not validated (HikariCP's aliveBypassWindowMs). */
+    private static final long VALIDATE_AFTER_NANOS = 500_000_000L;
+
     private final Workload workload;
     private final ClientSide at;
     private final Event timer = new TimeLimit();
     private final Event pause = new ClientPause();
+    private final Event validation = new ValidationLimit();
 
     private Arrivals.User user;
     private long id;
@@ -56,6 +60,8 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     private void attempt(int number) {
         attempt = new Attempt(Ids.attempt(id, number), plan, number, at.region(), offeredAt, at.now());
         attempt.endpoint = workload.pool().endpoint();
+        attempt.autocommit =
+                at.spec().autocommit() && plan.statements == 1 && plan.workNanos == 0 && plan.pauseBefore(0) == 0;
         at.observer().started(attempt);
         if (at.bug() == PlantedBug.TIMEOUT_INCLUDES_THE_WAIT) {
             startTimer(at.spec().timeoutNanos(), workload.timeouts());
@@ -87,6 +93,10 @@ final class Transaction extends Chain.ChainLink<Transaction> {
             at.simulation().cancel(timer);
             startTimer(at.spec().timeoutNanos(), workload.timeouts());
         }
+        long validationNanos = at.spec().connections().policy().validationNanos();
+        if (validationNanos != WorkloadSpec.NONE && at.now() - slot.idleSince > VALIDATE_AFTER_NANOS) {
+            at.simulation().after(validationNanos, validation);
+        }
         attempt.endpoint = connection().endpoint;
         attempt.beganAt = at.now();
         askedAt = at.now();
@@ -96,6 +106,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     }
 
     void began() {
+        at.simulation().cancel(validation);
         at.observer().answered(attempt, Operation.BEGIN, askedAt, at.now());
         proceed(0);
     }
@@ -188,7 +199,15 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         decide();
     }
 
+    private void failedValidation() {
+        Slot used = slot;
+        close(Outcome.FAILED_CONNECTION);
+        workload.pool().abandon(used, true);
+        decide();
+    }
+
     private void close(Outcome outcome) {
+        at.simulation().cancel(validation);
         at.simulation().cancel(timer);
         at.simulation().cancel(pause);
         slot = null;
@@ -237,6 +256,19 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         @Override
         protected void fire() {
             timedOut();
+        }
+
+        @Override
+        protected int kind() {
+            return EventKinds.ATTEMPT_TIMEOUT;
+        }
+    }
+
+    /** The limit for the answer to BEGIN on a connection that was idle. It stands in for the pool's test query. */
+    private final class ValidationLimit extends Event {
+        @Override
+        protected void fire() {
+            failedValidation();
         }
 
         @Override

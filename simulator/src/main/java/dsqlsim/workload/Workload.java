@@ -4,7 +4,6 @@ import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.kernel.TokenBucket;
 import dsqlsim.txn.Attempt;
-import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.workload.Arrivals.ClosedArrivals;
 import dsqlsim.workload.Arrivals.OpenArrivals;
@@ -130,7 +129,9 @@ final class Workload {
     }
 
     List<String> warnings() {
-        return scripts.warnings();
+        List<String> warnings = new ArrayList<>(scripts.warnings());
+        warnings.addAll(pool.stale().warnings());
+        return warnings;
     }
 
     private void offer(long serial, Arrivals.User user) {
@@ -180,8 +181,12 @@ final class Workload {
     boolean retries(Attempt attempt) {
         RetrySpec retry = at.spec().retry();
         return attempt.number < retry.attempts()
-                && attempt.outcome != Outcome.ABORTED_LIMIT
-                && (attempt.outcome != Outcome.UNKNOWN || retry.retryUnknown());
+                && switch (attempt.outcome) {
+                    case ABORTED_OCC_DATA, ABORTED_OCC_CATALOG -> true;
+                    case ABORTED_LIMIT -> false;
+                    case UNKNOWN -> retry.retryUnknown();
+                    default -> !retry.conflictsOnly();
+                };
     }
 
     void attemptEnded() {

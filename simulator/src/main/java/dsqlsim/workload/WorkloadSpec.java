@@ -16,6 +16,7 @@ import java.util.Set;
  * @param deadlineNanos after how long from its offer a transaction is of no use any more; {@link #NONE} by default. No
  *     attempt outlives it and no retry begins after it
  * @param tables all tables that the scenario declares
+ * @param autocommit whether transactions of one statement are sent without BEGIN and COMMIT
  */
 public record WorkloadSpec(
         String name,
@@ -28,7 +29,8 @@ public record WorkloadSpec(
         long deadlineNanos,
         ConnectionsSpec connections,
         RoutingSpec routing,
-        List<TableSpec> tables) {
+        List<TableSpec> tables,
+        boolean autocommit) {
 
     /** No timeout, no deadline. */
     public static final long NONE = Long.MAX_VALUE;
@@ -42,6 +44,34 @@ public record WorkloadSpec(
         if (timeoutNanos <= 0 || deadlineNanos <= 0) {
             throw new IllegalArgumentException("workload " + name + " has a timeout or deadline that is not positive");
         }
+    }
+
+    /** A workload without autocommit. */
+    public WorkloadSpec(
+            String name,
+            String region,
+            ArrivalsSpec arrivals,
+            List<TransactionSpec> transactions,
+            KeysSpec keys,
+            RetrySpec retry,
+            long timeoutNanos,
+            long deadlineNanos,
+            ConnectionsSpec connections,
+            RoutingSpec routing,
+            List<TableSpec> tables) {
+        this(
+                name,
+                region,
+                arrivals,
+                transactions,
+                keys,
+                retry,
+                timeoutNanos,
+                deadlineNanos,
+                connections,
+                routing,
+                tables,
+                false);
     }
 
     /** A workload of a scenario that declares no tables. */
@@ -105,7 +135,8 @@ public record WorkloadSpec(
                 deadlineNanos,
                 connections,
                 otherwise,
-                tables);
+                tables,
+                autocommit);
     }
 
     /** The most rows that one of its transactions touches. */
@@ -124,7 +155,12 @@ public record WorkloadSpec(
      * @param waitNanos how long a transaction waits for a connection; {@link WorkloadSpec#NONE} for ever
      */
     public record ConnectionsSpec(
-            int pool, long maxAgeNanos, double maxAgeJitter, long connectTimeoutNanos, long waitNanos) {
+            int pool,
+            long maxAgeNanos,
+            double maxAgeJitter,
+            long connectTimeoutNanos,
+            long waitNanos,
+            PoolPolicy policy) {
         /** More connections than this in one pool can't be numbered. */
         public static final int POOL_MAX = 1 << 19;
 
@@ -138,7 +174,13 @@ public record WorkloadSpec(
 
         /** The same pool, for transactions that wait for a connection so long. */
         public ConnectionsSpec waitingFor(long nanos) {
-            return new ConnectionsSpec(pool, maxAgeNanos, maxAgeJitter, connectTimeoutNanos, nanos);
+            return new ConnectionsSpec(pool, maxAgeNanos, maxAgeJitter, connectTimeoutNanos, nanos, policy);
+        }
+
+        /** A pool with the default policy. */
+        public ConnectionsSpec(
+                int pool, long maxAgeNanos, double maxAgeJitter, long connectTimeoutNanos, long waitNanos) {
+            this(pool, maxAgeNanos, maxAgeJitter, connectTimeoutNanos, waitNanos, PoolPolicy.DEFAULT);
         }
 
         public ConnectionsSpec {

@@ -103,6 +103,10 @@ final class Link {
             stall(message);
             return;
         }
+        if ((from.outside() || to.outside()) && message.implicit()) {
+            message.schedule(world, departAt);
+            return;
+        }
         long draw = Randomness.key(key, message.identity());
         long arrival = departAt + travel(draw);
         if (impairments.length > 0) {

@@ -46,6 +46,11 @@ public abstract class Message<N extends Node> extends Event {
         world.simulation().at(arrival, this);
     }
 
+    /** True for a step between a client and its server that the server takes by itself, so that it has no network delay. */
+    protected boolean implicit() {
+        return false;
+    }
+
     /** Its connection broke before it arrived: for good, so neither end may count on the other any more. */
     protected void brokeOff() {}
 

@@ -295,8 +295,10 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     protected void turnAway(SqlSession session) {
         if (state == InstanceState.WRITER) {
             session.reject(Outcome.FAILED_UNAVAILABLE);
+        } else if (aurora.wrapper) {
+            drop(session); // The driver reconnects, whatever the pool would do.
         } else {
-            drop(session);
+            super.turnAway(session);
         }
     }
 
@@ -368,7 +370,9 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected long silence(Connection connection) {
-        return aurora.wrapper ? aurora.driverDetect : super.silence(connection);
+        return aurora.wrapper
+                ? Math.min(aurora.driverDetect, connection.silenceLimit(aurora.driverDetect))
+                : super.silence(connection);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dsqlsim.architecture.dsql;
 import dsqlsim.architecture.ClientMessages.ServerEnd;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.DeadConnection;
 import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
 import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.architecture.dsql.SessionMessages.Broken;
@@ -189,8 +190,13 @@ final class Session implements ServerEnd {
     void die(boolean silently) {
         dead = true;
         reset();
-        long after = silently ? layout.connectionTimeout : world.nominalDelay(host, site);
-        world.simulation().after(after, new Broken(this));
+        if (silently) {
+            connection.silent = true;
+            DeadConnection.afterPowerLoss(
+                    world, site, host, connection.silenceLimit(layout.connectionTimeout), new Broken(this));
+        } else {
+            world.simulation().after(world.nominalDelay(host, site), new Broken(this));
+        }
     }
 
     /** Its host, back again, knows nothing of the connection: the client's next packet to it is answered with a reset. */
@@ -205,7 +211,9 @@ final class Session implements ServerEnd {
             dead = true;
             reset();
             host.take(this);
-            world.simulation().after(0, new Broken(this));
+            connection.silent = true;
+            DeadConnection.afterPartition(
+                    world, site, host, connection.silenceLimit(layout.connectionTimeout), new Broken(this));
         }
     }
 

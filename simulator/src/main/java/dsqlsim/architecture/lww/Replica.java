@@ -206,10 +206,11 @@ final class Replica extends Node {
         void crash(boolean silently) {
             for (ReplicaSession session : open) {
                 session.end();
-                session.breakAfter(
-                        silently ? at.world().connectionTimeout() : at.world().nominalDelay(at, session.site));
                 if (silently) {
+                    session.goSilent();
                     forgotten.add(session);
+                } else {
+                    session.breakAfter(at.world().nominalDelay(at, session.site));
                 }
             }
             open.clear();

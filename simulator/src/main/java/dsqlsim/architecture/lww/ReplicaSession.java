@@ -3,6 +3,7 @@ package dsqlsim.architecture.lww;
 import dsqlsim.architecture.ClientMessages.ServerEnd;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.DeadConnection;
 import dsqlsim.architecture.lww.LwwMessages.LwwKinds;
 import dsqlsim.architecture.lww.LwwMessages.ReplicaReply;
 import dsqlsim.architecture.lww.OriginLog.LogEntry;
@@ -183,13 +184,28 @@ final class ReplicaSession implements ServerEnd {
     public void brokeOff() {
         if (!over()) {
             at.sessions.close(this);
-            breakAfter(0);
+            connection.silent = true;
+            DeadConnection.afterPartition(at.world(), site, at, silenceLimit(), broken());
         }
     }
 
     /** The client finds the connection broken after a while. */
     void breakAfter(long delay) {
-        at.schedule(at.now() + delay, new Event() {
+        at.schedule(at.now() + delay, broken());
+    }
+
+    /** The replica lost power, so nothing tells the client. */
+    void goSilent() {
+        connection.silent = true;
+        DeadConnection.afterPowerLoss(at.world(), site, at, silenceLimit(), broken());
+    }
+
+    private long silenceLimit() {
+        return connection.silenceLimit(at.world().connectionTimeout());
+    }
+
+    private Event broken() {
+        return new Event() {
             @Override
             protected void fire() {
                 if (connection.server == ReplicaSession.this) {
@@ -206,6 +222,6 @@ final class ReplicaSession implements ServerEnd {
             protected int node() {
                 return site.id;
             }
-        });
+        };
     }
 }

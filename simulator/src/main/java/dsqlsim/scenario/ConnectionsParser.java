@@ -1,0 +1,73 @@
+package dsqlsim.scenario;
+
+import static dsqlsim.scenario.WorkloadParser.endless;
+
+import dsqlsim.workload.PoolPolicy;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Shape;
+import java.util.List;
+
+/** Reads {@code connections} of a workload. */
+final class ConnectionsParser {
+    private ConnectionsParser() {}
+
+    /** Keys that are not given keep the values of {@code usual}. */
+    static ConnectionsSpec parse(Cursor yaml, ConnectionsSpec usual) {
+        return yaml.record(fields -> {
+            ConnectionsSpec spec = fields(fields, usual);
+            if (spec.policy().keptFull() && spec.pool() == ConnectionsSpec.POOL_MAX) {
+                fields.reject("an unlimited pool cannot be kept full; set 'pool' to a number or 'fill' to on-demand");
+            }
+            return spec;
+        });
+    }
+
+    private static ConnectionsSpec fields(Cursor fields, ConnectionsSpec usual) {
+        return new ConnectionsSpec(
+                fields.optional("pool", "Maximum number of connections.")
+                        .or(
+                                (long) usual.pool(),
+                                each -> each.value(endless(
+                                        "unlimited",
+                                        ConnectionsSpec.POOL_MAX,
+                                        Shape.integer(1, ConnectionsSpec.POOL_MAX))))
+                        .intValue(),
+                fields.optional("max-age", "Age at which a connection is replaced.")
+                        .or(usual.maxAgeNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
+                fields.optional(
+                                "max-age-jitter",
+                                "Each connection's max-age is shortened by a random share of up to this.")
+                        .or(usual.maxAgeJitter(), Shape.SHARE),
+                fields.optional("connect-timeout", "Time after which a connection attempt counts as refused.")
+                        .or(usual.connectTimeoutNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
+                fields.optional(
+                                "wait",
+                                "Maximum wait for a free connection. It does not count towards the attempt's timeout.")
+                        .or(usual.waitNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
+                policy(fields, usual.policy()));
+    }
+
+    private static PoolPolicy policy(Cursor fields, PoolPolicy usual) {
+        String fill = fields.optional(
+                        "fill",
+                        "Opens connections when transactions wait (on-demand), or one at a time until the pool is full. Default: on-demand.")
+                .or(usual.keptFull() ? "full" : "on-demand", Shape.word(List.of("on-demand", "full")));
+        String readOnly = fields.optional(
+                        "on-read-only",
+                        "Action after a read-only error, as from a former writer: reconnect, or keep the connection. Default: reconnect.")
+                .or(usual.keepsReadOnly() ? "keep" : "reconnect", Shape.word(List.of("reconnect", "keep")));
+        long deadAfter = fields.optional(
+                        "dead-after",
+                        "Time until a client notices a silent server. 'tcp' is Linux's 924.6 s. Default: network, which is network.connection-timeout.")
+                .or(
+                        usual.deadAfterNanos(),
+                        Shape.TIME_SPAN.orKeyword("tcp", PoolPolicy.TCP).orKeyword("network", PoolPolicy.NETWORK));
+        long validation = fields.optional(
+                        "validation-timeout",
+                        "Time limit for the first answer on a connection that was idle for over 500 ms. Default: never.")
+                .or(usual.validationNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN));
+        return new PoolPolicy(fill.equals("full"), readOnly.equals("keep"), deadAfter, validation);
+    }
+}

@@ -1,0 +1,26 @@
+package dsqlsim.workload;
+
+/**
+ * The way in which a pool opens connections and gets rid of bad ones.
+ *
+ * @param keptFull whether the pool fills itself in the background, one connection at a time, instead of on demand
+ * @param keepsReadOnly whether a connection stays in the pool after a read-only error
+ * @param deadAfterNanos the time that a client waits for a silent server; {@link #NETWORK} for {@code network.connection-timeout}
+ * @param validationNanos the time limit for the first answer on a connection that was idle; {@link WorkloadSpec#NONE} for no limit
+ */
+public record PoolPolicy(boolean keptFull, boolean keepsReadOnly, long deadAfterNanos, long validationNanos) {
+    /** {@code dead-after: network}. */
+    public static final long NETWORK = 0;
+
+    /** {@code dead-after: tcp}. Linux gives up after 924.6 s by default (kernel documentation, ip-sysctl, tcp_retries2). */
+    public static final long TCP = 924_600_000_000L;
+
+    /** Opens connections on demand and replaces bad ones promptly. */
+    public static final PoolPolicy DEFAULT = new PoolPolicy(false, false, NETWORK, WorkloadSpec.NONE);
+
+    public PoolPolicy {
+        if (deadAfterNanos < 0 || validationNanos <= 0) {
+            throw new IllegalArgumentException("a pool needs positive time limits");
+        }
+    }
+}
