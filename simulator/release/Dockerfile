@@ -4,7 +4,7 @@
 FROM eclipse-temurin:21-jre
 COPY dsqlsim dsqlsim.jar THIRD-PARTY.txt /opt/dsqlsim/
 COPY licenses /opt/dsqlsim/licenses
-# Makes what all starts are faster by.
+# Create the class archive, which shortens start-up.
 RUN ln -s /opt/dsqlsim/dsqlsim /usr/local/bin/dsqlsim && DSQLSIM_PREPARE=1 dsqlsim --version
 WORKDIR /data
 ENTRYPOINT ["dsqlsim"]

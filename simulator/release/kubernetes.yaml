@@ -1,5 +1,5 @@
-# A study on Kubernetes without Spark: each pod of an indexed job does a part of the batches, in one folder that all of them see. It takes the image of
-# the Dockerfile beside this, and a volume claim "studies" that many pods can write to. When the first job is complete the second puts the answer together:
+# Runs a study on Kubernetes without Spark. Each pod of the first job runs part of the batches, and the second job combines the results.
+# Requires the image built from the release's Dockerfile, and a ReadWriteMany volume claim named "studies".
 #   kubectl apply -f kubernetes.yaml -l part=runs
 #   kubectl wait --for=condition=complete --timeout=24h job/study-runs && kubectl apply -f kubernetes.yaml -l part=answer
 apiVersion: batch/v1
@@ -32,7 +32,7 @@ metadata:
   labels: {part: answer}
 spec:
   backoffLimit: 5
-  podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [1, 2, 3, 70]}}]} # What the answer says, or refuses.
+  podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [1, 2, 3, 70]}}]} # A retry cannot change these results.
   template:
     spec:
       restartPolicy: Never

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# try.sh ARCHIVE: unpacks a release and runs it as somebody would who has a Java runtime and nothing else, then by the steps of its Dockerfile.
+# try.sh ARCHIVE: unpacks a release and runs it with only a Java runtime, then repeats the steps of its Dockerfile.
 set -euo pipefail
 
 archive="$(cd "$(dirname "$1")" && pwd)/$(basename "$1")"
@@ -29,13 +29,13 @@ run() { # with nothing on the path but the runtime
 }
 
 run DSQLSIM_PREPARE=1 "$release/dsqlsim" --version > "$place/out"
-[ -s "$(echo "$release"/classes-*.jsa)" ] || fail "it has not kept the classes for faster starts"
+[ -s "$(echo "$release"/classes-*.jsa)" ] || fail "the launcher did not create the class archive"
 chmod -R a-w "$release" # a run writes nothing there
 
 run "$release/dsqlsim" run adjudicator-leader-crash --html report.html > "$place/out" 2> "$place/said"
-[ ! -s "$place/said" ] || fail "Java, or the program, complains: $(cat "$place/said")"
-[ -s "$place/data/report.html" ] || fail "no page was written"
-grep -q "^MET  adjudicator-leader-crash" "$place/out" || fail "unexpected: $(cat "$place/out")"
+[ ! -s "$place/said" ] || fail "unexpected output on standard error: $(cat "$place/said")"
+[ -s "$place/data/report.html" ] || fail "report.html was not written"
+grep -q "^PASS  adjudicator-leader-crash" "$place/out" || fail "unexpected output: $(cat "$place/out")"
 bash -n "$release/completion.sh"
 
 # What the Dockerfile does: some files at a place, and a link to the launcher.
@@ -43,5 +43,5 @@ image="$place/opt"
 mkdir "$image"
 (cd "$release" && sed -n 's/^COPY \(.*\) [^ ]*$/\1/p' Dockerfile | tr ' ' '\n' | while read -r file; do cp -R "$file" "$image/"; done)
 ln -s "$image/dsqlsim" "$place/bin/dsqlsim"
-[ "$(run dsqlsim --version)" = "$(run "$release/dsqlsim" --version)" ] || fail "the steps of the Dockerfile don't work"
+[ "$(run dsqlsim --version)" = "$(run "$release/dsqlsim" --version)" ] || fail "the Dockerfile's steps do not produce a working installation"
 echo "$(basename "$archive") runs with a Java runtime alone"

@@ -27,7 +27,7 @@ final class JsonText {
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
             text.append(value);
         } else {
-            throw new IllegalArgumentException("no JSON value: " + value);
+            throw new IllegalArgumentException("not a JSON value: " + value);
         }
     }
 

@@ -113,7 +113,7 @@ public record Replications(
                 Double value = values.get(i);
                 if (value != null && !Double.isFinite(value)) {
                     throw new IllegalArgumentException(
-                            value + " is no number for a result; a metric without samples is null");
+                            value + " is not a valid number in a result; a metric without samples is null");
                 }
                 plain[i] = value == null ? Double.NaN : value;
             }

@@ -129,7 +129,8 @@ public final class ResultJson {
         @Override
         public void serialize(Double value, JsonGenerator generator, SerializerProvider provider) throws IOException {
             if (!Double.isFinite(value)) {
-                provider.reportMappingProblem("%s is no number for a result; a metric without samples is null", value);
+                provider.reportMappingProblem(
+                        "%s is not a valid number in a result; a metric without samples is null", value);
             }
             generator.writeNumber(value + 0.0); // -0.0 + 0.0 is 0.0
         }

@@ -52,8 +52,9 @@ class ResultJsonTest {
 
     @Test
     void refusesWhatIsNoNumber() {
-        assertThatThrownBy(() -> values(Double.NaN)).hasMessageContaining("NaN is no number for a result");
-        assertThatThrownBy(() -> values(Double.POSITIVE_INFINITY)).hasMessageContaining("Infinity is no number");
+        assertThatThrownBy(() -> values(Double.NaN)).hasMessageContaining("NaN is not a valid number in a result");
+        assertThatThrownBy(() -> values(Double.POSITIVE_INFINITY))
+                .hasMessageContaining("Infinity is not a valid number");
     }
 
     @Test

@@ -46,7 +46,7 @@ final class Convergence implements Checker {
         if (sequence > journal.last()) {
             findings.found(
                     "undecided",
-                    "place %d delivered entry %d of shard %d, attempt #%d, which no quorum held",
+                    "location %d delivered entry %d of shard %d (attempt #%d), which no quorum held",
                     place,
                     sequence,
                     shard,
@@ -54,7 +54,7 @@ final class Convergence implements Checker {
         } else if (slot >= 0 ? !journal.is(slot, timestamp, attempt) : journal.remembers(sequence)) {
             findings.found(
                     "diverged",
-                    "place %d delivered attempt #%d as entry %d of shard %d, although a different entry was committed there",
+                    "location %d delivered attempt #%d as entry %d of shard %d, although a different entry was committed there",
                     place,
                     attempt,
                     sequence,
@@ -62,7 +62,7 @@ final class Convergence implements Checker {
         } else if (slot >= 0 && sequence > before && before < journal.previous(slot)) {
             findings.found(
                     "skipped",
-                    "place %d went from entry %d of shard %d to %d and skipped %d",
+                    "location %d advanced from entry %d of shard %d to entry %d and skipped entry %d",
                     place,
                     before,
                     shard,
@@ -90,7 +90,7 @@ final class Convergence implements Checker {
         if (slot >= 0 && journal.timestamp(slot) <= upTo) {
             findings.found(
                     "withheld",
-                    "place %d passed %s without entry %d of shard %d, which attempt #%d committed at %s",
+                    "location %d advanced past %s without entry %d of shard %d, which attempt #%d committed at %s",
                     place,
                     new Instant(upTo),
                     next,

@@ -52,7 +52,7 @@ final class PromiseKept implements Checker {
         if (timestamp <= floor) {
             findings.found(
                     "broken-promise",
-                    "place %d received the closed timestamp %s from shard %d, but entry %d of attempt #%d was later committed at %s",
+                    "location %d received the closed timestamp %s from shard %d, but entry %d of attempt #%d was later committed at %s",
                     floor == released ? releasedAt : toldAt.get(0, shard),
                     new Instant(floor),
                     shard,

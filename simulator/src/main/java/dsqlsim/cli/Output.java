@@ -123,7 +123,7 @@ final class Output {
             try {
                 return WRITER.writeValueAsString(value) + "\n";
             } catch (JsonProcessingException e) {
-                throw new AssertionError("a value that can't be written", e);
+                throw new AssertionError("cannot serialize the output", e);
             }
         }
 

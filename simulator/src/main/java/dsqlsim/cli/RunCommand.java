@@ -65,8 +65,8 @@ import picocli.CommandLine.Spec;
             "  dsqlsim run region-loss --trace t.json --from 24s --to 29s",
             "  dsqlsim run region-loss --sequence s.mmd --transaction failover",
             "",
-            "Exit status: 0 no expectation or objective failed; 1 an expectation or objective was missed, or a"
-                    + " metric regressed against the baseline; 2 usage error or invalid input; 3 a safety check was"
+            "Exit status: 0 no expectation or objective failed; 1 an expectation or objective was missed or could not be"
+                    + " judged, or a metric regressed against the baseline; 2 usage error or invalid input; 3 a safety check was"
                     + " violated; 4 the run is not deterministic (--verify); 70 internal error. With several scenarios the"
                     + " most severe status is returned, in the order 70, 4, 3, 2, 1.",
         })
@@ -135,6 +135,13 @@ public final class RunCommand implements Callable<Integer> {
     @Option(names = "--verify", description = "Run everything twice and report the first event that differs.")
     private boolean verify;
 
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description =
+                    "Number of parallel runs, at most 8 per core. Does not affect results. Default: one per core.")
+    private int threads = Runtime.getRuntime().availableProcessors();
+
     @Option(names = "--no-checks", description = "Skip the safety checks.")
     private boolean noChecks;
 
@@ -182,6 +189,10 @@ public final class RunCommand implements Callable<Integer> {
 
     private void requireUsage() {
         governing.check();
+        if (threads < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--threads: expected a whole number of at least 1, not '" + threads + "'");
+        }
         if (verify && !without.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--verify and --without cannot be combined");
         }
@@ -258,7 +269,6 @@ public final class RunCommand implements Callable<Integer> {
     private RunResult studied(Scenario scenario, Path folder, Runner runner, Progress progress)
             throws UnwritableOutputException, InterruptedException {
         Study study = study(scenario);
-        int threads = Runtime.getRuntime().availableProcessors();
         StudyStore store = studies.work(study, folder, threads, progress, quiet).orElse(null);
         if (store == null) {
             return null;
@@ -289,7 +299,7 @@ public final class RunCommand implements Callable<Integer> {
         try {
             result = isStudy(scenario)
                     ? studied(scenario, files.folder(scenario, several), runner, progress)
-                    : runner.run(verify);
+                    : runner.run(verify, threads);
         } catch (RuntimeException | Error e) {
             progress.close();
             return failed(scenario, seed, e);
@@ -299,8 +309,7 @@ public final class RunCommand implements Callable<Integer> {
             return 0;
         }
         if (ranges) {
-            result = RecoveryRanges.add(
-                    result, scenario, seed, Runtime.getRuntime().availableProcessors());
+            result = RecoveryRanges.add(result, scenario, seed, threads);
             result = Reproduction.withCommand(result, result.run().reproduce() + " --ranges");
         }
         double seconds = (System.nanoTime() - started) / 1e9;
@@ -360,7 +369,7 @@ public final class RunCommand implements Callable<Integer> {
                     without,
                     scenario.repeat(),
                     options,
-                    Runtime.getRuntime().availableProcessors(),
+                    threads,
                     Terminal.isWatched() && !quiet ? progress : null);
         } catch (RuntimeException | Error e) {
             progress.close();

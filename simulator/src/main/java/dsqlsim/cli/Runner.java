@@ -32,9 +32,8 @@ final class Runner {
         this.options = options;
     }
 
-    /** Runs it on all cores, or twice if that is wanted. */
-    RunResult run(boolean verify) throws InterruptedException {
-        int cores = Runtime.getRuntime().availableProcessors();
+    /** Runs all replications on the given number of threads. With {@code verify}, each replication runs twice. */
+    RunResult run(boolean verify, int threads) throws InterruptedException {
         if (scenario.repeat() <= 1) {
             return verify
                     ? verified(0, options).result()
@@ -43,7 +42,7 @@ final class Runner {
         Options quiet = options.reporting(null);
         Repetition repetition = new Repetition(
                 scenario.repeat(), r -> verify ? verified(r, quiet) : trial(scenario, r, quiet), options.progress());
-        return repetition.run(verify ? Math.max(1, cores / 2) : cores);
+        return repetition.run(verify ? Math.max(1, threads / 2) : threads);
     }
 
     /** The first replication alone, for all that is told of it. */

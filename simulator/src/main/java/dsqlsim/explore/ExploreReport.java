@@ -141,13 +141,13 @@ public final class ExploreReport {
                 "Coverage: open transactions when a fault began, by phase (%d of %d cases covered; '.' is not covered):",
                 hit(),
                 rows.size() * phases().size()));
-        StringBuilder head = new StringBuilder(String.format(Locale.ROOT, "%-36s", ""));
+        StringBuilder head = new StringBuilder(String.format(Locale.ROOT, "%-40s", ""));
         for (Phase phase : phases()) {
             head.append(String.format(Locale.ROOT, "%17s", phase.label()));
         }
         lines.add(head.toString());
         rows.forEach((row, counts) -> {
-            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-36s", row));
+            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-40s", rowName(row)));
             for (Phase phase : phases()) {
                 long count = counts[phase.ordinal()];
                 line.append(String.format(Locale.ROOT, "%17s", count == 0 ? "." : String.valueOf(count)));
@@ -165,11 +165,11 @@ public final class ExploreReport {
     private List<String> leadership() {
         List<String> lines = new ArrayList<>();
         lines.add("Coverage: faults that began while an adjudicator was in each state:");
-        StringBuilder head = new StringBuilder(String.format(Locale.ROOT, "%-36s", ""));
+        StringBuilder head = new StringBuilder(String.format(Locale.ROOT, "%-40s", ""));
         PartStates.LEADERSHIP.forEach(state -> head.append(String.format(Locale.ROOT, "%14s", stateName(state))));
         lines.add(head.toString());
         for (String row : rows.keySet()) {
-            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-36s", row));
+            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-40s", rowName(row)));
             for (String state : PartStates.LEADERSHIP) {
                 long count = times(row, state);
                 line.append(String.format(Locale.ROOT, "%14s", count == 0 ? "." : String.valueOf(count)));
@@ -195,6 +195,11 @@ public final class ExploreReport {
                 }));
         lines.add(never.isEmpty() ? "All transitions were covered." : "Not covered: " + String.join(", ", never) + ".");
         return lines;
+    }
+
+    /** The printed name of a coverage row. The JSON file keeps the row's key. */
+    private static String rowName(String row) {
+        return row.replace(" cut", " partition");
     }
 
     private static String stateName(String state) {

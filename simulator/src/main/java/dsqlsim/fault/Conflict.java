@@ -39,6 +39,6 @@ public record Conflict(double share, Outcome outcome) implements Action {
 
     @Override
     public String describe() {
-        return String.format(Locale.ROOT, "%.3g %% of commits refused, %s", share * 100, outcome.label());
+        return String.format(Locale.ROOT, "%.3g %% of commits rejected, %s", share * 100, outcome.label());
     }
 }

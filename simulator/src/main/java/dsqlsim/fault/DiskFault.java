@@ -89,7 +89,7 @@ public record DiskFault(List<Target> targets, DiskTrouble wrong, double factor) 
     public String describe() {
         String what = switch (wrong) {
             case STALL -> "disk stalls";
-            case SLOW -> "disk slower x" + factor;
+            case SLOW -> "disk " + factor + " times slower";
             case LOSE -> "disk lost";
         };
         return Target.list(targets) + ": " + what;

@@ -56,8 +56,8 @@ public record Dns(String what, List<Target> endpoints) implements Action {
         String about = endpoints == null ? "all endpoints" : Target.list(endpoints);
         return switch (what) {
                     case EMPTY -> "no address for ";
-                    case "stale" -> "stale answers about ";
-                    default -> "no health checks of ";
+                    case "stale" -> "stale answers for ";
+                    default -> "no health checks for ";
                 }
                 + about;
     }

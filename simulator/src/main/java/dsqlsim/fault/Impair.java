@@ -90,7 +90,7 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
             how.add(String.format(Locale.ROOT, "%.3g %% of flows", impairment.share() * 100));
         }
         return between + ": " + String.join(", ", how) + (impairment.datagrams() ? ", as datagrams" : "")
-                + (impairment.clients() ? ", clients too" : "");
+                + (impairment.clients() ? ", including clients" : "");
     }
 
     /**

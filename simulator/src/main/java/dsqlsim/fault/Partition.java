@@ -75,7 +75,7 @@ public record Partition(List<Target> side, List<Target> other, Direction directi
     public String describe() {
         String from = other == null ? " cut off" : " cut off from " + Target.list(other);
         String way = direction == Direction.BOTH ? "" : ", " + direction.label() + " only";
-        return Target.list(side) + from + way + (clients ? ", clients too" : "");
+        return Target.list(side) + from + way + (clients ? ", including clients" : "");
     }
 
     /** The directions in which a link is cut, seen from the first side. */

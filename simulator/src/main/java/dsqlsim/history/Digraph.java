@@ -215,7 +215,7 @@ final class Digraph {
                     return named(cycle(kinds, components));
                 }
             }
-            throw new IllegalStateException("a cycle of all kinds is gone");
+            throw new IllegalStateException("a dependency cycle could not be found again");
         }
 
         private static boolean none(int[] components) {

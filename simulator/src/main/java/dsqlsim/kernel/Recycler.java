@@ -24,7 +24,7 @@ public final class Recycler<E extends Event> {
 
     /** Takes one that has fired, and that nobody refers to any more. */
     public void giveBack(E used) {
-        Invariant.check(!used.pending(), "a pending event was given back");
+        Invariant.check(!used.pending(), "a pending event was recycled");
         used.next = spare;
         spare = used;
     }

@@ -38,7 +38,7 @@ public final class Station {
 
     /** A station with so many servers, or {@link #UNLIMITED}. */
     public Station(int servers) {
-        Invariant.check(servers > 0, "a station needs servers, not %s", servers);
+        Invariant.check(servers > 0, "a station needs at least one server, not %s", servers);
         this.servers = servers;
     }
 

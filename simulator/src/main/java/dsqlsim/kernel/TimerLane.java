@@ -19,7 +19,7 @@ public final class TimerLane extends WaitingEvents {
 
     /** A lane for timers of a length in nanoseconds, more than zero. */
     public TimerLane(Simulation simulation, long lengthNanos) {
-        Invariant.check(lengthNanos > 0, "a timer has to last, not %s ns", lengthNanos);
+        Invariant.check(lengthNanos > 0, "a timer needs a positive duration, not %s ns", lengthNanos);
         this.simulation = simulation;
 
         this.lengthNanos = lengthNanos;

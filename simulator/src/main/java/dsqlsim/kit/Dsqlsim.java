@@ -103,7 +103,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
                     .run(Runtime.getRuntime().availableProcessors());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted before the run was over", e);
+            throw new IllegalStateException("the run was interrupted", e);
         }
     }
 

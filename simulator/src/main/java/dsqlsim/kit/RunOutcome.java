@@ -48,7 +48,7 @@ public final class RunOutcome extends Outcome {
         boolean violated = result.safety().stream()
                 .anyMatch(each -> each.check().equals(check) && each.verdict() == SafetyVerdict.VIOLATED);
         if (!violated) {
-            throw failure("expected " + check + " to be violated, and it was not");
+            throw failure("expected " + check + " to be violated, but it was not");
         }
         return this;
     }
@@ -58,7 +58,7 @@ public final class RunOutcome extends Outcome {
     public RunOutcome meetsExpectations() {
         for (ExpectationResult each : result.expectations()) {
             if (each.verdict() != Verdict.MET) {
-                throw failure("missed: " + each.text() + ", found " + Story.found(result, each));
+                throw failure("expectation not met: " + each.text() + ". Result: " + Story.found(result, each));
             }
         }
         return meetsObjectives();
@@ -68,7 +68,7 @@ public final class RunOutcome extends Outcome {
     public RunOutcome meetsObjectives() {
         for (FaultResult each : result.faults()) {
             if (each.objective() != null && each.objective().verdict() != Verdict.MET) {
-                throw failure("missed: after " + each.id() + " an RTO of "
+                throw failure("objective not met for '" + each.id() + "': the limits are an RTO of "
                         + Figures.duration(each.objective().rto()) + " and an RPO of "
                         + Figures.duration(each.objective().rpo()) + ". " + Story.loss(each) + " "
                         + String.join(" ", Story.recovery(result, each)));
@@ -85,7 +85,8 @@ public final class RunOutcome extends Outcome {
                 .mapToLong(each -> each.attempts().committed())
                 .sum();
         if (committed < least) {
-            throw failure("expected " + workload + " to commit at least " + least + ", and it committed " + committed);
+            throw failure("expected " + workload + " to commit at least " + least + " transactions, but it committed "
+                    + committed);
         }
         return this;
     }

@@ -32,7 +32,7 @@ final class ClientMetrics {
                                 part -> part.recorder.clients.availabilityByTime(part.clients(), part.phase))
                         .by(Argument.REGION_OR_WORKLOAD)
                         .better(Better.HIGHER)
-                        .compared("availability", Topic.AVAILABILITY),
+                        .compared("availability by time", Topic.AVAILABILITY),
                 Metric.of(
                                 "abort-rate",
                                 Unit.SHARE,

@@ -44,7 +44,7 @@ final class OpenTransactions {
     /** Takes one out and answers its operation's number. */
     long remove(int workload, long transaction) {
         long found = slots.remove(transaction);
-        Invariant.check(found != LongMap.ABSENT, "transaction %d ended that was not open", transaction);
+        Invariant.check(found != LongMap.ABSENT, "transaction %d ended without having started", transaction);
         int slot = (int) found;
         if (previous[slot] == NONE) {
             oldest[workload] = next[slot];

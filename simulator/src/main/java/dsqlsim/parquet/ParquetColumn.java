@@ -53,7 +53,7 @@ public final class ParquetColumn {
     /** Adds the next row; null where it has no value. */
     public void add(Object value) {
         if (value != null && !kind.type.isInstance(value)) {
-            throw new IllegalArgumentException(name + " has values of another kind than " + value);
+            throw new IllegalArgumentException(name + " has values whose type is not " + value);
         }
         if (size == rows.length) {
             rows = Arrays.copyOf(rows, 2 * size);

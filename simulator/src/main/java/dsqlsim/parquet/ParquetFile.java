@@ -159,12 +159,12 @@ public final class ParquetFile {
         try {
             int end = file.length - MAGIC.length;
             if (!Arrays.equals(file, end, file.length, MAGIC, 0, MAGIC.length)) {
-                throw new IOException("no whole Parquet file");
+                throw new IOException("the Parquet file is incomplete");
             }
             int footer = end - Integer.BYTES - at(file, end - Integer.BYTES).getInt();
             return columns(file, new ByteScanner(file, footer).struct());
         } catch (RuntimeException e) {
-            throw new IOException("no Parquet file of dsqlsim: " + e.getMessage(), e);
+            throw new IOException("not a Parquet file written by dsqlsim: " + e.getMessage(), e);
         }
     }
 

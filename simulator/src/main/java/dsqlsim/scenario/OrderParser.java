@@ -165,7 +165,7 @@ final class OrderParser {
                     || before.order().action().equals("delete")) {
                 return;
             }
-            fields.reject("'" + order + "' comes after '" + before.order() + "' of line " + before.line());
+            fields.reject("'" + order + "' must come before '" + before.order() + "' in line " + before.line());
         }
     }
 }

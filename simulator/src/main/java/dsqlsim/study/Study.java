@@ -252,7 +252,7 @@ public final class Study {
                 scenarios.put(point, scenario);
                 return scenario;
             } catch (InvalidScenario e) {
-                throw new IllegalStateException("a point that was not checked: " + e.getMessage(), e);
+                throw new IllegalStateException("invalid study point: " + e.getMessage(), e);
             }
         }
     }

@@ -127,10 +127,10 @@ public final class Monitor extends Node {
             saidWithoutData = false;
         }
         if (now == Alarm.AlarmState.ALARM && before != Alarm.AlarmState.ALARM) {
-            note(EventTypes.ALARM_RAISED, "about " + spec.watches() + ", which is " + state.get());
+            note(EventTypes.ALARM_RAISED, "for " + spec.watches() + ", which is " + state.get());
             inform();
         } else if (now != Alarm.AlarmState.ALARM && before == Alarm.AlarmState.ALARM) {
-            note(EventTypes.ALARM_CLEARED, "about " + spec.watches());
+            note(EventTypes.ALARM_CLEARED, "for " + spec.watches());
         }
     }
 

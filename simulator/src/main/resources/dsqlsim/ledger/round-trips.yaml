@@ -1,5 +1,5 @@
-# Round trips between regions as published, each pair once: the median, then the 99th percentile where it is known. <paper> is a source of
-# ledger.yaml.
+# Published round-trip times between regions, one entry per pair: the median, then the 99th percentile if it is known.
+# <paper> refers to a source in ledger.yaml.
 
 paper:
   source: <paper>, section 2.5

@@ -323,6 +323,19 @@ class CommandFilesTest {
         }
     }
 
+    @Test
+    void runGivesTheSameResultOnAnyNumberOfThreads() {
+        assertThat(run("run", tiny, "--set", "repeat=3", "--threads", "1", "--json", "-"))
+                .isZero();
+        String serial = out.toString();
+        assertThat(serial).contains("\"replications\"");
+        assertThat(run("run", tiny, "--set", "repeat=3", "--threads", "3", "--json", "-"))
+                .isZero();
+        assertThat(out).hasToString(serial);
+        assertThat(run("run", tiny, "--threads", "0")).isEqualTo(2);
+        assertThat(err.toString()).contains("--threads: expected a whole number of at least 1");
+    }
+
     private int run(String... arguments) {
         return commandLine(new RunCommand()).execute(arguments);
     }

@@ -48,7 +48,7 @@ class DsqlsimTest {
         assertThat(outcome.result().verdict()).isEqualTo(RunVerdict.MISSED);
         assertThatThrownBy(outcome::meetsObjectives)
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("missed: after dark an RTO of 1 ms");
+                .hasMessageContaining("objective not met for 'dark': the limits are an RTO of 1 ms");
         assertThatThrownBy(outcome::meetsExpectations).isInstanceOf(AssertionError.class);
     }
 

@@ -39,7 +39,7 @@ class SurroundingsTest {
                         "case.yaml:8:10: at: expected the operations in chronological order",
                         "case.yaml:9:46: with: expected another region",
                         "case.yaml:10:14: unknown operation 'deletee'; did you mean 'delete'?",
-                        "case.yaml:13:5: operations: 'create us-east-2' comes after 'update us-east-2' of line 12");
+                        "case.yaml:13:5: operations: 'create us-east-2' must come before 'update us-east-2' in line 12");
     }
 
     @Test

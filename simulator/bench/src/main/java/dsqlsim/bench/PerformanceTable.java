@@ -46,7 +46,8 @@ public final class PerformanceTable {
             }
         }
         double naive = median(all.get(NAIVE));
-        System.out.println("| | processor time | a second of it | beside the naive program |\n|---|---|---|---|");
+        System.out.println(
+                "| Benchmark | CPU time | Per CPU second | Relative to the naive program |\n|---|---|---|---|");
         all.forEach((name, measured) -> System.out.println(row(name, measured, naive)));
     }
 

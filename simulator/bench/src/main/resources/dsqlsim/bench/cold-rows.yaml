@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: cold-rows
-question: What do a hundred million rows cost, of which hardly one is written twice?
+question: What is the simulation cost of 100 million rows that are seldom written twice?
 duration: 5m
 warmup: 5s
 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1, partitions: 1}

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: idle
-question: What does an hour cost in which nothing happens?
+question: What is the simulation cost of an idle hour?
 duration: 1h
 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
 workload:

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: many-shards
-question: What do 64 shards cost beside 4?
+question: What is the simulation cost of 64 shards compared with 4?
 duration: 5m
 warmup: 5s
 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 64, partitions: 4}

@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: plain
-question: How fast are transactions of one statement that write one row and hardly ever meet?
+question: How fast are single-statement transactions that write one row and seldom conflict?
 duration: 5m
 warmup: 5s
 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1, partitions: 1}

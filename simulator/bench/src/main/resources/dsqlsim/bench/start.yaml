@@ -1,6 +1,6 @@
 dsqlsim: 1
 name: start
-question: What does a run cost that has hardly begun when it ends?
+question: What is the start-up cost of a run?
 duration: 1s
 topology: {architecture: dsql-single-region, regions: [us-east-1]}
 workload:

@@ -117,7 +117,7 @@ final class RemoteFiles implements AutoCloseable {
         try {
             keep();
         } catch (IOException | RuntimeException e) {
-            System.err.println("dsqlsim: " + out + " can't be written, next try soon: " + e.getMessage());
+            System.err.println("dsqlsim: cannot write " + out + " (will retry): " + e.getMessage());
         }
     }
 
@@ -146,7 +146,7 @@ final class RemoteFiles implements AutoCloseable {
             system.copyFromLocalFile(false, true, new org.apache.hadoop.fs.Path(each.toUri()), part);
             system.delete(target, false);
             if (!system.rename(part, target)) {
-                throw new IOException("no file could be renamed to " + target);
+                throw new IOException("cannot rename the temporary file to " + target);
             }
             kept.put(each, times.get(each));
         }
@@ -158,7 +158,7 @@ final class RemoteFiles implements AutoCloseable {
         timer.cancel();
         if (out != null) {
             keep();
-            System.err.println("dsqlsim: all that was written to " + here.resolve(out.getName()) + " is in " + out);
+            System.err.println("dsqlsim: copied the output from " + here.resolve(out.getName()) + " to " + out);
         }
         try (Stream<Path> files = Files.walk(here)) {
             for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -23,7 +23,8 @@ public final class SparkJob {
         }
         int status = run(new SparkWorkers("dsqlsim " + String.join(" ", arguments)), RemoteFiles.apart(arguments));
         if (status == BAD_INPUT || status == INTERNAL_ERROR) {
-            throw new IllegalStateException("dsqlsim ended with status " + status + "; the lines before say why");
+            throw new IllegalStateException(
+                    "dsqlsim exited with status " + status + "; see the output above for the cause");
         }
         System.err.println("dsqlsim: exit status " + status);
     }

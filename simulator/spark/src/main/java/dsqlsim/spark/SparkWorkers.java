@@ -85,7 +85,7 @@ final class SparkWorkers implements Workers {
                     .collectAsList()
                     .get(0);
         } catch (Exception e) { // Scala throws checked ones without saying so.
-            throw new IllegalStateException("the cluster gave up a task: " + e.getMessage(), e);
+            throw new IllegalStateException("a task failed on the cluster: " + e.getMessage(), e);
         }
     }
 
@@ -93,7 +93,7 @@ final class SparkWorkers implements Workers {
         try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(answer))) {
             return in.readObject();
         } catch (IOException | ClassNotFoundException e) {
-            throw new IllegalStateException("a worker has another dsqlsim", e);
+            throw new IllegalStateException("a worker runs a different version of dsqlsim", e);
         }
     }
 }

@@ -73,7 +73,7 @@ final class Volume {
 
     /** A commit can be seen from now on. */
     void installed(Redo redo) {
-        Invariant.check(redo.lsn == installed + 1, "a record is installed out of turn: %s", redo.lsn);
+        Invariant.check(redo.lsn == installed + 1, "a log record was applied out of order: %s", redo.lsn);
         installed = redo.lsn;
         visible = redo.timestamp;
         if (redo.rows.length > 0) {
