@@ -71,7 +71,7 @@ final class RetryParser {
             share.reject("applies only with 'jitter: additive'");
         }
         if (longest < first) {
-            cap.reject("the cap is below the base");
+            cap.reject("'cap' must not be less than 'base'");
         }
         if (!delay.present()) {
             return new ExponentialBackoff(
