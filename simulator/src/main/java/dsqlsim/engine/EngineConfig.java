@@ -13,7 +13,7 @@ public final class EngineConfig {
         READ_COMMITTED,
         /** One snapshot; a write whose row has changed since is refused: the first updater wins. */
         REPEATABLE_READ,
-        /** Rows that are read are locked too, shared. */
+        /** Repeatable read with a check of read dependencies, or shared locks for reads: see {@code engine.serializable}. */
         SERIALIZABLE
     }
 
@@ -30,6 +30,12 @@ public final class EngineConfig {
     public final long keepAlive;
     public final long retention;
     final PlantedBug bug;
+    /** True if serializable reads take shared locks. */
+    final boolean locksReads;
+    /** True if serializable transactions are checked by {@link ReadDependencies}. */
+    final boolean tracksReads;
+    /** True if a transaction has one snapshot, and the first updater of a row wins. */
+    final boolean oneSnapshot;
 
     /** {@code serializable}: the scenario asks for more than the ledger's isolation. */
     public EngineConfig(Settings settings, boolean serializable) {
@@ -38,6 +44,9 @@ public final class EngineConfig {
                 : settings.text("engine.isolation").equals("repeatable-read")
                         ? SqlIsolation.REPEATABLE_READ
                         : SqlIsolation.READ_COMMITTED;
+        locksReads = serializable && settings.text("engine.serializable").equals("shared-locks");
+        tracksReads = serializable && !locksReads;
+        oneSnapshot = tracksReads || isolation == SqlIsolation.REPEATABLE_READ;
         statementTime = settings.distribution("engine.statement-time");
         writeTime = settings.distribution("engine.write-time");
         capacity = servers(settings.number("engine.capacity"));

@@ -31,6 +31,7 @@ public abstract class Instance extends Node {
 
     public final EngineConfig config;
     final RowLocks locks = new RowLocks();
+    final ReadDependencies dependencies = new ReadDependencies();
     final TimerLane deadlockLane;
     /** Null where statements wait for locks for ever. */
     final TimerLane lockLane;

@@ -1,6 +1,5 @@
 package dsqlsim.engine;
 
-import dsqlsim.engine.EngineConfig.SqlIsolation;
 import dsqlsim.engine.RowLocks.Locker;
 import dsqlsim.txn.RowMode;
 import dsqlsim.txn.Version;
@@ -10,12 +9,10 @@ import java.util.List;
 final class LockRules {
     private final SqlSession session;
     private final Instance instance;
-    private final SqlIsolation isolation;
 
     LockRules(SqlSession session) {
         this.session = session;
         this.instance = session.instance;
-        this.isolation = instance.config.isolation;
     }
 
     /** The first statement of a repeatable-read transaction runs with this snapshot. */
@@ -26,7 +23,7 @@ final class LockRules {
     /** The session starts to wait for a row. */
     void waits(int row, RowMode mode, long start) {
         rule(!changed(row, mode, start), "never-waits-for-a-changed-row");
-        if (isolation == SqlIsolation.SERIALIZABLE) {
+        if (instance.config.locksReads) {
             return; // Shared locks also queue behind other requests.
         }
         boolean justified = false;
@@ -60,7 +57,7 @@ final class LockRules {
     }
 
     private boolean changed(int row, RowMode mode, long start) {
-        Version version = isolation == SqlIsolation.REPEATABLE_READ ? session.visibleVersion(row) : null;
+        Version version = instance.config.oneSnapshot ? session.visibleVersion(row) : null;
         while (version != null && version.timestamp > start && !version.mode().conflictsWith(mode)) {
             version = version.previous;
         }

@@ -60,6 +60,9 @@ public final class SqlSession extends Locker implements ServerEnd {
     /** Its commit that is logged and not durable yet. */
     private Redo committing;
 
+    /** The running transaction, if its read dependencies are tracked. */
+    private ReadDependencies.Tracked tracked;
+
     private boolean dead;
 
     SqlSession(Instance instance, Connection connection, Node peer, SqlSession origin) {
@@ -69,7 +72,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         this.origin = origin;
         this.config = instance.config;
         this.lockWait = new LockWait(this);
-        this.repeatableRead = config.isolation == EngineConfig.SqlIsolation.REPEATABLE_READ;
+        this.repeatableRead = config.oneSnapshot;
         this.rules = new LockRules(this);
     }
 
@@ -144,6 +147,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         }
         stopTimers();
         if (plan.readOnly()) {
+            endTracking(start);
             instance.locks.release(this);
             reply(SqlReply.COMMITTED, -1, 0);
             start = -1;
@@ -152,10 +156,23 @@ public final class SqlSession extends Locker implements ServerEnd {
         Outcome refusal = instance.refusal(attempt);
         if (refusal != null) {
             reject(refusal);
+        } else if (tracked != null && !tracked.mayContinue()) {
+            reject(Outcome.ABORTED_OCC_DATA);
         } else {
             start = -1;
             committing = instance.log(this);
+            endTracking(instance.lastTimestamp);
         }
+    }
+
+    /** Ends the tracking of a transaction that commits at a timestamp, or with -1 of one that aborts. */
+    private void endTracking(long position) {
+        if (tracked != null && position < 0) {
+            instance.dependencies.abort(tracked);
+        } else if (tracked != null) {
+            instance.dependencies.commit(tracked, position);
+        }
+        tracked = null;
     }
 
     /** Closed by the client: nobody is to be told. */
@@ -208,6 +225,9 @@ public final class SqlSession extends Locker implements ServerEnd {
                 start = instance.snapshot(this);
             }
             rules.tookSnapshot(start);
+            if (config.tracksReads && instance.writes()) {
+                tracked = instance.dependencies.begin(attempt, start);
+            }
         }
         return start;
     }
@@ -230,12 +250,22 @@ public final class SqlSession extends Locker implements ServerEnd {
             return false;
         }
         rules.took(row, mode, start);
+        if (tracked != null && !track(row)) {
+            reject(Outcome.ABORTED_OCC_DATA);
+            return false;
+        }
         if (plan.fetches(access)) {
             // What another has written since, who has taken over, this one can't know.
             attempt.read[index] =
                     instance.rows.asOf(row, lock == null || repeatableRead ? snapshot : instance.snapshot(this));
         }
         return true;
+    }
+
+    private boolean track(int row) {
+        return plan.verb(access).writes()
+                ? instance.dependencies.write(tracked, row, access)
+                : instance.dependencies.read(tracked, row, access);
     }
 
     private LockMode lockFor(RowMode mode) {
@@ -245,7 +275,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         if (mode == RowMode.KEY_SHARE && config.bug == PlantedBug.ENGINE_REFERENCE_BLOCKS_UPDATE) {
             return LockMode.SHARE;
         }
-        return LockMode.of(mode, config.isolation == EngineConfig.SqlIsolation.SERIALIZABLE);
+        return LockMode.of(mode, config.locksReads);
     }
 
     /** At repeatable read, aborts the transaction if another wrote the row in a conflicting mode since the snapshot. */
@@ -313,6 +343,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Gives the transaction up, certainly without effect. */
     public void reject(Outcome outcome) {
+        endTracking(-1);
         stopTimers();
         instance.simulation().cancel(execute);
         instance.locks.release(this);
@@ -324,6 +355,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Drops the running transaction. A commit under way can't be stopped, and keeps its locks to its end; only nobody is told. */
     private void reset() {
+        endTracking(-1);
         stopTimers();
         instance.simulation().cancel(execute);
         if (committing == null) {
@@ -354,6 +386,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Ends the session without telling the client. */
     void die() {
+        endTracking(-1);
         dead = true;
         stopTimers();
         instance.simulation().cancel(execute);

@@ -603,6 +603,11 @@ engine.isolation:
   choice: read-committed, repeatable-read
   documented: <postgresql>, transaction isolation
 
+engine.serializable:
+  note: "Mechanism of `isolation: serializable`. With ssi, reads block nobody and a transaction that could cause an anomaly fails with 40001. With shared-locks, reads lock their rows."
+  choice: ssi, shared-locks
+  documented: <postgresql>, transaction isolation, serializable snapshot isolation
+
 engine.statement-time:
   note: Processing time per statement. Equal to the DSQL query processor's, so that architectures are comparable.
   distribution: 0.4ms

@@ -40,8 +40,8 @@ class LocksTest {
     }
 
     @Test
-    void underSerializableWhatIsReadIsLockedToo() {
-        Ran ran = Ran.of(TEXT, "isolation=serializable");
+    void withSharedLocksWhatIsReadIsLockedToo() {
+        Ran ran = Ran.of(TEXT, "isolation=serializable", "settings.engine.serializable=shared-locks");
         assertThat(ran.workload("all").attempts().aborted().deadlock()).isPositive();
         assertThat(ran.safety("snapshot-isolation").verdict()).isEqualTo(SafetyVerdict.OK);
     }
