@@ -119,6 +119,9 @@ public final class ExploreReport {
                 ? ""
                 : ", with the planted bug " + request.bug().label();
         String runs = String.format(Locale.ROOT, "%,d scenarios (%s%s)", totals.runs(), budget, bug);
+        if (totals.findings().isEmpty() && totals.bound() > 0.5) {
+            return runs + ": nothing found. That is too few scenarios for a confidence bound.";
+        }
         return totals.findings().isEmpty()
                 ? String.format(
                         Locale.ROOT,
