@@ -216,9 +216,17 @@ public final class ComparisonReport {
     private Section errors() {
         List<ReportBlock> blocks = new ArrayList<>();
         List<DesignError> errors = new ArrayList<>();
+        List<ReportText> uncounted = new ArrayList<>();
         for (WorstCase design : ranked().stream().filter(WorstCase::ran).toList()) {
             RunResult result = comparison.hardest(design);
             List<ErrorCount> own = ErrorTable.errors(result);
+            Double reducedAt = design.detail() == null ? null : design.detail().loadReducedAt();
+            if (reducedAt != null) {
+                uncounted.add(
+                        new ReportText(design.architecture() + ": not counted, because the load was reduced after "
+                                + Figures.duration(reducedAt) + " while the database stayed down (see --full)"));
+                continue;
+            }
             own.forEach(each -> errors.add(new DesignError(result.run(), each)));
             blocks.add(new ReportText(design.architecture() + ", in "
                             + Figures.duration(result.run().simulated()) + ": " + ErrorTable.failed(own)
@@ -228,6 +236,7 @@ public final class ComparisonReport {
         if (errors.stream().allMatch(each -> each.error.transactions() == 0)) {
             blocks.clear();
         }
+        blocks.addAll(uncounted);
         blocks.add(new TableOf<>(errors)
                 .name("architecture", each -> each.run.architecture())
                 .name("error", each -> ErrorTable.label(each.error))

@@ -137,6 +137,8 @@ public record WorstCase(
      *     are absent.
      * @param extended true if recovery takes longer than the scenario, so that RTO and data loss come from a longer run
      * @param restoredFromBackup true if the architecture recovers from a backup, so that the loss includes commits made before the run
+     * @param loadReducedAt seconds at which the worst run reduced its load because the database stayed down; omitted if it did not. The
+     *     run's counts are then lower bounds.
      */
     @JsonPropertyOrder({
         "rto-verdict",
@@ -144,7 +146,8 @@ public record WorstCase(
         "availability-time",
         "rto-by-region",
         "extended",
-        "restored-from-backup"
+        "restored-from-backup",
+        "load-reduced-at"
     })
     public record CaseDetail(
             @JsonProperty("rto-verdict") @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -156,13 +159,16 @@ public record WorstCase(
             @JsonProperty("availability-time") Double availabilityTime,
             @JsonProperty("rto-by-region") Map<String, Double> rtoByRegion,
             boolean extended,
-            @JsonProperty("restored-from-backup") boolean restoredFromBackup) {
+            @JsonProperty("restored-from-backup") boolean restoredFromBackup,
+
+            @JsonProperty("load-reduced-at") @JsonInclude(JsonInclude.Include.NON_NULL)
+            Double loadReducedAt) {
 
         public CaseDetail {
             rtoByRegion = Frozen.map(rtoByRegion);
         }
 
-        private CaseDetail orWorse(CaseDetail other) {
+        private CaseDetail orWorse(CaseDetail other, CaseDetail worstRun) {
             Map<String, Double> longest = new LinkedHashMap<>(rtoByRegion);
             other.rtoByRegion.forEach((region, seconds) -> {
                 Double known = longest.getOrDefault(region, seconds);
@@ -174,7 +180,8 @@ public record WorstCase(
                     either(availabilityTime, other.availabilityTime, Math::min),
                     longest,
                     extended || other.extended,
-                    restoredFromBackup || other.restoredFromBackup);
+                    restoredFromBackup || other.restoredFromBackup,
+                    worstRun.loadReducedAt);
         }
     }
 
@@ -248,7 +255,7 @@ public record WorstCase(
                 null,
                 null,
                 null,
-                detail == null || other.detail == null ? null : detail.orWorse(other.detail));
+                detail == null || other.detail == null ? null : detail.orWorse(other.detail, worse(other).detail));
     }
 
     /** Returns a copy with the range of the RTO. */

@@ -23,7 +23,7 @@ class ChoiceScreenTest {
     }
 
     private static WorstCase design(String name, double rto, long lost, double cost) {
-        CaseDetail detail = new CaseDetail(verdict(rto <= 60), verdict(lost == 0), 0.95, Map.of(), false, false);
+        CaseDetail detail = new CaseDetail(verdict(rto <= 60), verdict(lost == 0), 0.95, Map.of(), false, false, null);
         return new WorstCase(
                 name,
                 "us-east-1",

@@ -38,6 +38,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
      * @param region the failed region; null if the faults name none
      * @param affected false if the scenario has faults and none of them hit the architecture
      * @param downAtEnd true if the database was down when the run ended
+     * @param loadReducedAt seconds; null if the whole run had the full load
      */
     record Base(
             String architecture,
@@ -45,12 +46,13 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
             boolean affected,
             boolean rtoKnown,
             boolean downAtEnd,
+            Double loadReducedAt,
             Map<String, Double> commitP50,
             Map<String, Double> commitP50Struck,
             Double costMonth,
             Double availabilityTime) {}
 
-    static CaseFigures of(RunResult result, boolean affected, boolean downAtEnd, Double availabilityTime) {
+    static CaseFigures of(RunResult result, ShortRun run, boolean affected, Double availabilityTime) {
         String regionFault = result.faults().stream()
                 .filter(each -> each.disruption().equals("region"))
                 .map(FaultResult::id)
@@ -61,7 +63,8 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 result.run().struck(),
                 affected,
                 ComparisonSummary.knowsOutages(result),
-                downAtEnd,
+                run.down(),
+                Double.isFinite(run.reducedFromSeconds()) ? (Double) run.reducedFromSeconds() : null,
                 commitMedians(result, "before"),
                 commitMedians(result, regionFault),
                 result.cost() == null ? null : (Double) result.cost().total(),
@@ -171,7 +174,8 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                         base.availabilityTime,
                         rtoByRegion,
                         extended,
-                        fromBackup));
+                        fromBackup,
+                        base.loadReducedAt));
     }
 
     /** Returns the worst verdict over all faults; null if no objective applies. */

@@ -68,7 +68,7 @@ record DesignRun(
         Map<String, Double> scalars = run.shortened() ? overPlannedDuration(run, scenario) : trial.scalars();
         boolean affected = scenario.faults().isEmpty()
                 || trial.idle().size() < scenario.faults().size();
-        CaseFigures figures = CaseFigures.of(result, affected, run.down(), scalars.get(AVAILABILITY_TIME));
+        CaseFigures figures = CaseFigures.of(result, run, affected, scalars.get(AVAILABILITY_TIME));
         if (task.extend() && !figures.recovered() && ShortRun.canExtend(scenario)) {
             if (run.recovering()) {
                 figures = figures.extended(ShortRun.untilRecovered(scenario, architecture, seed));
