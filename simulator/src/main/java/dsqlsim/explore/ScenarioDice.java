@@ -152,6 +152,9 @@ final class ScenarioDice {
      * changes. Expectations go: what is explored is whether anything breaks that must never break.
      */
     static final class BaseDice {
+        /** A shorter scenario is lengthened, so that it has room for a fault and a recovery. */
+        private static final long SHORTEST_NANOS = 5_000_000_000L;
+
         private BaseDice() {}
 
         static Draft vary(Request request, Dice dice) {
@@ -162,7 +165,10 @@ final class ScenarioDice {
                 draft.remove(key);
             }
             draft.put("seed", String.valueOf(dice.bits("seed") >>> 44));
-            int lastMs = (int) (base.durationNanos() * 11 / 20 / 1_000_000);
+            if (base.durationNanos() < SHORTEST_NANOS) {
+                draft.put("duration", SHORTEST_NANOS / 1_000_000 + "ms");
+            }
+            int lastMs = (int) (Math.max(SHORTEST_NANOS, base.durationNanos()) * 11 / 20 / 1_000_000);
             Topology topology = base.topology();
             boolean dsql = topology.design().family() == Family.DSQL;
             if (!dsql) { // No other design has anything in a witness.

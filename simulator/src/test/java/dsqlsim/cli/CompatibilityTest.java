@@ -89,7 +89,7 @@ class CompatibilityTest {
         assertThat(JsonKeys.read(release.file("diff.json"))
                         .path("metrics")
                         .valueStream()
-                        .filter(each -> each.path("metric").asText().equals("rto")))
+                        .filter(each -> each.path("name").asText().equals("rto")))
                 .singleElement()
                 .satisfies(rto -> assertThat(rto.path("a").asDouble()).isBetween(2.9, 3.5));
         assertThat(succeeds(release, "diff now.json now.json")).doesNotContain("models");
