@@ -8,4 +8,4 @@ workload:
   - {name: w2, region: us-east-2, arrivals: 20/s, transactions: {writes: 1, work: 100ms}, keys: {space: 300, table: t}, connections: {pool: 20}}
 faults:
   - {at: 10s, for: 5s, region-outage: us-east-2}
-settings: {aurora-global.write-forwarding: session}
+settings: {aurora-global.write-forwarding: session, aurora-global.forwarding-idle: 60s}

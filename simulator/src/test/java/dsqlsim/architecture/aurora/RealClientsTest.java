@@ -60,6 +60,26 @@ class RealClientsTest {
         assertThat(ran.rto("dark", "us-east-1", "write")).isBetween(50.0, 150.0);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"aurora-global", "active-active-lww"})
+    void aPartitionHoldsAClientUntilItsOwnLimit(String architecture) {
+        String text = """
+                duration: 100s
+                topology: {architecture: %s, regions: [us-east-1, us-east-2]}
+                workload:
+                  - name: app
+                    region: us-east-2
+                    arrivals: 2/s
+                    transactions: {writes: 1}
+                    routing: {home: us-east-1}
+                    connections: {pool: 1, dead-after: 50s}
+                faults: [{at: 10s, partition: {between: [us-east-1, us-east-2], clients: true}}]
+                """.formatted(architecture);
+        assertThat(Ran.of(text).at("dead-connection-closed")).isBetween(60.0, 63.0);
+        assertThat(Ran.of(text, "workload.app.connections.dead-after=network").at("dead-connection-closed"))
+                .isEqualTo(-1);
+    }
+
     @Test
     void aPoolKeepsItsConnectionsToTheFormerWriterUntilTheirAge() {
         Ran kept = Ran.of(DEMOTED);
