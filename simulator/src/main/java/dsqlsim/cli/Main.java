@@ -34,6 +34,9 @@ import picocli.CommandLine.RunLast;
             "  dsqlsim check mine.yaml               validate your scenario",
             "  dsqlsim help check                    show the options of a command",
             "",
+            "Use 'dsqlsim serve' to run your own application against a simulated cluster",
+            "over the PostgreSQL protocol. 'dsqlsim help serve' shows its options.",
+            "",
             "The file name '-' means standard input or standard output.",
         })
 public final class Main {

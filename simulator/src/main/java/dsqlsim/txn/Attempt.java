@@ -5,7 +5,8 @@ public final class Attempt {
     /** Unique in a run: a function of workload, client or arrival, transaction and try; never of scheduling. */
     public final long id;
 
-    public final Plan plan;
+    /** A client that learns its rows while it runs replaces the plan once, just before it sends COMMIT. */
+    public Plan plan;
     /** 1 for the first try. */
     public final int number;
     /** Index of the region where the client is (its region of origin). */

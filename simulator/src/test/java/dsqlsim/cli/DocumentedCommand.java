@@ -27,7 +27,11 @@ record DocumentedCommand(String where, List<String> arguments) {
         Matcher matcher = COMMAND.matcher(line);
         for (int at = 0; matcher.find(at); at = matcher.start(1)) {
             List<String> arguments = words(matcher.group(1));
-            if (arguments.stream().noneMatch(each -> PLACEHOLDER.matcher(each).matches())) {
+            // The serve module has its own command line, and its tests check these commands.
+            boolean own = !arguments.get(0).equals("serve");
+            if (own
+                    && arguments.stream()
+                            .noneMatch(each -> PLACEHOLDER.matcher(each).matches())) {
                 all.add(new DocumentedCommand(where, arguments));
             }
         }

@@ -379,6 +379,7 @@ final class Session implements ServerEnd {
             return;
         }
         serial++;
+        plan = of.plan;
         if (!plan.claimsRows()) {
             Reply done = Reply.committedReadOnly(this);
             long work = host.worksFor(host.serviceTime(attempt.id, 1 << 16));

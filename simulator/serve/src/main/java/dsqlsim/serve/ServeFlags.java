@@ -1,0 +1,96 @@
+package dsqlsim.serve;
+
+import dsqlsim.run.ProgramVersion;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments of {@code dsqlsim serve}. */
+@Command(
+        name = "dsqlsim serve",
+        mixinStandardHelpOptions = true,
+        version = "dsqlsim " + ProgramVersion.NUMBER,
+        sortOptions = false,
+        description =
+                "Serve a simulated DSQL cluster to PostgreSQL clients, with one port for each region. It runs until you"
+                        + " press Ctrl-C or the scenario's duration has passed, and then prints a report.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim serve --init schema.sql",
+            "  dsqlsim serve region-loss --port 6432 --html report.html",
+            "",
+            "From any connection:",
+            "  select dsqlsim.fault('{region-outage: us-east-2, for: 10s}');",
+            "  select dsqlsim.next_commit('conflict');",
+            "  select dsqlsim.next_commit('lose-reply');",
+            "  select * from dsqlsim.unknown_outcomes();",
+            "",
+            "Exit status: 0 stopped normally, 2 invalid input or PostgreSQL is unavailable,",
+            "70 a bug in dsqlsim."
+        })
+final class ServeFlags {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SCENARIO",
+            description = "A scenario file or bundled name that gives the topology, settings and faults."
+                    + " Default: us-east-1 and us-east-2, with a witness.")
+    String scenario;
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description =
+                    "Port of the first region, or 0 for any free ports. The others follow. Default: ${DEFAULT-VALUE}.")
+    int port = 5432;
+
+    @Option(names = "--init", paramLabel = "FILE", description = "SQL to run before serving. May be repeated.")
+    List<Path> init = new ArrayList<>();
+
+    @Option(names = "--json", paramLabel = "FILE", description = "Write the report as JSON on exit.")
+    Path json;
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Write the report as a web page on exit.")
+    Path html;
+
+    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Override a scenario value or model parameter.")
+    List<String> overrides = new ArrayList<>();
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "URL",
+            description =
+                    "Evaluate SQL on this server (version 15 or newer, as a superuser) instead of an embedded one."
+                            + " dsqlsim creates and drops a database and a role there. The password may be in PGPASSWORD.")
+    String postgres;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            description = "Address to listen on. There is no authentication. Default: ${DEFAULT-VALUE}.")
+    String listen = "127.0.0.1";
+
+    @Option(
+            names = "--tls-dir",
+            paramLabel = "DIR",
+            description = "Keep the certificate authority in this directory. Default: a new one for each start.")
+    Path tlsDirectory;
+
+    @Option(names = "--tls-name", paramLabel = "HOST", description = "Add a host name to the server certificate.")
+    List<String> tlsNames = new ArrayList<>();
+
+    @Option(names = "--allow", paramLabel = "RULE", split = ",", description = "Turn off a rule that refuses SQL.")
+    List<String> allowed = new ArrayList<>();
+
+    @Option(names = "--list-rules", description = "List the rules that refuse SQL, and exit.")
+    boolean listRules;
+
+    @Option(
+            names = "--statement-limit",
+            paramLabel = "SECONDS",
+            description = "Cancel a statement that computes for longer than this. Default: ${DEFAULT-VALUE}.")
+    int statementLimitSeconds = 10;
+}

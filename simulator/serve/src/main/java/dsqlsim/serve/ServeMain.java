@@ -1,0 +1,103 @@
+package dsqlsim.serve;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.sql.SqlRule;
+import dsqlsim.serve.sql.SqlRules;
+import dsqlsim.yaml.UserText;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+
+/** The entry point of {@code dsqlsim serve}. */
+public final class ServeMain {
+    static final int BAD_INPUT = 2;
+    static final int INTERNAL_ERROR = 70;
+
+    private static final long STOP_SECONDS = 30;
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final CountDownLatch finished = new CountDownLatch(1);
+    private final Serving serving;
+    private volatile int status = INTERNAL_ERROR;
+
+    ServeMain(PrintWriter out, PrintWriter err) {
+        this.out = out;
+        this.err = err;
+        serving = new Serving(out, err);
+    }
+
+    public static void main(String[] arguments) {
+        ServeMain main = new ServeMain(
+                new PrintWriter(new OutputStreamWriter(System.out, UTF_8), true),
+                new PrintWriter(new OutputStreamWriter(System.err, UTF_8), true));
+        // A signal is the normal way to stop, so the process still writes its report and ends with its own status.
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(main.stop())));
+        System.exit(main.run(arguments));
+    }
+
+    /** Stops {@link #run}, waits for it and returns its status. */
+    int stop() {
+        serving.stop();
+        return Uninterruptibles.awaitUninterruptibly(finished, STOP_SECONDS, TimeUnit.SECONDS)
+                ? status
+                : INTERNAL_ERROR;
+    }
+
+    int run(String... arguments) {
+        try {
+            status = execute(arguments);
+        } catch (InvalidScenario e) {
+            e.problems().forEach(err::println);
+            status = BAD_INPUT;
+        } catch (ParameterException e) {
+            refuse(e.getMessage() + ". See dsqlsim serve --help.");
+        } catch (IOException | SqlError | IllegalArgumentException e) {
+            refuse(e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            err.println("dsqlsim: internal error. Please report this bug.");
+            e.printStackTrace(err);
+        } finally {
+            out.flush();
+            err.flush();
+            finished.countDown();
+        }
+        return status;
+    }
+
+    private void refuse(String message) {
+        err.println("dsqlsim: " + UserText.printable(message));
+        status = BAD_INPUT;
+    }
+
+    private int execute(String... arguments) throws InvalidScenario, IOException, InterruptedException {
+        ServeFlags flags = new ServeFlags();
+        CommandLine command = new CommandLine(flags).setOut(out).setErr(err).setExpandAtFiles(false);
+        Integer help = CommandLine.executeHelpRequest(command.parseArgs(arguments));
+        if (help != null) {
+            return help;
+        }
+        if (flags.listRules) {
+            SqlRules.bundled().all().forEach(this::print);
+            return 0;
+        }
+        return serving.run(flags);
+    }
+
+    private void print(SqlRule rule) {
+        out.println(rule.id() + (rule.fixed() ? " (cannot be turned off)" : ""));
+        out.println("  " + rule.state() + ": " + rule.message());
+        out.println("  Source: " + rule.source() + ". Checked " + rule.checked() + ".");
+    }
+}

@@ -1,0 +1,209 @@
+package dsqlsim.serve;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.net.InetAddresses;
+import dsqlsim.fault.Fault;
+import dsqlsim.json.JsonObject;
+import dsqlsim.report.ComposedReport;
+import dsqlsim.report.FileOutput;
+import dsqlsim.report.ReportPage;
+import dsqlsim.report.TerminalReport;
+import dsqlsim.run.ProgramVersion;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.serve.engine.InitScript;
+import dsqlsim.serve.postgres.EmbeddedServer;
+import dsqlsim.serve.postgres.RunDirectory;
+import dsqlsim.serve.postgres.ScratchDatabase;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.session.ClusterListener;
+import dsqlsim.serve.session.ServeOptions;
+import dsqlsim.serve.session.ServeScenario;
+import dsqlsim.serve.session.ServedCluster;
+import dsqlsim.serve.summary.ServeReport;
+import dsqlsim.serve.summary.UnknownCommit;
+import dsqlsim.yaml.UserText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+
+/** One run of the command: it starts PostgreSQL and the ports, serves until it is stopped, reports and cleans up. */
+final class Serving implements ClusterListener {
+    private static final int REPORT_WIDTH = 120;
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+    /** The stream for people. It is standard error if a report goes to standard output. */
+    private PrintWriter console;
+
+    private ServeFlags flags;
+    private ServeInputs inputs;
+    private volatile boolean stopping;
+    private volatile Runnable stopper = () -> {};
+
+    Serving(PrintWriter out, PrintWriter err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Makes {@link #run} finish. Any thread may call this. */
+    void stop() {
+        stopping = true;
+        stopper.run();
+    }
+
+    int run(ServeFlags given) throws InvalidScenario, IOException, InterruptedException {
+        flags = given;
+        inputs = new ServeInputs(flags);
+        console = isStandardOutput(flags.json) || isStandardOutput(flags.html) ? err : out;
+        ServeScenario.ignoredParts(inputs.scenario)
+                .forEach(part -> warn("dsqlsim serve ignores " + part + " of the scenario."));
+        String temporary = System.getenv().getOrDefault("TMPDIR", "");
+        try (EndpointPorts ports = listen();
+                RunDirectory directory = new RunDirectory(
+                        Path.of(temporary.isEmpty() ? System.getProperty("java.io.tmpdir") : temporary));
+                EmbeddedServer server = inputs.postgres == null ? startServer(directory) : null;
+                ScratchDatabase database = server == null ? external() : ScratchDatabase.adopt(server.address())) {
+            inputs.scripts.forEach(
+                    (file, text) -> InitScript.run(database, file.toString(), text, inputs.rules, this::warn));
+            return serve(ports, directory, database);
+        }
+    }
+
+    private EndpointPorts listen() throws IOException {
+        try {
+            return new EndpointPorts(inputs.address, flags.port, regions().size());
+        } catch (IOException e) {
+            throw new IOException("--port: " + e.getMessage() + ". Use --port 0 to select free ports.", e);
+        }
+    }
+
+    private static EmbeddedServer startServer(RunDirectory directory) throws IOException, InterruptedException {
+        try {
+            return new EmbeddedServer(directory);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot start the embedded PostgreSQL: " + e.getMessage() + ". Use --postgres to name a server.",
+                    e);
+        }
+    }
+
+    private ScratchDatabase external() throws IOException {
+        try {
+            return ScratchDatabase.create(inputs.postgres);
+        } catch (SqlError e) {
+            throw new IOException("--postgres: " + e.getMessage(), e);
+        }
+    }
+
+    private List<String> regions() {
+        return inputs.scenario.topology().places().fullRegionNames();
+    }
+
+    private int serve(EndpointPorts ports, RunDirectory directory, ScratchDatabase database)
+            throws IOException, InterruptedException {
+        long limit = TimeUnit.SECONDS.toNanos(flags.statementLimitSeconds);
+        ServeOptions options = new ServeOptions(inputs.rules, limit, new SecureRandom().nextLong(), this);
+        try (ServedCluster cluster = new ServedCluster(inputs.scenario, database, options)) {
+            WallClockLoop loop = new WallClockLoop(cluster, this::warn);
+            Path certificate = accept(ports, directory, cluster, loop);
+            stopper = () -> {
+                loop.stop();
+                ports.interruptAll();
+            };
+            if (stopping) {
+                return 0;
+            }
+            announce(ports, certificate);
+            boolean healthy = loop.run(inputs.scenario.durationNanos(), database::isAlive);
+            cluster.finish();
+            report(cluster.recording()
+                    .toJson(inputs.scenario.name())
+                    .with("slipped-ms", loop.slippedNanos() / 1_000_000));
+            if (!healthy) {
+                throw new IOException("the PostgreSQL server that evaluates SQL has stopped");
+            }
+            return cluster.recording().defects().isEmpty() ? 0 : ServeMain.INTERNAL_ERROR;
+        }
+    }
+
+    /** Starts to accept connections, and returns the certificate that clients can trust. */
+    private Path accept(EndpointPorts ports, RunDirectory directory, ServedCluster cluster, WallClockLoop loop)
+            throws IOException {
+        Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1", flags.listen));
+        hosts.addAll(flags.tlsNames);
+        boolean keep = flags.tlsDirectory != null;
+        try {
+            LocalAuthority authority = new LocalAuthority(keep ? flags.tlsDirectory : directory.path(), keep);
+            SSLContext tls = authority.serverContext(hosts);
+            ports.accept(cluster, loop, tls);
+            return authority.certificateFile();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException("--tls-dir: cannot set up TLS: " + e.getMessage(), e);
+        }
+    }
+
+    private void announce(EndpointPorts ports, Path certificate) {
+        if (!inputs.address.isLoopbackAddress()) {
+            warn("listening on " + flags.listen
+                    + " without authentication. Anyone who can reach it can run SQL and inject faults.");
+        }
+        String host = inputs.address.isAnyLocalAddress() ? "127.0.0.1" : InetAddresses.toUriString(inputs.address);
+        StringBuilder text = new StringBuilder("CA certificate: " + certificate + "\n");
+        for (int region = 0; region < regions().size(); region++) {
+            text.append(
+                    regions().get(region) + "  postgresql://admin@" + host + ":" + ports.port(region) + "/postgres\n");
+        }
+        console.println(text + "Ready. Press Ctrl-C to stop.");
+    }
+
+    private void report(JsonObject json) throws IOException {
+        ComposedReport report = ServeReport.compose(json);
+        console.println("\n" + TerminalReport.render(report, false, REPORT_WIDTH));
+        if (flags.json != null) {
+            write(flags.json, json + "\n");
+        }
+        if (flags.html != null) {
+            write(flags.html, ReportPage.render(report, ProgramVersion.NUMBER));
+        }
+    }
+
+    private void write(Path file, String content) throws IOException {
+        if (isStandardOutput(file)) {
+            out.print(content);
+        } else {
+            FileOutput.write(file, content.getBytes(UTF_8));
+        }
+    }
+
+    private static boolean isStandardOutput(Path file) {
+        return file != null && file.toString().equals("-");
+    }
+
+    private void warn(String text) {
+        err.println("dsqlsim: warning: " + UserText.printable(text));
+    }
+
+    @Override
+    public void resolved(UnknownCommit commit) {
+        console.println(UserText.printable(commit.toString()));
+    }
+
+    @Override
+    public void injected(Fault fault) {
+        console.println(UserText.printable(
+                "Fault: " + fault.kind() + " " + fault.action().describe()));
+    }
+
+    @Override
+    public void defect(String description) {
+        warn("bug in dsqlsim: " + description);
+    }
+}

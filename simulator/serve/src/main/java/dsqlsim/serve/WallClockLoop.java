@@ -1,0 +1,103 @@
+package dsqlsim.serve;
+
+import dsqlsim.serve.session.ServedCluster;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Advances a cluster with the wall clock, and runs the work of the network threads on the cluster's thread. */
+final class WallClockLoop {
+    /** The step of the clock while a client waits. */
+    private static final long BUSY_TICK_NANOS = 1_000_000;
+
+    private static final long IDLE_TICK_NANOS = 50_000_000;
+    /** Simulated time slips once it is this far behind. Racing to catch up would shorten faults and time-outs. */
+    private static final long LAG_MAX_NANOS = 250_000_000;
+
+    private static final long WARN_FROM_NANOS = 1_000_000_000L;
+    private static final long WARN_EVERY_NANOS = 30_000_000_000L;
+    private static final long HEALTH_EVERY_NANOS = 2_000_000_000L;
+
+    private final ServedCluster cluster;
+    private final Consumer<String> warnings;
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private volatile boolean stopping;
+
+    /** The value of {@link System#nanoTime} at simulated time zero. It moves when time slips. */
+    private long origin;
+
+    private long slippedNanos;
+    private long warnedNanos;
+    private long nextWarningAt;
+
+    WallClockLoop(ServedCluster cluster, Consumer<String> warnings) {
+        this.cluster = cluster;
+        this.warnings = warnings;
+    }
+
+    /** Runs a task on the cluster's thread. Any thread may call this. */
+    void post(Runnable task) {
+        tasks.add(task);
+    }
+
+    /** Ends {@link #run}. Any thread may call this. */
+    void stop() {
+        stopping = true;
+        post(() -> {});
+    }
+
+    long slippedNanos() {
+        return slippedNanos;
+    }
+
+    /** Runs until it is stopped or a simulated time is reached. It returns false if it ended because {@code healthy} failed. */
+    boolean run(long endNanos, BooleanSupplier healthy) throws InterruptedException {
+        cluster.run().keepAwake();
+        origin = System.nanoTime();
+        nextWarningAt = origin;
+        setEpoch();
+        long nextHealthCheck = HEALTH_EVERY_NANOS;
+        while (!stopping && cluster.now() < endNanos) {
+            long tick = cluster.isBusy() ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
+            Runnable task = tasks.poll(cluster.now() + tick - wall(), TimeUnit.NANOSECONDS);
+            slipIfBehind();
+            cluster.advanceTo(Math.min(endNanos, Math.max(cluster.now(), wall())));
+            for (int left = tasks.size(); task != null; task = left-- > 0 ? tasks.poll() : null) {
+                task.run();
+            }
+            if (cluster.now() >= nextHealthCheck) {
+                nextHealthCheck = cluster.now() + HEALTH_EVERY_NANOS;
+                if (!healthy.getAsBoolean()) {
+                    return stopping;
+                }
+            }
+        }
+        return true;
+    }
+
+    private long wall() {
+        return System.nanoTime() - origin;
+    }
+
+    private void setEpoch() {
+        cluster.setEpochMicros(System.currentTimeMillis() * 1000 - wall() / 1000);
+    }
+
+    private void slipIfBehind() {
+        long lag = wall() - cluster.now();
+        if (lag <= LAG_MAX_NANOS) {
+            return;
+        }
+        origin += lag - BUSY_TICK_NANOS;
+        slippedNanos += lag - BUSY_TICK_NANOS;
+        setEpoch();
+        if (slippedNanos - warnedNanos >= WARN_FROM_NANOS && System.nanoTime() - nextWarningAt >= 0) {
+            warnedNanos = slippedNanos;
+            nextWarningAt = System.nanoTime() + WARN_EVERY_NANOS;
+            warnings.accept("the simulation cannot keep pace with the wall clock and has fallen "
+                    + slippedNanos / 1_000_000 + " ms behind. dsqlsim serve is not a load-testing tool.");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dsqlsim.serve.engine;
+
+import dsqlsim.serve.protocol.PgMessage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The result of one exchange with PostgreSQL, sorted by who needs it. */
+public final class Evaluation {
+    /** A call of a function in engine.sql that the session must carry out. */
+    public record FunctionRequest(String what, String argument, String extra) {}
+
+    /** The replies to the client's messages, without the error. */
+    public final List<PgMessage> replies = new ArrayList<>();
+
+    public final List<FunctionRequest> requests = new ArrayList<>();
+    public final List<RowSlot> locked = new ArrayList<>();
+    public final List<RowChange> changes = new ArrayList<>();
+
+    /** The ErrorResponse, or null. After an error PostgreSQL has undone the whole exchange, unless only its result was dropped. */
+    public PgMessage error;
+
+    boolean resultDropped;
+
+    /** The rows of the engine's own statements before the client's. */
+    final List<List<String>> rowsBefore = new ArrayList<>();
+
+    /** The rows of the engine's own statements after the client's. */
+    public final List<List<String>> rowsAfter = new ArrayList<>();
+
+    final List<PgMessage> changeNotices = new ArrayList<>();
+    final List<PgMessage> lockNotices = new ArrayList<>();
+
+    /** Sorts the replies to {@code statementsBefore} statements of the engine, at most one of the client, and any after it. */
+    Evaluation(List<PgMessage> all, int statementsBefore) {
+        int completed = 0;
+        for (PgMessage reply : all) {
+            char type = reply.type();
+            String state = type == 'N' ? reply.field('C') : "";
+            if (type == 'E') {
+                resultDropped = reply.field('C').equals(SqlBackend.RESULT_DROPPED);
+                error = resultDropped ? reply.withField('C', "53200") : reply;
+            } else if (state.equals("DS001")) {
+                (reply.field('M').startsWith("L") ? lockNotices : changeNotices).add(reply);
+            } else if (state.equals("DS002")) {
+                requests.add(new FunctionRequest(reply.field('M'), reply.field('D'), reply.field('H')));
+            } else if (completed == statementsBefore || type == 'S') {
+                replies.add(reply);
+            } else if (type == 'D') {
+                (completed < statementsBefore ? rowsBefore : rowsAfter).add(reply.columns());
+            }
+            completed += type == 'C' || type == 'I' ? 1 : 0;
+        }
+    }
+
+    /** Returns true if the statement changed rows, even if that was rolled back. */
+    public boolean wrote() {
+        return !changeNotices.isEmpty();
+    }
+
+    /** An evaluation that needed no exchange. */
+    public static Evaluation of(List<PgMessage> replies) {
+        return new Evaluation(replies, 0);
+    }
+}

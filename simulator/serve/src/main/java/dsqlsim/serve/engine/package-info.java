@@ -1,0 +1,2 @@
+/** Evaluates statements in PostgreSQL on the snapshot of a simulated transaction. */
+package dsqlsim.serve.engine;

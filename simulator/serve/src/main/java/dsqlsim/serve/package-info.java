@@ -1,0 +1,2 @@
+/** The command {@code dsqlsim serve}: ports, TLS, threads and the wall clock. */
+package dsqlsim.serve;

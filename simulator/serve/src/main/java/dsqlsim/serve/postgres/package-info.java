@@ -1,0 +1,2 @@
+/** Starts or finds the PostgreSQL server that evaluates SQL, and connects to it. */
+package dsqlsim.serve.postgres;

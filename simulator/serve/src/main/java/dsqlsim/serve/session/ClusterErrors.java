@@ -1,0 +1,35 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.txn.Outcome;
+
+/** The errors that DSQL's clients get from the cluster. */
+final class ClusterErrors {
+    private ClusterErrors() {}
+
+    static SqlError of(Outcome outcome) {
+        return switch (outcome) {
+            case ABORTED_OCC_DATA -> new SqlError("40001", "change conflicts with another transaction (OC000)");
+            case ABORTED_OCC_CATALOG -> catalogConflict();
+            case ABORTED_SNAPSHOT_TOO_OLD -> tooOld();
+            case ABORTED_LIMIT -> new SqlError("54000", "transaction limit exceeded");
+            default -> new SqlError("XX000", "server unavailable");
+        };
+    }
+
+    static SqlError catalogConflict() {
+        return new SqlError("40001", "schema has been updated by another transaction (OC001)");
+    }
+
+    static SqlError tooOld() {
+        return new SqlError("54000", "transaction age limit exceeded");
+    }
+
+    static SqlError cancelled(String reason) {
+        return new SqlError("57014", "canceling statement due to " + reason);
+    }
+
+    static SqlError inFailedTransaction() {
+        return new SqlError("25P02", "current transaction is aborted, commands ignored until end of transaction block");
+    }
+}

@@ -1,0 +1,343 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.architecture.Client;
+import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.Gateway;
+import dsqlsim.kernel.Event;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.summary.UnknownCommit.TrueOutcome;
+import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Outcome;
+import dsqlsim.txn.Plan;
+import java.util.function.Consumer;
+
+/** A session's connection to the simulated cluster. It carries one request at a time and resumes the session with each answer. */
+final class ClusterLink implements Client {
+    /** Every statement reads row 0, which nobody writes. The real rows are known only at COMMIT. */
+    private static final Plan PROBE = new Plan(0, 0, new int[] {0}, 1, 0, false, 1, 0);
+
+    private final ServedCluster cluster;
+    private final WireSession session;
+    private final Gateway gateway;
+    private final Connection connection;
+
+    private SqlTransaction transaction;
+    /** Receives the next answer, with COMMITTED standing for any success. It is null unless the session waits. */
+    private Consumer<Outcome> waiting;
+    /** The pending time-out or sleep, or null. */
+    private Event timer;
+    /** The time of the request that the cluster has not answered yet, or -1. */
+    private long askedAt = -1;
+    /** A rejection of the transaction that came between two requests, or null. */
+    private Outcome rejected;
+
+    private boolean connected;
+    private boolean closed;
+
+    ClusterLink(ServedCluster cluster, WireSession session, int clientRegion, int endpoint) {
+        this.cluster = cluster;
+        this.session = session;
+        gateway = cluster.run.gateway();
+        int zone = session.id() % cluster.run.world().geography().zones(clientRegion);
+        connection = new Connection(session.id(), 0, clientRegion, zone, endpoint, this);
+    }
+
+    /** The open transaction, or null. */
+    SqlTransaction transaction() {
+        return transaction;
+    }
+
+    boolean isWaiting() {
+        return waiting != null;
+    }
+
+    private boolean isCommitting() {
+        return transaction != null && transaction.attempt.commitSentAt >= 0;
+    }
+
+    void connect(Runnable then) {
+        long timeout = cluster.run.world().connectionTimeout();
+        if (timeout < Long.MAX_VALUE / 2) { // An endpoint that is cut off never answers.
+            timer = cluster.after(timeout, () -> lost(connection));
+        }
+        ask(() -> gateway.connect(connection), outcome -> {
+            if (outcome == Outcome.ABORTED_LIMIT) {
+                throw SqlError.fatal("53400", "unable to accept connection, rate or connection limit exceeded");
+            }
+            if (outcome != Outcome.COMMITTED) {
+                throw SqlError.fatal("57P03", "unable to accept connection, server unavailable");
+            }
+            then.run();
+        });
+    }
+
+    /** Begins a transaction unless one is open. */
+    void begin(Runnable then) {
+        if (transaction != null) {
+            then.run();
+            return;
+        }
+        long now = cluster.now();
+        Attempt attempt = new Attempt(cluster.nextAttempt(), PROBE, 1, connection.clientRegion, now, now);
+        attempt.endpoint = connection.endpoint;
+        attempt.beganAt = now;
+        connection.attempt = attempt;
+        transaction = new SqlTransaction(cluster, session.id(), attempt);
+        cluster.log.began(transaction);
+        ask(() -> gateway.begin(connection), outcome -> {
+            require(outcome);
+            then.run();
+        });
+    }
+
+    /** Makes one simulated read. It takes a statement's time, meets the faults, and makes the snapshot final. */
+    void read(Runnable then) {
+        begin(() -> {
+            requireYoung();
+            ask(() -> gateway.statement(connection, 0), outcome -> {
+                require(outcome);
+                // A commit is shown only when its timestamp has passed.
+                long ahead = cluster.log.newestIn(transaction.attempt.start) - cluster.now();
+                if (ahead < 0) {
+                    then.run();
+                } else {
+                    sleep(ahead + 1, then);
+                }
+            });
+        });
+    }
+
+    void requireYoung() {
+        Attempt attempt = transaction.attempt;
+        if (transaction.expired
+                || cluster.now() - attempt.beganAt > cluster.ageLimitNanos
+                || !cluster.log.retains(attempt.start)) {
+            throw ClusterErrors.tooOld();
+        }
+    }
+
+    private void require(Outcome outcome) {
+        if (outcome != Outcome.COMMITTED) {
+            end(outcome);
+            throw ClusterErrors.of(outcome);
+        }
+    }
+
+    void sleep(long nanos, Runnable then) {
+        waiting = outcome -> then.run();
+        timer = cluster.after(nanos, () -> hear(Outcome.COMMITTED));
+    }
+
+    /** Sends COMMIT. The transaction has ended when {@code then} gets its outcome. */
+    void commit(Consumer<Outcome> then) {
+        SqlTransaction committing = transaction;
+        if (committing.claimsRows()) {
+            committing.attempt.plan = committing.plan(cluster.plans);
+            cluster.log.sent(committing);
+        }
+        committing.attempt.commitSentAt = cluster.now();
+        ask(() -> gateway.commit(connection), outcome -> {
+            endCommit(outcome);
+            then.accept(outcome);
+        });
+    }
+
+    private void endCommit(Outcome outcome) {
+        if (outcome == Outcome.COMMITTED) {
+            cluster.log.durable(transaction.attempt.id, transaction.attempt.commit);
+        } else if (outcome == Outcome.UNKNOWN) {
+            cluster.log.unanswered(transaction);
+        } else {
+            cluster.log.aborted(transaction);
+        }
+        end(outcome);
+    }
+
+    void rollback() {
+        if (transaction != null) {
+            gateway.rollback(connection);
+            cluster.log.aborted(transaction);
+            end(Outcome.FAILED_CONNECTION); // The simulator has no outcome for a client that rolls back.
+        }
+    }
+
+    private void end(Outcome outcome) {
+        transaction.attempt.outcome = outcome;
+        transaction.attempt.endedAt = cluster.now();
+        cluster.run.world().observer().ended(transaction.attempt);
+        cluster.log.ended(transaction);
+        connection.attempt = null;
+        transaction = null;
+        rejected = null;
+    }
+
+    /** Records that the client cannot tell the outcome of a commit. {@code outcome} is the truth as far as it is known. */
+    void noteUnknown(SqlTransaction unknown, String cause, TrueOutcome outcome) {
+        if (unknown.unknown == null && unknown.changesAnything()) {
+            unknown.unknown = cluster.recording.unknown(
+                    cluster.now(), connection.endpoint, cause, unknown.describeWrites(cluster.engine.catalog()));
+            if (outcome != TrueOutcome.UNDECIDED) {
+                unknown.unknown.resolve(outcome);
+                cluster.listener.resolved(unknown.unknown);
+            }
+        }
+    }
+
+    /** The truth about a commit that was sent and not refused. */
+    TrueOutcome truthOf(SqlTransaction sent) {
+        return cluster.log.isInFlight(sent)
+                ? TrueOutcome.UNDECIDED
+                : sent.durable ? TrueOutcome.COMMITTED : TrueOutcome.NOT_COMMITTED;
+    }
+
+    /** Abandons the current wait and the transaction. It returns false, and does nothing, if the wait cannot be cancelled. */
+    boolean cancel() {
+        if (waiting == null || !connected || isCommitting()) {
+            return false;
+        }
+        giveUp();
+        rollback();
+        return true;
+    }
+
+    private void giveUp() {
+        if (askedAt >= 0) {
+            cluster.recording.service().abandoned(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+        }
+        stopWaiting();
+    }
+
+    private boolean isWriteCommit() {
+        return isCommitting() && transaction.changesAnything();
+    }
+
+    /** Closes the link. A commit in flight is followed to its answer, which only the report then hears. */
+    void close(String cause) {
+        closed = true;
+        giveUp();
+        if (isCommitting()) {
+            noteUnknown(transaction, cause, truthOf(transaction));
+            waiting = outcome -> {
+                endCommit(outcome);
+                disconnect();
+            };
+        } else {
+            rollback();
+            disconnect();
+        }
+    }
+
+    private void disconnect() {
+        if (connected) {
+            connected = false;
+            gateway.close(connection);
+        }
+    }
+
+    private void ask(Runnable request, Consumer<Outcome> then) {
+        if (rejected != null) {
+            cluster.recording.service().failed(connection.endpoint, false, cluster.now());
+            then.accept(rejected);
+            return;
+        }
+        waiting = then;
+        askedAt = cluster.now();
+        request.run();
+    }
+
+    private void stopWaiting() {
+        if (timer != null) {
+            cluster.run.world().simulation().cancel(timer);
+        }
+        timer = null;
+        waiting = null;
+        askedAt = -1;
+    }
+
+    private void hear(Outcome outcome) {
+        Consumer<Outcome> then = waiting;
+        if (then == null) {
+            return;
+        }
+        if (askedAt >= 0 && (outcome.failed() || outcome == Outcome.UNKNOWN)) {
+            cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
+        } else if (askedAt >= 0) {
+            cluster.recording.service().answered(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+        }
+        stopWaiting();
+        if (closed) {
+            then.accept(outcome);
+        } else {
+            session.resume(() -> then.accept(outcome));
+        }
+    }
+
+    // ---- answers of the cluster
+
+    @Override
+    public void connected(Connection opened) {
+        connected = true;
+        if (closed) {
+            disconnect();
+        } else {
+            hear(Outcome.COMMITTED);
+        }
+    }
+
+    @Override
+    public void refused(Connection refused) {
+        hear(Outcome.FAILED_CONNECTION);
+    }
+
+    @Override
+    public void turnedAway(Connection refused) {
+        hear(Outcome.ABORTED_LIMIT);
+    }
+
+    @Override
+    public void lost(Connection broken) {
+        if (askedAt >= 0) {
+            cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
+        }
+        stopWaiting();
+        if (isCommitting()) {
+            noteUnknown(transaction, "connection lost", truthOf(transaction));
+            endCommit(Outcome.UNKNOWN);
+        }
+        session.disconnect();
+        disconnect();
+    }
+
+    @Override
+    public void began(Connection own, Attempt attempt) {
+        hear(Outcome.COMMITTED);
+    }
+
+    @Override
+    public void answered(Connection own, Attempt attempt, int statement) {
+        hear(Outcome.COMMITTED);
+    }
+
+    @Override
+    public void committed(Connection own, Attempt attempt) {
+        if (askedAt >= 0) {
+            cluster.recording.service().succeeded(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+            askedAt = -1;
+        }
+        hear(Outcome.COMMITTED);
+    }
+
+    @Override
+    public void rejected(Connection own, Attempt attempt, Outcome outcome) {
+        if (askedAt >= 0 || closed) {
+            hear(outcome);
+        } else {
+            rejected = outcome;
+        }
+    }
+
+    @Override
+    public void unknown(Connection own, Attempt attempt) {
+        hear(Outcome.UNKNOWN);
+    }
+}

@@ -1,0 +1,25 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.fault.Fault;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.summary.UnknownCommit;
+
+/** Hears what happens in a served cluster. Every call is made at the simulated time of its event. */
+public interface ClusterListener {
+    /** A session starts to execute a statement. */
+    default void statement(int session, String sql) {}
+
+    /** A session sends an error to its client. */
+    default void failed(int session, SqlError error) {}
+
+    /** A quorum holds a session's commit, whatever the client will hear. */
+    default void durable(int session, long timestamp) {}
+
+    /** The true outcome of a commit whose client got no answer has become known. */
+    default void resolved(UnknownCommit commit) {}
+
+    default void injected(Fault fault) {}
+
+    /** A bug in dsqlsim was detected. */
+    default void defect(String description) {}
+}

@@ -1,0 +1,119 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.engine.RowSlot;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.session.CommitFault.CommitEffect;
+import dsqlsim.serve.summary.UnknownCommit.TrueOutcome;
+import dsqlsim.txn.Outcome;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Commits a session's transactions: it checks the limits and the catalog, applies aimed faults and records the outcome. */
+final class Committer {
+    /** Faults for the next commits of this session. */
+    final Deque<CommitFault> faults = new ArrayDeque<>();
+
+    private final ServedCluster cluster;
+    private final WireSession session;
+    private final ClusterLink link;
+    private final Definitions definitions;
+    private final SchemaChanges.CatalogCache cache;
+
+    Committer(
+            ServedCluster cluster,
+            WireSession session,
+            ClusterLink link,
+            Definitions definitions,
+            SchemaChanges.CatalogCache cache) {
+        this.cluster = cluster;
+        this.session = session;
+        this.link = link;
+        this.definitions = definitions;
+        this.cache = cache;
+    }
+
+    /** Commits the open transaction, if there is one. {@code then} runs only after a success. */
+    void commit(Runnable then) {
+        SqlTransaction transaction = link.transaction();
+        if (transaction == null) {
+            then.run();
+            return;
+        }
+        link.requireYoung();
+        if ((double) transaction.bytes() > cluster.byteLimit) {
+            throw new SqlError("54000", "transaction size limit exceeded");
+        }
+        if (transaction.claimsRows() && cluster.schema.blocks(transaction)) {
+            cache.refresh();
+            throw refusal(transaction, Outcome.ABORTED_OCC_CATALOG);
+        }
+        if (transaction.definitions.isEmpty()) {
+            send(transaction, then);
+        } else {
+            definitions.prepareCommit(() -> send(transaction, then));
+        }
+    }
+
+    private void send(SqlTransaction transaction, Runnable then) {
+        CommitFault fault = transaction.changesAnything() ? nextFault() : null;
+        CommitEffect effect = fault == null ? null : fault.effect();
+        if (effect == CommitEffect.CONFLICT) {
+            transaction.attempt.abortInjected = true;
+            throw refusal(transaction, Outcome.ABORTED_OCC_DATA);
+        }
+        if (effect == CommitEffect.LOSE_REQUEST) {
+            link.noteUnknown(transaction, "request lost", TrueOutcome.NOT_COMMITTED);
+            session.disconnect();
+            return;
+        }
+        if (effect == CommitEffect.INJECT) {
+            cluster.inject(fault.fault());
+        }
+        link.commit(outcome -> {
+            if (effect == CommitEffect.LOSE_REPLY) {
+                link.noteUnknown(transaction, "reply lost", link.truthOf(transaction));
+                session.disconnect();
+            } else if (effect == CommitEffect.UNAVAILABLE || outcome == Outcome.UNKNOWN) {
+                link.noteUnknown(transaction, "XX000", link.truthOf(transaction));
+                throw ClusterErrors.of(Outcome.UNKNOWN);
+            } else if (outcome != Outcome.COMMITTED) {
+                throw refusal(transaction, outcome);
+            } else {
+                acknowledged(transaction);
+                then.run();
+            }
+        });
+    }
+
+    private CommitFault nextFault() {
+        return faults.isEmpty() ? cluster.commitFaults.poll() : faults.poll();
+    }
+
+    private void acknowledged(SqlTransaction transaction) {
+        cluster.recording.acknowledged(transaction.changesAnything());
+        if (!transaction.definitions.isEmpty()) {
+            cache.refresh();
+        }
+    }
+
+    private SqlError refusal(SqlTransaction transaction, Outcome outcome) {
+        if (outcome.aborted()) {
+            cluster.recording.contention().aborted(transaction.name(), outcome);
+        }
+        if (outcome == Outcome.ABORTED_OCC_DATA && transaction.attempt.abortInjected) {
+            cluster.recording.contention().injected();
+        } else if (outcome == Outcome.ABORTED_OCC_DATA && !transaction.definitions.isEmpty()) {
+            return ClusterErrors.catalogConflict();
+        } else if (outcome == Outcome.ABORTED_OCC_DATA) {
+            RowSlot row = transaction.conflictRow();
+            cluster.recording
+                    .contention()
+                    .blamed(
+                            transaction.name(),
+                            cluster.log.nameOf(transaction.attempt.winner),
+                            row == null ? null : cluster.label(row),
+                            row == null ? null : row.label());
+        }
+        return ClusterErrors.of(outcome);
+    }
+}

@@ -1,0 +1,61 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.session.QueryPipeline.PreparedQuery;
+import dsqlsim.serve.sql.SqlStatement;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A statement with its parameters. PostgreSQL runs it to the end, and the portal hands out its rows. */
+final class QueryPortal {
+    final PreparedQuery query;
+    /** The part of the Bind message after the names. */
+    final byte[] binding;
+
+    /** The rows that the client has not fetched, followed by the command tag. It is null before the first Execute. */
+    private Deque<PgMessage> result;
+
+    private boolean suspended;
+
+    QueryPortal(PreparedQuery query, byte[] binding) {
+        this.query = query;
+        this.binding = binding;
+    }
+
+    SqlStatement sql() {
+        return query.sql;
+    }
+
+    boolean hasRun() {
+        return result != null;
+    }
+
+    void setResult(List<PgMessage> replies) {
+        result = new ArrayDeque<>(replies);
+    }
+
+    /** Sends up to {@code limit} rows, or all if it is not positive. It returns the message that ends the batch. */
+    PgMessage fetch(int limit, Consumer<PgMessage> client) {
+        int rows = 0;
+        while (limit <= 0 || rows < limit) {
+            PgMessage next = result.getFirst();
+            if (result.size() == 1) {
+                return tag(next, rows);
+            }
+            client.accept(result.removeFirst());
+            rows += next.type() == 'D' ? 1 : 0;
+        }
+        suspended = true;
+        return PgMessage.of('s');
+    }
+
+    /** As in PostgreSQL, the tag of a SELECT counts the rows of the last batch only. */
+    private PgMessage tag(PgMessage given, int rows) {
+        boolean recount = suspended && given.reader().text().startsWith("SELECT ");
+        suspended = given.type() == 'C';
+        String own = sql().tag();
+        return own != null ? PgMessage.tag(own) : recount ? PgMessage.tag("SELECT " + rows) : given;
+    }
+}

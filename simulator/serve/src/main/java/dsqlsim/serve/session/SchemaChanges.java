@@ -1,0 +1,123 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.engine.RelationCatalog;
+import dsqlsim.serve.engine.RelationCatalog.Relation;
+import dsqlsim.serve.protocol.SqlError;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Orders DDL with other transactions. From its COMMIT until its outcome is known, DDL holds its tables: other commits on them get
+ * OC001. It takes effect when a quorum holds it. Transactions and sessions that know an older version of a table then get OC001.
+ */
+final class SchemaChanges {
+    /** The key of the row that every DDL transaction writes. */
+    static final String CATALOG_KEY = "0:(catalog)";
+
+    /** A session's knowledge of the catalog. */
+    final class CatalogCache {
+        private int refreshedAt = version;
+        /** The version at which the session first used each relation that is newer than {@link #refreshedAt}. */
+        private final Map<String, Integer> firstUsedAt = new LinkedHashMap<>();
+
+        /** Throws OC001, and refreshes the cache, if a statement names a relation that has changed. */
+        void check(SqlTransaction transaction, Set<String> names) {
+            for (String name : names) {
+                Integer changed = changedAt.get(name);
+                if (changed == null || changed <= refreshedAt) {
+                    continue;
+                }
+                int known = firstUsedAt.getOrDefault(name, refreshedAt);
+                boolean cached = createdAt.getOrDefault(name, 0) <= known;
+                if (changed > transaction.catalogVersion || cached && changed > known) {
+                    refresh();
+                    throw ClusterErrors.catalogConflict();
+                }
+                firstUsedAt.put(name, version);
+            }
+        }
+
+        boolean isCurrent() {
+            return refreshedAt == version;
+        }
+
+        void refresh() {
+            refreshedAt = version;
+            firstUsedAt.clear();
+        }
+    }
+
+    private final ServedCluster cluster;
+    private final Map<String, Integer> createdAt = new LinkedHashMap<>();
+    private final Map<String, Integer> changedAt = new LinkedHashMap<>();
+    private final Map<Long, Integer> tableChangedAt = new LinkedHashMap<>();
+    private int version;
+
+    // The DDL transaction that is committing, or null.
+    private SqlTransaction holder;
+    private Set<Long> held = Set.of();
+    private List<String> statements = List.of();
+
+    SchemaChanges(ServedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    int version() {
+        return version;
+    }
+
+    /** Returns true if DDL has changed a table since a transaction claimed rows in it. */
+    boolean isOutdated(SqlTransaction transaction) {
+        return transaction.catalogVersion != version
+                && (!transaction.definitions.isEmpty()
+                        || transaction.tables().stream()
+                                .anyMatch(table -> tableChangedAt.getOrDefault(table, 0) > transaction.catalogVersion));
+    }
+
+    /** Returns true if DDL prevents a transaction from committing. */
+    boolean blocks(SqlTransaction transaction) {
+        return isOutdated(transaction)
+                || holder != null
+                        && (!transaction.definitions.isEmpty() || !Collections.disjoint(held, transaction.tables()));
+    }
+
+    /** Holds relations for a DDL transaction, whose statements run when it is durable. */
+    void hold(SqlTransaction transaction, Set<Long> relations, List<String> sql) {
+        holder = transaction;
+        held = relations;
+        statements = sql;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Transactions are compared by identity.
+    void release(SqlTransaction transaction) {
+        if (holder == transaction) {
+            holder = null;
+        }
+    }
+
+    void apply(SqlTransaction transaction) {
+        release(transaction);
+        RelationCatalog before = cluster.engine.catalog();
+        try {
+            cluster.engine.define(cluster.backends.owner(), transaction.nowMicros(), statements, held);
+        } catch (SqlError e) {
+            cluster.defect("committed DDL could not be applied: " + e.getMessage());
+            return;
+        }
+        cluster.log.forget(held);
+        version++;
+        held.forEach(table -> tableChangedAt.put(table, version));
+        Set<String> existing = new LinkedHashSet<>();
+        before.all().forEach(each -> existing.add(each.name()));
+        for (Relation each : before.differences(cluster.engine.catalog())) {
+            changedAt.put(each.name(), version);
+            if (!existing.contains(each.name())) {
+                createdAt.put(each.name(), version);
+            }
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.sql.SqlRules;
+
+/**
+ * The options of a served cluster, beside its scenario.
+ *
+ * @param statementLimitNanos the real time after which PostgreSQL's work on a client's statement is cancelled; 0 for no limit
+ * @param cancelSalt makes the secret keys of cancel requests unpredictable; a constant keeps replies repeatable
+ */
+public record ServeOptions(SqlRules rules, long statementLimitNanos, long cancelSalt, ClusterListener listener) {
+    /** The options of a repeatable run: all rules, and no limit in real time. */
+    public static ServeOptions repeatable(ClusterListener listener) {
+        return new ServeOptions(SqlRules.bundled(), 0, 0, listener);
+    }
+}

@@ -1,0 +1,79 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.Fault;
+import dsqlsim.run.LiveRun;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.Problem;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads a scenario for serving. The application is the workload, so {@code workload} and {@code duration} are optional. */
+public final class ServeScenario {
+    /** The default cluster: us-east-1 and us-east-2, with a witness. */
+    public static final Library.Text DEFAULT = new Library.Text("serve.yaml", "dsqlsim: 1\n");
+
+    /** Stands for "until stopped". The simulator's tables hold timestamps of up to half a year. */
+    private static final String LONGEST = "4320h";
+
+    private static final String PLACEHOLDER_WORKLOAD =
+            "[{name: application, arrivals: 1/s, transactions: [{name: read, reads: 1}]}]";
+
+    private ServeScenario() {}
+
+    /** Reads a scenario with overrides of the form {@code path=value}. */
+    public static Scenario read(Library.Text text, List<String> overrides) throws InvalidScenario {
+        List<String> all = new ArrayList<>();
+        if (lacks(text, "duration")) {
+            all.add("duration=" + LONGEST);
+        }
+        if (lacks(text, "workload")) {
+            all.add("workload=" + PLACEHOLDER_WORKLOAD);
+        }
+        all.addAll(overrides);
+        Scenario scenario = ScenarioReader.readPoint(text.path(), text.content(), all);
+        if (scenario.topology().design().family() != Family.DSQL) {
+            throw refusal(
+                    text,
+                    "dsqlsim serve supports only DSQL, not "
+                            + scenario.topology().design().name());
+        }
+        if (scenario.isolation() != Scenario.Isolation.SNAPSHOT) {
+            throw refusal(text, "dsqlsim serve supports only snapshot isolation");
+        }
+        return scenario;
+    }
+
+    private static boolean lacks(Library.Text text, String field) {
+        Document document = Document.of(text.path(), text.content(), new ArrayList<>());
+        return document.isReadable()
+                && document.read(yaml ->
+                        yaml.record(fields -> !fields.optional(field, "").present()));
+    }
+
+    private static InvalidScenario refusal(Library.Text text, String message) {
+        return new InvalidScenario(List.of(new Problem(text.path(), 0, 0, message)));
+    }
+
+    /** The parts of a scenario that serving leaves out, beside its workloads and expectations. */
+    public static List<String> ignoredParts(Scenario scenario) {
+        List<String> parts = new ArrayList<>();
+        for (Fault fault : scenario.faults()) {
+            if (!LiveRun.supports(fault)) {
+                parts.add("the fault " + fault.id());
+            }
+        }
+        if (!scenario.around().operations().isEmpty()
+                || !scenario.around().monitors().isEmpty()) {
+            parts.add("the operations and monitors");
+        }
+        if (scenario.around().cache() != null) {
+            parts.add("the cache");
+        }
+        return parts;
+    }
+}

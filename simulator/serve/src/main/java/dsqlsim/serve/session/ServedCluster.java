@@ -1,0 +1,239 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.check.DurableCommits;
+import dsqlsim.fault.Fault;
+import dsqlsim.kernel.Event;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.run.LiveRun;
+import dsqlsim.run.Observers;
+import dsqlsim.scenario.FaultText;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.serve.engine.RowSlot;
+import dsqlsim.serve.engine.SqlBackend.BackendSource;
+import dsqlsim.serve.engine.SqlEngine;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.sql.SqlRules;
+import dsqlsim.serve.summary.ClientExperience;
+import dsqlsim.txn.Observer;
+import dsqlsim.txn.PlanBuilder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * A simulated DSQL cluster with a PostgreSQL database behind it. The caller advances its time and feeds its sessions, all from one
+ * thread at a time. The same calls at the same simulated times give the same replies.
+ */
+public final class ServedCluster implements AutoCloseable {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long TRIM_NANOS = 5 * SECOND;
+    /** Faults on demand that repeat without a count do so for this long. */
+    private static final long FAULT_HORIZON_NANOS = 86_400 * SECOND;
+    /** At the end, undecided commits get this much more simulated time. */
+    private static final long SETTLE_NANOS = 120 * SECOND;
+    /** The default value of {@code now()} at time zero: the start of 2026. */
+    private static final long EPOCH_MICROS = 1_767_225_600_000_000L;
+
+    final LiveRun run;
+    final SqlEngine engine;
+    final CommitLog log;
+    final SchemaChanges schema = new SchemaChanges(this);
+    final BackendPool backends;
+    final SqlRules rules;
+    final ClusterListener listener;
+    final ClientExperience recording;
+    final PlanBuilder plans = new PlanBuilder();
+    /** Faults for the next commits of any session. */
+    final Deque<CommitFault> commitFaults = new ArrayDeque<>();
+
+    final double rowLimit;
+    final double byteLimit;
+    final long ageLimitNanos;
+
+    private final Scenario scenario;
+    private final long cancelSalt;
+    private final Set<WireSession> sessions = new LinkedHashSet<>();
+    private long epochMicros = EPOCH_MICROS;
+    private long lastAttempt;
+    private int sessionCount;
+
+    /** Deploys a scenario's cluster on a database that holds the initial data, and schedules the scenario's faults. */
+    public ServedCluster(Scenario scenario, BackendSource database, ServeOptions options) {
+        this.scenario = scenario;
+        rules = options.rules();
+        listener = options.listener();
+        cancelSalt = options.cancelSalt();
+        rowLimit = scenario.settings().number("limits.rows");
+        byteLimit = scenario.settings().number("limits.bytes");
+        ageLimitNanos = scenario.settings().nanos("limits.transaction-age");
+        recording = new ClientExperience(scenario.topology().places().fullRegionNames());
+        backends = new BackendPool(database, rowLimit, options.statementLimitNanos());
+        engine = new SqlEngine(backends.owner(), this::now);
+        log = new CommitLog(this, engine.rows(), scenario.settings());
+        run = new LiveRun(scenario, new Observers(new DurableCommits(log::durable), new SystemWatch()));
+        scenario.faults().stream().filter(LiveRun::supports).forEach(each -> inject(each, scenario.durationNanos()));
+        after(TRIM_NANOS, this::trim);
+    }
+
+    private void trim() {
+        log.trim(now() - ageLimitNanos);
+        after(TRIM_NANOS, this::trim);
+    }
+
+    // ---- time
+
+    /** The simulated time in nanoseconds. */
+    public long now() {
+        return run.world().now();
+    }
+
+    /** Fires all events up to a simulated time. */
+    public void advanceTo(long nanos) {
+        run.world().simulation().runUntil(nanos);
+    }
+
+    /** Schedules an action as an event of the simulation. */
+    public Event after(long delayNanos, Runnable action) {
+        return run.after(delayNanos, action);
+    }
+
+    /** The underlying run. */
+    public LiveRun run() {
+        return run;
+    }
+
+    /** Sets the value of {@code now()} at simulated time zero, in microseconds since 1970. */
+    public void setEpochMicros(long micros) {
+        epochMicros = micros;
+    }
+
+    long nowMicros() {
+        return epochMicros + now() / 1000;
+    }
+
+    // ---- sessions
+
+    /** Opens a session from a client in one region to the endpoint of another, both by their index in the topology. */
+    public WireSession open(int clientRegion, int endpoint, WireSession.SessionPeer peer) {
+        int id = ++sessionCount;
+        WireSession session =
+                new WireSession(this, id, (int) Randomness.key(cancelSalt, id), clientRegion, endpoint, peer);
+        sessions.add(session);
+        return session;
+    }
+
+    void closed(WireSession session) {
+        sessions.remove(session);
+    }
+
+    /** Returns true if some client waits for the cluster. */
+    public boolean isBusy() {
+        for (WireSession each : sessions) {
+            if (each.isWaiting()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a new attempt id. It is the begin time in microseconds, raised if necessary to be unique. */
+    long nextAttempt() {
+        lastAttempt = Math.max(lastAttempt + 1, now() / 1000);
+        return lastAttempt;
+    }
+
+    String label(RowSlot slot) {
+        return engine.catalog().label(slot.table());
+    }
+
+    // ---- faults
+
+    /** Reads a fault in the syntax of scenarios, with {@code at} optional. Invalid text throws an {@link SqlError}. */
+    public Fault parseFault(String text) {
+        Fault fault;
+        try {
+            fault = FaultText.read(text, scenario.topology(), FAULT_HORIZON_NANOS);
+        } catch (InvalidScenario e) {
+            throw new SqlError("22023", e.getMessage());
+        }
+        if (!LiveRun.supports(fault)) {
+            throw new SqlError(
+                    "22023",
+                    "the fault '" + fault.kind()
+                            + "' acts on simulated clients or services, which dsqlsim serve lacks");
+        }
+        return fault;
+    }
+
+    /** Schedules a fault, with its times counted from now. */
+    public void inject(Fault fault) {
+        inject(fault, FAULT_HORIZON_NANOS);
+    }
+
+    private void inject(Fault fault, long horizonNanos) {
+        run.inject(fault, horizonNanos, () -> {
+            recording.injected(fault, now());
+            listener.injected(fault);
+        });
+    }
+
+    /** Aims a fault at the next COMMIT that writes, in any session. Several faults apply to successive commits. */
+    public void onNextCommit(CommitFault fault) {
+        commitFaults.add(fault);
+    }
+
+    // ---- results
+
+    void defect(String description) {
+        if (recording.defect(description)) {
+            listener.defect(description);
+        }
+    }
+
+    public ClientExperience recording() {
+        return recording;
+    }
+
+    /** The number of rows and keys that are held in memory. */
+    public int trackedRows() {
+        return engine.rows().size();
+    }
+
+    /** Disconnects all sessions, lets undecided commits settle, and audits the acknowledged ones. */
+    public void finish() {
+        recording.ended(now());
+        new ArrayList<>(sessions).forEach(WireSession::shutDown);
+        for (long end = now() + SETTLE_NANOS; !log.isSettled() && now() < end; ) {
+            advanceTo(now() + SECOND);
+        }
+        run.finish();
+    }
+
+    /** Closes the cluster's sessions in PostgreSQL. */
+    @Override
+    public void close() {
+        new ArrayList<>(sessions).forEach(WireSession::shutDown);
+        backends.close();
+    }
+
+    /** Passes on what the simulated system reports. */
+    private final class SystemWatch implements Observer {
+        @Override
+        public void released(int place, long upTo, long now) {
+            log.finalThrough(upTo);
+        }
+
+        @Override
+        public void lost(long attempt) {
+            recording.lost(attempt * 1000);
+        }
+
+        @Override
+        public void broke(String rule, String node, long found, long limit, long now) {
+            defect("the invariant '" + rule + "' of the model was violated");
+        }
+    }
+}

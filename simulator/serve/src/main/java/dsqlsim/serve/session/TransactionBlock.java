@@ -1,0 +1,172 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.session.SqlTransaction.SavedState;
+import dsqlsim.serve.sql.SqlKind;
+import dsqlsim.serve.sql.SqlStatement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The state of a session's transaction block, and the statements that change it. */
+final class TransactionBlock {
+    private record NamedSavepoint(String name, SavedState state) {}
+
+    private final ServedCluster cluster;
+    private final ClusterLink link;
+    private final Committer committer;
+    private final SessionSettings settings;
+    private final QueryPipeline pipeline;
+    private final ReplyBuffer replies;
+    private final List<NamedSavepoint> savepoints = new ArrayList<>();
+
+    private boolean explicit;
+    private boolean failed;
+    private boolean readOnly;
+    private boolean readOnlyByDefault;
+
+    TransactionBlock(
+            ServedCluster cluster,
+            ClusterLink link,
+            Committer committer,
+            SessionSettings settings,
+            QueryPipeline pipeline,
+            ReplyBuffer replies) {
+        this.cluster = cluster;
+        this.link = link;
+        this.committer = committer;
+        this.settings = settings;
+        this.pipeline = pipeline;
+        this.replies = replies;
+    }
+
+    /** The transaction status of ReadyForQuery. */
+    char status() {
+        return failed ? 'E' : explicit ? 'T' : 'I';
+    }
+
+    /** Throws 25P02 if the transaction has failed and the statement does not end that. */
+    void admit(SqlStatement sql) {
+        if (failed && !sql.kind().endsFailure() && sql.length() > 0) {
+            throw ClusterErrors.inFailedTransaction();
+        }
+    }
+
+    void requireWritable(String command) {
+        if (readOnly) {
+            throw new SqlError("25006", "cannot execute " + command + " in a read-only transaction");
+        }
+    }
+
+    /** Executes a statement whose kind is {@linkplain SqlKind#isLocal local}. */
+    void execute(SqlStatement sql) {
+        switch (sql.kind()) {
+            case BEGIN -> begin(sql);
+            case COMMIT, ROLLBACK -> end(sql);
+            case IGNORED -> {
+                setAccessMode(sql);
+                readOnlyByDefault = sql.has("characteristics as") ? readOnly : readOnlyByDefault;
+                replies.complete(PgMessage.tag(sql.tag()));
+            }
+            default -> savepoint(sql);
+        }
+    }
+
+    private void setAccessMode(SqlStatement sql) {
+        readOnly = sql.has("read only") || readOnly && !sql.has("read write");
+    }
+
+    private void begin(SqlStatement sql) {
+        if (explicit) {
+            replies.add(PgMessage.report("WARNING", "25001", "there is already a transaction in progress"));
+        }
+        link.begin(() -> {
+            explicit = true;
+            setAccessMode(sql);
+            replies.complete(PgMessage.tag(sql.word(0).equals("start") ? "START TRANSACTION" : "BEGIN"));
+        });
+    }
+
+    private void end(SqlStatement sql) {
+        boolean chain = sql.has("and chain");
+        if (chain) {
+            requireBlock(sql.kind() + " AND CHAIN");
+        } else if (!explicit) {
+            replies.add(PgMessage.report("WARNING", "25P01", "there is no transaction in progress"));
+        }
+        boolean commits = sql.kind() == SqlKind.COMMIT && !failed;
+        boolean wasReadOnly = readOnly;
+        explicit = false;
+        failed = false;
+        if (!commits) {
+            link.rollback();
+        }
+        committer.commit(() -> {
+            ended(commits);
+            Runnable complete = () -> replies.complete(PgMessage.tag(commits ? "COMMIT" : "ROLLBACK"));
+            if (chain) {
+                explicit = true;
+                readOnly = wasReadOnly;
+                link.begin(complete);
+            } else {
+                complete.run();
+            }
+        });
+    }
+
+    /** Commits the implicit transaction, unless a block is open. */
+    void sync(Runnable then) {
+        if (explicit) {
+            then.run();
+        } else {
+            committer.commit(() -> {
+                ended(true);
+                then.run();
+            });
+        }
+    }
+
+    /** Handles an error. The transaction stays open only if a savepoint can rescue it. */
+    void fail() {
+        failed = explicit;
+        if (!explicit || savepoints.isEmpty() || link.transaction() == null) {
+            link.rollback();
+            ended(false);
+        }
+    }
+
+    private void ended(boolean committed) {
+        readOnly = readOnlyByDefault;
+        savepoints.clear();
+        pipeline.closePortals();
+        settings.endTransaction(committed);
+    }
+
+    private void requireBlock(String command) {
+        if (!explicit) {
+            throw new SqlError("25P01", command + " can only be used in transaction blocks");
+        }
+    }
+
+    private void savepoint(SqlStatement sql) {
+        requireBlock("SAVEPOINT");
+        String name = sql.word(sql.length() - 1);
+        if (sql.kind() == SqlKind.SAVEPOINT) {
+            savepoints.add(new NamedSavepoint(name, link.transaction().save()));
+            replies.complete(PgMessage.tag("SAVEPOINT"));
+            return;
+        }
+        int index = savepoints.stream().map(NamedSavepoint::name).toList().lastIndexOf(name);
+        if (index < 0) {
+            throw new SqlError("3B001", "savepoint \"" + name + "\" does not exist");
+        }
+        boolean release = sql.kind() == SqlKind.RELEASE;
+        if (!release) {
+            link.transaction().restore(savepoints.get(index).state);
+            cluster.engine.invalidateView();
+            failed = false;
+        }
+        savepoints.subList(release ? index : index + 1, savepoints.size()).clear();
+        replies.complete(PgMessage.tag(release ? "RELEASE" : "ROLLBACK"));
+    }
+}

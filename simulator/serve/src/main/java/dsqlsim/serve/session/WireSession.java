@@ -1,0 +1,322 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.engine.SqlBackend;
+import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.protocol.BodyReader;
+import dsqlsim.serve.protocol.MessageFramer;
+import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.protocol.StartupCodes;
+import dsqlsim.serve.session.QueryPipeline.PreparedQuery;
+import dsqlsim.serve.sql.SqlStatement;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+
+/** The server's end of one client connection. It takes bytes and gives bytes, and has no thread, socket or clock of its own. */
+public final class WireSession {
+    private static final int MESSAGE_BYTES_MAX = 16 << 20;
+
+    /** The client's end of a connection. Its methods must not block or call the session. */
+    public interface SessionPeer {
+        void send(byte[] bytes);
+
+        /** The connection has ended. Bytes that were sent before should still arrive. */
+        void disconnected();
+    }
+
+    private final ServedCluster cluster;
+    private final int id;
+    private final int secret;
+    private final SessionPeer peer;
+    private final ClusterLink link;
+    private final ReplyBuffer replies;
+    private final MessageFramer framer = new MessageFramer(MESSAGE_BYTES_MAX);
+    /** The statements of the current simple query that have not started. */
+    private final Deque<SqlStatement> script = new ArrayDeque<>();
+
+    private StartupPacket startup;
+    private volatile SqlBackend backend;
+    /** Null until the cluster has accepted the connection. */
+    private StatementRunner runner;
+    /** The statement of a simple query that is running, or null. */
+    private SqlStatement current;
+
+    /** True if an error is followed by ReadyForQuery at once. */
+    private boolean syncing;
+    /** True from an error in the extended protocol until the next Sync. */
+    private boolean skipping;
+
+    private boolean closed;
+
+    WireSession(ServedCluster cluster, int id, int secret, int clientRegion, int endpoint, SessionPeer peer) {
+        this.cluster = cluster;
+        this.id = id;
+        this.secret = secret;
+        this.peer = peer;
+        link = new ClusterLink(cluster, this, clientRegion, endpoint);
+        replies = new ReplyBuffer(peer);
+    }
+
+    /** The number of the session, from 1. Clients see it as the process id. */
+    public int id() {
+        return id;
+    }
+
+    /** The secret key of cancel requests. */
+    public int secret() {
+        return secret;
+    }
+
+    /** Takes bytes from the client. */
+    public void receive(byte[] bytes) {
+        resume(() -> framer.add(bytes, bytes.length));
+    }
+
+    /** The number of received bytes that wait for their turn. */
+    public int backlog() {
+        return framer.buffered();
+    }
+
+    /** Returns true while the session waits for the cluster, and so takes no message from its backlog. */
+    public boolean isWaiting() {
+        return link.isWaiting();
+    }
+
+    /** Cancels the statement that PostgreSQL is evaluating, and returns false if there is none. Any thread may call this. */
+    public boolean interrupt() {
+        SqlBackend used = backend;
+        return used != null && used.cancel();
+    }
+
+    /** Cancels a statement that waits for the cluster or for COPY data. A COMMIT cannot be cancelled. */
+    public void cancel() {
+        if (!closed && runner != null && (link.cancel() || runner.isCopying())) {
+            resume(() -> {
+                throw ClusterErrors.cancelled("user request");
+            });
+        }
+    }
+
+    /** Aims a fault at the next COMMIT of this session that writes. The session must be connected. */
+    public void onNextCommit(CommitFault fault) {
+        runner.committer.faults.add(fault);
+    }
+
+    /** Ends the connection, as when the client closes it or the network breaks. */
+    public void disconnect() {
+        close("client disconnected");
+    }
+
+    void shutDown() {
+        if (!closed && !link.isWaiting() && runner != null) {
+            replies.add(PgMessage.report("FATAL", "57P01", "terminating connection due to administrator command"));
+            replies.flush();
+        }
+        close("server stopped");
+    }
+
+    private void close(String cause) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        link.close(cause);
+        cluster.closed(this);
+        SqlBackend used = backend;
+        backend = null;
+        if (used != null) {
+            cluster.backends.give(startup.settings, used);
+        }
+        peer.disconnected();
+    }
+
+    /** Does some work, and then handles messages until the session must wait. */
+    void resume(Runnable work) {
+        if (!closed) {
+            guard(work);
+        }
+        boolean[] more = {true};
+        while (more[0] && !closed && !link.isWaiting()) {
+            guard(() -> more[0] = step());
+        }
+    }
+
+    private void guard(Runnable work) {
+        try {
+            work.run();
+        } catch (SqlError e) {
+            fail(e);
+        } catch (RuntimeException e) { // A bug must not end the other connections.
+            cluster.defect("a connection ended with " + e + " at "
+                    + Arrays.stream(e.getStackTrace()).findFirst().orElse(null));
+            fail(SqlError.fatal("XX000", "internal error in dsqlsim: " + e));
+        }
+    }
+
+    /** Takes one step, and returns false if there was nothing to do. */
+    private boolean step() {
+        if (replies.simple && !runner.isCopying()) {
+            continueScript();
+            return true;
+        }
+        PgMessage message = runner == null ? framer.nextStartup() : framer.next();
+        if (message == null) {
+            return false;
+        }
+        if (runner == null) {
+            start(message.reader());
+        } else if (message.type() == 'X') {
+            disconnect();
+        } else if (runner.isCopying()) {
+            runner.copy(message);
+        } else if (!skipping || message.type() == 'S') {
+            handle(message.type(), message.reader());
+        }
+        return true;
+    }
+
+    private void start(BodyReader body) {
+        int code = body.int32();
+        if (code == StartupCodes.TLS || code == StartupCodes.GSS_ENCRYPTION) {
+            peer.send(new byte[] {'N'}); // Encryption ends before the session.
+            return;
+        }
+        if (code == StartupCodes.CANCEL) {
+            disconnect();
+            return;
+        }
+        startup = new StartupPacket(code, body);
+        link.connect(() -> {
+            backend = cluster.backends.take(startup.settings);
+            runner = new StatementRunner(cluster, this, link, new ClientBackend(backend), replies);
+            cluster.recording.connected();
+            if (startup.negotiation() != null) {
+                replies.add(startup.negotiation());
+            }
+            replies.add(PgMessage.of('R', 0));
+            backend.greeting().forEach(replies::add);
+            replies.add(PgMessage.of('K', id, secret));
+            ready();
+        });
+    }
+
+    private void handle(char type, BodyReader body) {
+        switch (type) {
+            case 'Q' -> {
+                syncing = true;
+                runner.drain();
+                script.addAll(SqlStatement.split(body.text()));
+                replies.simple = true;
+            }
+            case 'P' -> afterQueued(() -> parse(body));
+            case 'B' -> afterQueued(() -> bind(body));
+            case 'D' -> afterQueued(() -> runner.pipeline.describe(body));
+            case 'C' -> afterQueued(() -> runner.pipeline.close(body));
+            case 'E' -> afterQueued(() -> runner.execute(runner.pipeline.portal(body.text()), body.int32()));
+            case 'H' -> {
+                runner.drain();
+                replies.flush();
+            }
+            case 'S' -> sync();
+            case 'F' -> {
+                syncing = true;
+                throw new SqlError("0A000", "fast-path function calls are not supported");
+            }
+            case 'd', 'c', 'f' -> {} // The rest of a COPY that has failed.
+            default -> throw SqlError.fatal("08P01", "invalid frontend message type " + (int) type);
+        }
+    }
+
+    /** Handles a message. If it fails at once, the messages that were queued before it are answered first. */
+    private void afterQueued(Runnable work) {
+        try {
+            work.run();
+        } catch (SqlError e) {
+            if (!e.isFatal()) {
+                runner.drain();
+            }
+            throw e;
+        }
+    }
+
+    private void parse(BodyReader body) {
+        String name = body.text();
+        List<SqlStatement> statements = SqlStatement.split(body.text());
+        if (statements.size() > 1) {
+            throw new SqlError("42601", "cannot insert multiple commands into a prepared statement");
+        }
+        runner.admit(statements.get(0));
+        runner.pipeline.parse(name, statements.get(0), body.rest());
+    }
+
+    private void bind(BodyReader body) {
+        String portal = body.text();
+        PreparedQuery query = runner.pipeline.statement(body.text());
+        runner.block.admit(query.sql);
+        runner.pipeline.bind(portal, query, body.rest());
+    }
+
+    private void continueScript() {
+        SqlStatement sql = script.poll();
+        if (sql == null) {
+            sync();
+            return;
+        }
+        replies.releaseTag();
+        current = sql;
+        runner.admit(sql);
+        runner.execute(runner.pipeline.simple(sql), 0);
+    }
+
+    private void sync() {
+        syncing = true;
+        runner.drain();
+        runner.block.sync(this::ready);
+    }
+
+    private void ready() {
+        replies.releaseTag();
+        replies.simple = false;
+        syncing = false;
+        skipping = false;
+        current = null;
+        replies.add(PgMessage.of('Z', runner.block.status()));
+        replies.flush();
+    }
+
+    private void fail(SqlError error) {
+        if (closed) {
+            return;
+        }
+        cluster.recording.failed(error.state());
+        cluster.listener.failed(id, error);
+        replies.dropTag();
+        script.clear();
+        if (error.isFatal() || runner == null) {
+            replies.add(error.response().withField('S', "FATAL").withField('V', "FATAL"));
+            replies.flush();
+            disconnect();
+            return;
+        }
+        replies.add(positioned(error.response()));
+        guard(() -> {
+            runner.fail();
+            if (syncing) {
+                ready();
+            } else {
+                skipping = true;
+                replies.flush();
+            }
+        });
+    }
+
+    /** Makes the position of an error count from the start of the whole simple query. */
+    private PgMessage positioned(PgMessage error) {
+        String position = current == null ? "" : error.field('P');
+        return position.isEmpty()
+                ? error
+                : error.withField('P', String.valueOf(Integer.parseInt(position) + current.offset()));
+    }
+}

@@ -1,0 +1,232 @@
+package dsqlsim.serve.sql;
+
+import dsqlsim.serve.sql.SqlToken.TokenType;
+import dsqlsim.txn.Verb;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+
+/** One SQL statement, classified by its tokens. */
+public final class SqlStatement {
+    private static final Pattern DDL_IN_BLOCK = Pattern.compile("(?i)\\b(create|alter|drop)\\s");
+    private static final Pattern ASYNC = Pattern.compile("^(create( unique)? index|alter table) async ");
+    private static final Pattern WRITES =
+            Pattern.compile("^(insert|update|delete|merge) |^with .*[()] (insert into|update|delete from) ");
+
+    private final String source;
+    private final int from;
+    private final int to;
+    private final List<SqlToken> tokens;
+    private final String normalized;
+    private final SqlKind kind;
+
+    private SqlStatement(String source, int from, int to, List<SqlToken> tokens) {
+        this.source = source;
+        this.from = from;
+        this.to = to;
+        this.tokens = tokens;
+        StringJoiner joined = new StringJoiner(" ", "", " ");
+        tokens.forEach(each -> joined.add(each.normalized()));
+        normalized = joined.toString();
+        kind = classify();
+    }
+
+    /** Splits text at its semicolons. Text without any token gives one empty statement. */
+    public static List<SqlStatement> split(String text) {
+        List<SqlStatement> statements = new ArrayList<>();
+        List<SqlToken> tokens = new ArrayList<>();
+        SqlLexer lexer = new SqlLexer(text);
+        int from = 0;
+        int parentheses = 0;
+        int blocks = 0; // The depth of BEGIN ATOMIC and CASE in the body of a function.
+        for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
+            if (token.is(";") && parentheses <= 0 && blocks == 0) {
+                if (!tokens.isEmpty()) {
+                    statements.add(new SqlStatement(text, from, token.to(), tokens));
+                    tokens = new ArrayList<>();
+                }
+                from = token.to();
+                continue;
+            }
+            parentheses += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+            if (blocks > 0) {
+                blocks += token.is("case") ? 1 : token.is("end") ? -1 : 0;
+            } else if (token.is("atomic")
+                    && tokens.size() > 1
+                    && tokens.get(tokens.size() - 1).is("begin")) {
+                blocks = 1;
+            }
+            tokens.add(token);
+        }
+        if (!tokens.isEmpty() || statements.isEmpty()) {
+            statements.add(new SqlStatement(text, from, text.length(), tokens));
+        }
+        return statements;
+    }
+
+    private SqlKind classify() {
+        return switch (word(0)) {
+            case "begin", "start" -> SqlKind.BEGIN;
+            case "commit", "end" -> SqlKind.COMMIT;
+            case "rollback", "abort" -> has("to") ? SqlKind.ROLLBACK_TO : SqlKind.ROLLBACK;
+            case "savepoint" -> SqlKind.SAVEPOINT;
+            case "release" -> SqlKind.RELEASE;
+            case "vacuum" -> SqlKind.IGNORED;
+            case "aws" -> word(1).equals("iam") ? SqlKind.IGNORED : SqlKind.DML;
+            case "set" -> setsTransactionMode() || word(1).equals("constraints") ? SqlKind.IGNORED : SqlKind.SET;
+            case "reset" -> SqlKind.SET;
+            case "show", "discard", "deallocate", "prepare", "close", "unlisten", "analyze", "analyse" ->
+                SqlKind.SESSION;
+            case "create", "alter", "drop", "comment", "grant", "revoke", "truncate", "refresh" -> SqlKind.DDL;
+            case "do" -> DDL_IN_BLOCK.matcher(text()).find() ? SqlKind.DDL : SqlKind.DML;
+            case "copy" -> has("from stdin") ? SqlKind.COPY_IN : SqlKind.DML;
+            case "select" -> has("into") ? SqlKind.DDL : callsControlFunction() ? SqlKind.CONTROL : SqlKind.DML;
+            default -> tokens.isEmpty() ? SqlKind.SESSION : SqlKind.DML;
+        };
+    }
+
+    private boolean setsTransactionMode() {
+        return word(1).equals("transaction") || word(2).equals("transaction") || has("characteristics as");
+    }
+
+    private boolean callsControlFunction() {
+        for (int i = 0; i + 3 < tokens.size(); i++) {
+            if (word(i).equals("dsqlsim")
+                    && tokens.get(i + 1).is(".")
+                    && tokens.get(i + 3).is("(")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public SqlKind kind() {
+        return kind;
+    }
+
+    /** The text as the client wrote it. */
+    public String text() {
+        return source.substring(from, to);
+    }
+
+    /** The number of characters before it in the text that it was split from. */
+    public int offset() {
+        return source.codePointCount(0, from);
+    }
+
+    /** The line of its first token in the text that it was split from, counted from 1. */
+    public int line() {
+        int start = tokens.isEmpty() ? from : tokens.get(0).from();
+        return 1 + (int) source.chars().limit(start).filter(c -> c == '\n').count();
+    }
+
+    /** The tokens in lower case, each followed by a space, without comments and the content of quotes. */
+    String normalized() {
+        return normalized;
+    }
+
+    /** The number of tokens. */
+    public int length() {
+        return tokens.size();
+    }
+
+    /** The value of the token at an index, or the empty string. */
+    public String word(int index) {
+        return index >= 0 && index < tokens.size() ? tokens.get(index).value() : "";
+    }
+
+    /** Returns true if these keywords follow each other somewhere after the first token. */
+    public boolean has(String keywords) {
+        return normalized.contains(" " + keywords + " ");
+    }
+
+    /** Every word and quoted name. The tables that the statement names are among them. */
+    public Set<String> names() {
+        Set<String> names = new LinkedHashSet<>();
+        for (SqlToken token : tokens) {
+            if (token.isName()) {
+                names.add(token.value());
+            }
+        }
+        return names;
+    }
+
+    /** Returns true if it is a statement for writing rows, even if it matches none. */
+    public boolean writes() {
+        return kind == SqlKind.COPY_IN || WRITES.matcher(normalized).find();
+    }
+
+    /** The claim that its locking clause makes on rows, or null if it has none. */
+    public Verb lock() {
+        if (!has("for")) {
+            return null;
+        }
+        if (has("for update") || has("for no key update") || has("for share")) {
+            return Verb.LOCK;
+        }
+        return has("for key share") ? Verb.REFERENCES : null;
+    }
+
+    /** The command tag if it differs from the one that PostgreSQL gives for {@link #executable}, else null. */
+    public String tag() {
+        if (kind == SqlKind.IGNORED) {
+            String command =
+                    word(0).equals("aws") ? word(2) : word(1).equals("constraints") ? "set constraints" : word(0);
+            return command.toUpperCase(Locale.ROOT);
+        }
+        if (isJob()) {
+            return word(0).equals("create") ? "CREATE INDEX" : "ALTER TABLE";
+        }
+        return waitsForJob() ? "CALL" : null;
+    }
+
+    private boolean isJob() {
+        return kind == SqlKind.DDL && ASYNC.matcher(normalized).find();
+    }
+
+    private boolean waitsForJob() {
+        return normalized.startsWith("call sys . wait_for_job ");
+    }
+
+    /** The text for PostgreSQL. It lacks DSQL's own syntax, and takes CURRENT_TIMESTAMP from the simulated transaction. */
+    public String executable() {
+        if (kind == SqlKind.IGNORED && word(0).equals("aws")) {
+            return "";
+        }
+        StringBuilder sql = new StringBuilder();
+        int copied = from;
+        for (int i = 0; i < tokens.size(); i++) {
+            String replacement = tokens.get(i).type() == TokenType.WORD ? replacement(i) : null;
+            if (replacement != null) {
+                sql.append(source, copied, tokens.get(i).from()).append(replacement);
+                copied = tokens.get(i).to();
+            }
+        }
+        String text = sql.append(source, copied, to).toString();
+        return isJob() ? "select job_id from dsqlsim.run_job('" + text.replace("'", "''") + "')" : text;
+    }
+
+    private String replacement(int index) {
+        return switch (word(index)) {
+            case "async" -> index <= 3 && !word(index - 1).equals("async") && isJob() ? "     " : null;
+            case "local" -> index == 1 && kind == SqlKind.SET ? "     " : null;
+            case "call" -> index == 0 && waitsForJob() ? "select" : null;
+            case "current_timestamp" -> currentTimestamp(index);
+            default -> null;
+        };
+    }
+
+    private String currentTimestamp(int index) {
+        if (word(index - 1).equals("as") || word(index - 1).equals(".")) {
+            return null;
+        }
+        if (word(index + 1).equals("(")) {
+            return "\"current_timestamp\"";
+        }
+        return kind == SqlKind.DDL ? "now()" : "\"current_timestamp\"()";
+    }
+}

@@ -1,0 +1,188 @@
+package dsqlsim.serve.summary;
+
+import dsqlsim.json.JsonArray;
+import dsqlsim.json.JsonObject;
+import dsqlsim.kernel.Durations;
+import dsqlsim.report.ComposedReport;
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.Phrase;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportHead;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable;
+import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.ReportTable.TableColumn;
+import dsqlsim.yaml.UserText;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** Composes the report for people from the JSON report. */
+public final class ServeReport {
+    private static final int ROWS_ON_A_TERMINAL = 10;
+
+    private record ReportColumn(String title, CellKind kind, Function<JsonObject, Object> value) {}
+
+    private ServeReport() {}
+
+    public static ComposedReport compose(JsonObject run) {
+        JsonObject contention = (JsonObject) run.get("contention");
+        JsonObject unknown = (JsonObject) run.get("unknown-totals");
+        String answer = "RTO " + rto(run) + ", RPO " + time(run, "rpo-ms") + ". Lost commits: "
+                + run.get("lost-commits")
+                + ". Unknown outcomes: " + unknown.get("committed") + " committed, " + unknown.get("not-committed")
+                + " not committed, " + unknown.get("undecided") + " undecided.";
+        String subject = "dsqlsim serve, " + time(run, "duration-ms") + ". Connections: " + run.get("connections")
+                + ". Acknowledged commits: " + run.get("commits") + ", and " + run.get("read-only-commits")
+                + " read-only.";
+        JsonArray errors = new JsonArray();
+        ((JsonObject) run.get("errors"))
+                .forEach((state, count) ->
+                        errors.addObject().with("state", state).with("count", count));
+        List<Section> sections = List.of(
+                section(
+                        "faults",
+                        "Faults",
+                        table(
+                                "Faults",
+                                run.get("faults"),
+                                name("Fault", "kind"),
+                                prose("Target", "description"),
+                                figure("At", each -> time(each, "at-ms")),
+                                figure("RTO", ServeReport::rto))),
+                section(
+                        "regions",
+                        "Downtime by endpoint",
+                        table(
+                                "Endpoints",
+                                run.get("regions"),
+                                name("Region", "region"),
+                                figure("Outages", each -> ((JsonArray) each.get("outages")).size()),
+                                figure("Longest", ServeReport::rto))),
+                section(
+                        "unknown-outcomes",
+                        "Unknown outcomes",
+                        table(
+                                "Unknown outcomes",
+                                run.get("unknown-outcomes"),
+                                figure("At", each -> time(each, "at-ms")),
+                                name("Region", "region"),
+                                name("Cause", "cause"),
+                                name("Truth", "outcome"),
+                                prose("Writes", "writes"))),
+                section("contention", "Contention", transactions(contention)),
+                section(
+                        "tables",
+                        "Tables",
+                        table(
+                                "Tables",
+                                contention.get("tables"),
+                                name("Table", "table"),
+                                count("Writes", "writes"),
+                                count("Aborts", "aborts"))),
+                section(
+                        "hot-rows",
+                        "Hot rows",
+                        table(
+                                "Rows",
+                                contention.get("rows"),
+                                name("Table", "table"),
+                                prose("Key", "key"),
+                                count("Aborts", "aborts"))),
+                section(
+                        "conflicts",
+                        "Conflicts",
+                        table(
+                                "Conflicts",
+                                contention.get("pairs"),
+                                prose("Loser", "loser"),
+                                prose("Winner", "winner"),
+                                name("Table", "table"),
+                                count("Aborts", "aborts"))),
+                section(
+                        "errors",
+                        "Errors",
+                        table("Errors", errors, name("SQLSTATE", "state"), count("Count", "count"))),
+                section("limits", "Limitations", limitations(run)));
+        return new ComposedReport(
+                new ReportHead(answer, Tone.PLAIN, "", subject, "", ""),
+                sections.stream().filter(each -> !each.isEmpty()).toList());
+    }
+
+    private static ReportTable transactions(JsonObject contention) {
+        return table(
+                "Transactions",
+                contention.get("transactions"),
+                prose("Transaction", "name"),
+                count("Attempts", "attempts"),
+                count("Committed", "committed"),
+                figure(
+                        "Abort rate",
+                        each -> String.format(Locale.ROOT, "%.1f %%", 100 * (Double) each.get("abort-rate"))));
+    }
+
+    private static ReportBlock[] limitations(JsonObject run) {
+        List<ReportBlock> notes = new ArrayList<>();
+        for (Object defect : (JsonArray) run.get("defects")) {
+            notes.add(text("Bug in dsqlsim: " + defect));
+        }
+        if (run.get("slipped-ms") instanceof Long slipped && slipped > 0) {
+            notes.add(text("The simulation fell " + time(run, "slipped-ms")
+                    + " behind the wall clock. Clients saw longer times than this report shows."));
+        }
+        notes.add(text("This is a simulation. Nothing was compared with a real cluster."));
+        return notes.toArray(ReportBlock[]::new);
+    }
+
+    private static String rto(JsonObject json) {
+        return time(json, "rto-ms") + ((Boolean) json.get("recovered") ? "" : " or more (no recovery seen)");
+    }
+
+    private static String time(JsonObject json, String key) {
+        double millis = ((Number) json.get(key)).doubleValue();
+        return millis == 0 ? "0 s" : Durations.format(millis * 1e6);
+    }
+
+    private static Section section(String id, String title, ReportBlock... blocks) {
+        List<ReportBlock> filled =
+                Arrays.stream(blocks).filter(each -> !each.isEmpty()).toList();
+        return new Section(id, title, Importance.FIRST, "", filled, Integer.MAX_VALUE);
+    }
+
+    private static ReportColumn name(String title, String key) {
+        return new ReportColumn(title, CellKind.NAME, each -> each.get(key));
+    }
+
+    private static ReportColumn prose(String title, String key) {
+        return new ReportColumn(title, CellKind.PROSE, each -> each.get(key));
+    }
+
+    private static ReportColumn count(String title, String key) {
+        return figure(title, each -> each.get(key));
+    }
+
+    private static ReportColumn figure(String title, Function<JsonObject, Object> value) {
+        return new ReportColumn(title, CellKind.FIGURE, value);
+    }
+
+    private static ReportTable table(String title, Object records, ReportColumn... columns) {
+        List<List<ReportText>> rows = new ArrayList<>();
+        for (Object each : (JsonArray) records) {
+            rows.add(Arrays.stream(columns)
+                    .map(column -> text(String.valueOf(column.value.apply((JsonObject) each))))
+                    .toList());
+        }
+        List<TableColumn> heads = Arrays.stream(columns)
+                .map(column -> new TableColumn(column.title, column.kind, Importance.FIRST))
+                .toList();
+        return new ReportTable(Importance.FIRST, title, heads, rows, ROWS_ON_A_TERMINAL, false);
+    }
+
+    private static ReportText text(String text) {
+        return new ReportText(Importance.FIRST, List.of(new Phrase(UserText.printable(text), Tone.PLAIN, "")));
+    }
+}

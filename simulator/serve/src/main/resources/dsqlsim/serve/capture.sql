@@ -1,0 +1,174 @@
+-- Generates the code that reports changed rows and that moves the tables from one snapshot to another.
+-- The generated functions run with the client's rights.
+
+-- Returns SQL that gives equal values the same text, such as 3.0 and 3.00.
+create function dsqlsim.canonical(expression text, type oid) returns text language sql stable
+  return format(
+    case (select coalesce(nullif(typbasetype, 0), oid) from pg_type where oid = type)
+      when 'numeric'::regtype then 'trim_scale(%s)'
+      when 'float4'::regtype then '(%s + 0)'
+      when 'float8'::regtype then '(%s + 0)'
+      when 'interval'::regtype then 'justify_interval(%s)'
+      when 'bpchar'::regtype then '(%s)::text'
+      else '%s' end, expression);
+
+-- Returns SQL for the unique keys of a record, with the primary key first. A key reads table:index(values).
+-- A tilde marks partial and expression indexes, whose columns are no key columns for conflicts.
+create function dsqlsim.keys_sql(tab oid, rec text) returns text language sql stable
+  return (
+    select format('array_remove(array[%s]::text[], null)::text', string_agg(
+      format(case when plain then '%s' else '(select %s from (select %s.*) r)' end,
+        format('case when %s and %s then %L || row(%s)::text end',
+          coalesce(pg_get_expr(indpred, indrelid), 'true'),
+          case when indnullsnotdistinct then 'true' else format('row(%s) is not null', list) end,
+          tab || case when plain then ':' else ':~' end || indexrelid, list),
+        rec),
+      ', ' order by indisprimary desc, indexrelid))
+    from pg_index,
+      lateral (select indpred is null and indexprs is null as plain) p,
+      lateral (
+        select string_agg(dsqlsim.canonical(
+          case when plain then rec || '.' else '' end || pg_get_indexdef(indexrelid, attnum, false), atttypid),
+          ', ' order by attnum) as list
+        from pg_attribute where attrelid = indexrelid and attnum <= indnkeyatts) c
+    where indrelid = tab and indisunique);
+
+-- Returns SQL for the keys of other rows that the record "new" starts to reference.
+create function dsqlsim.references_sql(tab oid) returns text language sql stable
+  return (
+    select format('array_remove(array[%s]::text[], null)::text', string_agg(
+      format('case when row(%s) is not null and row(%1$s) is distinct from row(%s) then %L || row(%s)::text end',
+        news, olds, confrelid || ':' || conindid, parents), ', ' order by k.oid))
+    from pg_constraint k join pg_index on indexrelid = conindid,
+      lateral (
+        select string_agg(format('new.%I', child.attname), ', ' order by n) as news,
+          string_agg(format('old.%I', child.attname), ', ' order by n) as olds,
+          string_agg(dsqlsim.canonical(format('new.%I::%s', child.attname, format_type(parent.atttypid, -1)),
+            parent.atttypid), ', ' order by n) as parents
+        from generate_series(0, indnkeyatts - 1) n
+          join pg_attribute parent on parent.attrelid = confrelid and parent.attnum = indkey[n]
+          join pg_attribute child on child.attrelid = tab and child.attnum = conkey[array_position(confkey, indkey[n])]) c
+    where contype = 'f' and conrelid = tab);
+
+-- Stops a statement that changes far more than a transaction may, before its reports exhaust the memory.
+create function dsqlsim.exceeded(bytes int) returns void language plpgsql as $$
+begin
+  raise program_limit_exceeded using message = case when bytes > current_setting('dsqlsim.row_cost')::int
+    then 'transaction size limit exceeded' else 'transaction row limit exceeded' end;
+end $$;
+
+create function dsqlsim.install_capture(tab oid) returns void language plpgsql as $install$
+declare
+  -- The text of these types does not depend on settings. Fixing the settings costs time for every row.
+  formats text = case when exists (
+      select from pg_attribute where attrelid = tab and attnum > 0 and not attisdropped and atttypid <> all (
+        '{int2, int4, int8, numeric, bool, text, varchar, bpchar, uuid, json, jsonb}'::regtype[]))
+    then 'set datestyle = iso set intervalstyle = postgres set timezone = utc set extra_float_digits = 3 set bytea_output = hex'
+    else '' end;
+begin
+  execute format('create or replace function dsqlsim.capture_%s() returns trigger language plpgsql %s as %L',
+    tab, formats, format($body$
+      #variable_conflict use_column
+      declare
+        _old text = ''; _old_keys text = ''; _old_place text = '';
+        _new text = ''; _new_keys text = ''; _new_place text = ''; _references text = '';
+      begin
+        if tg_op <> 'INSERT' then _old = old::text; _old_keys = %s; _old_place = old.ctid::text; end if;
+        if tg_op <> 'DELETE' then _new = new::text; _new_keys = %s; _new_place = new.ctid::text; _references = %s; end if;
+        if dsqlsim_set('dsqlsim.budget', (current_setting('dsqlsim.budget')::int
+            - greatest(octet_length(_old) + octet_length(_new), current_setting('dsqlsim.row_cost')::int))::text, true)::int < 0 then
+          perform dsqlsim.exceeded(octet_length(_old) + octet_length(_new));
+        end if;
+        raise info using errcode = 'DS001', message = '%s', detail = _old, hint = _old_keys, schema = _old_place,
+          column = _new, datatype = _new_keys, table = _new_place, constraint = _references;
+        return null;
+      end $body$, dsqlsim.keys_sql(tab, 'old'), dsqlsim.keys_sql(tab, 'new'), dsqlsim.references_sql(tab), tab));
+  execute format('create or replace function dsqlsim.locked_%s() returns void language plpgsql %s as %L',
+    tab, formats, format($body$
+      #variable_conflict use_column
+      declare _row record; _place tid;
+      begin
+        for _place in select ctid from %s where xmax = pg_current_xact_id()::xid loop
+          select * into _row from %1$s where ctid = _place;
+          raise info using errcode = 'DS001', message = 'L%s', detail = _row::text, hint = %s, schema = _place::text;
+        end loop;
+      end $body$, tab::regclass, tab, dsqlsim.keys_sql(tab, '_row')));
+  if not exists (select from pg_trigger where tgrelid = tab and tgname = 'dsqlsim_capture') then
+    execute format($$create trigger dsqlsim_capture after insert or update or delete on %s for each row
+      when (current_setting('dsqlsim.moving', true) is distinct from 'y') execute function dsqlsim.capture_%s()$$,
+      tab::regclass, tab);
+  end if;
+  -- The triggers of foreign keys get the same condition, so that a move neither checks nor cascades.
+  update pg_trigger
+    set tgisinternal = true, tgqual = (select tgqual from pg_trigger where tgrelid = tab and tgname = 'dsqlsim_capture')
+    where tgrelid = tab and (tgname = 'dsqlsim_capture' or tgconstrrelid <> 0);
+  -- Touching the table's entry makes every backend reload its triggers.
+  update pg_class set relhastriggers = true where oid = tab;
+end $install$;
+
+-- Returns PL/pgSQL that restores a row. An old row may violate a CHECK that was added as NOT VALID or depends on the time.
+create function dsqlsim.restore_sql(tab oid) returns text language sql stable
+  return (
+    select case when drops is null then statement else format(
+      'begin %s exception when check_violation then alter table %s %s; %1$s alter table %2$s %4$s; end;',
+      statement, tab::regclass, drops, adds) end
+    from (
+      select case when count(*) = 0
+        then format('insert into %s default values returning ctid into _place;', tab::regclass)
+        else format('insert into %s (%s) overriding system value select %2$s from unnest(array[_rows[_i]::%1$s]) returning ctid into _place;',
+          tab::regclass, string_agg(quote_ident(attname), ', ' order by attnum)) end as statement
+      from pg_attribute where attrelid = tab and attnum > 0 and not attisdropped and attgenerated = '') i, (
+      select string_agg(format('drop constraint %I', conname), ', ') as drops,
+        string_agg(format('add constraint %I check (%s) not valid', conname, pg_get_expr(conbin, conrelid)), ', ') as adds
+      from pg_constraint where conrelid = tab and contype = 'c') c);
+
+-- Regenerates the code for some tables after DDL. dsqlsim.move deletes rows by position, inserts others and returns their positions.
+create function dsqlsim.install(changed oid[]) returns void language plpgsql security definer
+set search_path = pg_catalog, pg_temp as $install$
+declare
+  tables oid[] = array(select oid from pg_class where oid >= 16384 and relkind = 'r' and relnamespace <> 'dsqlsim'::regnamespace order by 1);
+  tab oid;
+begin
+  foreach tab in array changed loop
+    if tab = any (tables) then
+      perform dsqlsim.install_capture(tab);
+    elsif to_regproc('dsqlsim.capture_' || tab) is not null then
+      execute format('drop function dsqlsim.capture_%s, dsqlsim.locked_%1$s', tab);
+    end if;
+  end loop;
+  execute format($$create or replace function dsqlsim.move(_from oid[], _places tid[], _into oid[], _rows text[])
+    returns tid[] language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off
+    set dsqlsim.moving = 'y' as %L$$, (
+    select format($body$
+      #variable_conflict use_variable
+      declare _place tid; _inserted tid[] = '{}';
+      begin
+        for _i in 1 .. cardinality(_from) loop
+          case _from[_i] when 0 then null; %s end case;
+        end loop;
+        for _i in 1 .. cardinality(_into) loop
+          case _into[_i] when 0 then null; %s end case;
+          _inserted[_i] = _place;
+        end loop;
+        return _inserted;
+      end $body$,
+      string_agg(format('when %s then delete from %s where ctid = _places[_i];', t, t::regclass), ' '),
+      string_agg(format('when %s then %s', t, dsqlsim.restore_sql(t)), ' '))
+    from unnest(tables) t));
+end $install$;
+
+-- Reports the rows that the current statement has locked.
+create function dsqlsim.locked() returns void language plpgsql as $$
+declare
+  reporter regproc;
+begin
+  for reporter in
+    select to_regproc('dsqlsim.locked_' || relation) from pg_locks
+    where pid = pg_backend_pid() and mode = 'RowShareLock' order by relation
+  loop
+    continue when reporter is null;
+    execute format('select %s()', reporter);
+  end loop;
+end $$;
+
+select dsqlsim.install('{}');

@@ -1,0 +1,127 @@
+-- Prepares a scratch database. A superuser runs this once. Names in double braces are replaced first.
+-- Functions report to dsqlsim by notices of level INFO, which client_min_messages cannot silence:
+-- DS001 describes a changed or locked row, and DS002 carries a request.
+create schema dsqlsim;
+create schema sys;
+grant usage on schema dsqlsim, sys to public;
+alter schema public owner to {{role}};
+revoke update on pg_catalog.pg_settings from public;
+
+-- Built-in functions that must follow the simulated transaction.
+
+alter function pg_catalog.now() rename to dsqlsim_real_now;
+alter function pg_catalog.transaction_timestamp() rename to dsqlsim_real_transaction_timestamp;
+alter function pg_catalog.pg_sleep(float8) rename to dsqlsim_real_sleep;
+alter function pg_catalog.set_config(text, text, boolean) rename to dsqlsim_set;
+
+create function pg_catalog.now() returns timestamptz language sql stable parallel safe
+  return coalesce(to_timestamp(nullif(current_setting('dsqlsim.now', true), '')::bigint / 1e6), dsqlsim_real_now());
+create function pg_catalog.transaction_timestamp() returns timestamptz language sql stable return now();
+create function pg_catalog."current_timestamp"() returns timestamptz language sql stable return now();
+create function pg_catalog."current_timestamp"(digits int) returns timestamptz language sql stable
+  return pg_catalog.timestamptz(now(), least(digits, 6));
+
+create function dsqlsim.request(what text, argument text, extra text) returns void language plpgsql as $$
+begin
+  raise info using errcode = 'DS002', message = what, detail = coalesce(argument, ''), hint = coalesce(extra, '');
+end $$;
+
+create function pg_catalog.pg_sleep(seconds float8) returns void language sql strict
+  return dsqlsim.request('sleep', seconds::text, extract(epoch from current_setting('statement_timeout')::interval)::text);
+
+-- Each statement is a PostgreSQL transaction of its own, so dsqlsim restores local settings when the client's ends.
+create function pg_catalog.set_config(name text, value text, is_local boolean) returns text language plpgsql as $$
+begin
+  if lower(name || '=' || coalesce(value, 'default')) !~ {{settings}} then
+    raise feature_not_supported using message = format('setting configuration parameter "%s" not supported', name);
+  end if;
+  perform dsqlsim.request(case when is_local then 'set-local' else 'set' end, lower(name), current_setting(name, true));
+  return dsqlsim_set(name, value, false);
+end $$;
+
+-- Functions for tests.
+
+create function dsqlsim.fault(fault text) returns text language sql
+  begin atomic select dsqlsim.request('fault', fault, ''); select 'ok'; end;
+create function dsqlsim.heal() returns text language sql
+  begin atomic select dsqlsim.request('heal', '', ''); select 'ok'; end;
+create function dsqlsim.next_commit(effect text, scope text default 'session') returns text language sql
+  begin atomic select dsqlsim.request('next-commit', effect, scope); select 'ok'; end;
+create function dsqlsim.unknown_outcomes()
+  returns table (number bigint, region text, cause text, outcome text, writes text) language sql
+  begin atomic
+    select * from json_to_recordset(current_setting('dsqlsim.outcomes')::json)
+      as each (number bigint, region text, cause text, outcome text, writes text);
+  end;
+create function dsqlsim.last_outcome() returns text language sql
+  return (select outcome from dsqlsim.unknown_outcomes() order by number desc limit 1);
+
+-- Asynchronous DDL. A job does its work when its transaction commits.
+
+create table dsqlsim.job (
+  job_id text, status text, details text, job_type text, class_id oid, object_id oid, object_name text,
+  start_time timestamptz, update_time timestamptz);
+grant select, insert on dsqlsim.job to public;
+create view sys.jobs as select * from dsqlsim.job;
+grant select on sys.jobs to public;
+
+create function dsqlsim.run_job(ddl text) returns table (job_id text) language plpgsql as $$
+declare
+  builds boolean = ddl !~* '^\s*alter\M';
+  known oid[] = array(select indexrelid from pg_index where indexrelid >= 16384);
+  built oid;
+  failure text;
+begin
+  begin
+    execute ddl;
+    select indexrelid into built from pg_index where indexrelid >= 16384 and indexrelid <> all (known);
+    if builds and built is null then
+      return; -- IF NOT EXISTS found the index.
+    end if;
+  exception when integrity_constraint_violation then
+    failure = sqlerrm;
+  end;
+  job_id = left(md5(ddl || extract(epoch from now())), 26);
+  insert into dsqlsim.job
+    select job_id, case when failure is null then 'completed' else 'failed' end, failure,
+      case when builds then 'INDEX_BUILD' else 'VALIDATE_CONSTRAINT' end, 'pg_class'::regclass, built,
+      (select relnamespace::regnamespace || '.' || relname from pg_class where oid = built), now(), now();
+  return next;
+end $$;
+
+create function sys.wait_for_job(job_id text) returns boolean language plpgsql as $$
+declare
+  result text = (select status from dsqlsim.job j where j.job_id = wait_for_job.job_id limit 1);
+begin
+  if result is null then
+    raise invalid_parameter_value using message = format('job "%s" does not exist', job_id);
+  end if;
+  return result = 'completed';
+end $$;
+
+-- Lists the client's tables, views and functions. A signature changes whenever DDL affects its object.
+-- Views and functions may read any table, so their signatures cover all tables.
+create function dsqlsim.relations() returns table (id oid, name text, label text, keyed boolean, signature text)
+language sql stable set search_path = pg_catalog set timezone = utc set datestyle = iso set intervalstyle = postgres as $$
+  with own as (
+    select c.oid, relname::text, relkind, relfilenode, relnatts,
+      case nspname when 'public' then '' else nspname || '.' end || relname as label
+    from pg_class c join pg_namespace n on n.oid = relnamespace
+    where c.oid >= 16384 and relkind in ('r', 'v') and nspname not in ('dsqlsim', 'sys')),
+  tables as (
+    select oid, relname, label, exists (select from pg_index where indrelid = own.oid and indisprimary) as keyed,
+      md5(concat_ws('|', oid::regclass, relfilenode, relnatts,
+        (select string_agg(concat_ws(' ', attname, format_type(atttypid, atttypmod), attnotnull, attidentity, attgenerated), ',' order by attnum)
+          from pg_attribute where attrelid = own.oid and attnum > 0),
+        (select string_agg(pg_get_expr(adbin, adrelid), ',' order by adnum) from pg_attrdef where adrelid = own.oid),
+        (select string_agg(pg_get_indexdef(indexrelid), ',' order by indexrelid) from pg_index where indrelid = own.oid),
+        (select string_agg(conname || pg_get_constraintdef(k.oid), ',' order by conname, conrelid)
+          from pg_constraint k where k.oid >= 16384 and own.oid in (conrelid, confrelid)))) as signature
+    from own where relkind = 'r'),
+  whole as (select md5(coalesce(string_agg(signature, '' order by oid), '')) as signature from tables)
+  select * from tables
+  union all select oid, relname, label, false, signature from own, whole where relkind = 'v'
+  union all select p.oid, proname::text, proname::text, false, signature from pg_proc p, whole
+    where p.oid >= 16384 and pronamespace not in ('pg_catalog'::regnamespace, 'dsqlsim'::regnamespace, 'sys'::regnamespace)
+  order by 1
+$$;

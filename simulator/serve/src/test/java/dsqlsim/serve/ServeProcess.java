@@ -1,0 +1,96 @@
+package dsqlsim.serve;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The command as a process of its own on free loopback ports, with the options of the launcher. */
+final class ServeProcess implements AutoCloseable {
+    final Process process;
+    final List<String> urls;
+    final Path certificate;
+    private final Path log;
+
+    ServeProcess(Path folder, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Xmn32m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ServeMain.class.getName(),
+                "--port",
+                "0"));
+        command.addAll(List.of(arguments));
+        log = Files.createTempFile(folder, "serve", ".log");
+        process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        while (!output().contains("Ready.")) {
+            assertThat(process.waitFor(20, TimeUnit.MILLISECONDS))
+                    .as(this::output)
+                    .isFalse();
+        }
+        urls = Pattern.compile("postgresql://\\S+")
+                .matcher(output())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        certificate = Path.of(output().replaceFirst("(?s).*CA certificate: (\\S+).*", "$1"));
+    }
+
+    String output() {
+        try {
+            return Files.readString(log);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    int port(int region) {
+        return URI.create(urls.get(region)).getPort();
+    }
+
+    /** Runs a client program, which must succeed, and returns its output. The test is skipped if the program is missing. */
+    static String client(Map<String, String> environment, String... command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
+        builder.environment().putAll(environment);
+        Process client = null;
+        try {
+            client = builder.start();
+        } catch (IOException e) {
+            assumeTrue(false, command[0] + " is not installed; see .ci/run");
+        }
+        client.getOutputStream().close();
+        String output = new String(client.getInputStream().readAllBytes(), UTF_8);
+        assertThat(client.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    /** Sends SIGTERM and returns the exit status. */
+    int stop() throws InterruptedException {
+        process.destroy();
+        return process.waitFor();
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        process.onExit().join();
+    }
+}

@@ -1,0 +1,135 @@
+package dsqlsim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.serve.engine.InitScript;
+import dsqlsim.serve.postgres.ScratchDatabase;
+import dsqlsim.serve.protocol.MessageFramer;
+import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.StartupCodes;
+import dsqlsim.serve.session.ClusterListener;
+import dsqlsim.serve.session.ServeOptions;
+import dsqlsim.serve.session.ServeScenario;
+import dsqlsim.serve.session.ServedCluster;
+import dsqlsim.serve.session.WireSession;
+import dsqlsim.serve.sql.SqlRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** A served cluster in virtual time, with clients that speak the protocol in memory. */
+final class VirtualCluster implements AutoCloseable {
+    static final long MILLI = 1_000_000;
+    static final long SECOND = 1000 * MILLI;
+
+    final ScratchDatabase database = ScratchDatabase.create(SharedPostgres.address());
+    final ServedCluster cluster;
+
+    VirtualCluster(String schema, String... overrides) {
+        this(schema, SqlRules.bundled(), overrides);
+    }
+
+    VirtualCluster(String schema, SqlRules rules, String... overrides) {
+        InitScript.run(database, "schema.sql", schema, rules, warning -> {});
+        try {
+            cluster = new ServedCluster(
+                    ServeScenario.read(ServeScenario.DEFAULT, List.of(overrides)),
+                    database,
+                    new ServeOptions(rules, 0, 0, new ClusterListener() {}));
+        } catch (InvalidScenario e) {
+            throw new IllegalArgumentException(e);
+        }
+        cluster.run().keepAwake();
+    }
+
+    void pass(long nanos) {
+        cluster.advanceTo(cluster.now() + nanos);
+    }
+
+    VirtualClient connect(int region) {
+        VirtualClient client = new VirtualClient(region);
+        client.exchange(PgMessage.of(PgMessage.STARTUP, StartupCodes.PROTOCOL_3, "user", "admin", ""));
+        return client;
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+        database.close();
+    }
+
+    /** Summarizes replies: an error by its SQLSTATE and conflict code, else the rows, else the last tag. */
+    static String summary(List<PgMessage> replies) {
+        StringJoiner rows = new StringJoiner(" ");
+        String tag = "(no reply)";
+        for (PgMessage reply : replies) {
+            if (reply.type() == 'E') {
+                return reply.field('C')
+                        + reply.field('M')
+                                .replaceAll("(?s).*\\((OC00.)\\)|.*", " $1")
+                                .stripTrailing();
+            } else if (reply.type() == 'D') {
+                rows.add(String.join("|", reply.columns()));
+            } else if (reply.type() == 'C') {
+                tag = reply.reader().text();
+            }
+        }
+        return rows.length() > 0 ? rows.toString() : tag;
+    }
+
+    final class VirtualClient implements WireSession.SessionPeer {
+        final WireSession session;
+        boolean disconnected;
+        private final MessageFramer framer = new MessageFramer(Integer.MAX_VALUE);
+
+        VirtualClient(int region) {
+            session = cluster.open(region, region, this);
+        }
+
+        /** Runs a simple query and summarizes its replies. */
+        String sql(String sql) {
+            return summary(exchange(PgMessage.of('Q', sql)));
+        }
+
+        /** Runs a simple query that must succeed. */
+        void run(String sql) {
+            List<PgMessage> replies = exchange(PgMessage.of('Q', sql));
+            assertThat(replies.stream().filter(each -> each.type() == 'E').map(each -> each.field('M')))
+                    .as(sql)
+                    .isEmpty();
+            assertThat(disconnected).isFalse();
+        }
+
+        void post(PgMessage... messages) {
+            session.receive(PgMessage.encode(List.of(messages)));
+        }
+
+        List<PgMessage> exchange(PgMessage... messages) {
+            post(messages);
+            return await();
+        }
+
+        /** Advances the time until the session no longer waits, and returns what it has sent. */
+        List<PgMessage> await() {
+            for (long end = cluster.now() + 400 * SECOND; session.isWaiting() && !disconnected; pass(MILLI)) {
+                assertThat(cluster.now()).isLessThan(end);
+            }
+            List<PgMessage> replies = new ArrayList<>();
+            for (PgMessage reply = framer.next(); reply != null; reply = framer.next()) {
+                replies.add(reply);
+            }
+            return replies;
+        }
+
+        @Override
+        public void send(byte[] bytes) {
+            framer.add(bytes, bytes.length);
+        }
+
+        @Override
+        public void disconnected() {
+            disconnected = true;
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dsqlsim.run;
+
+import dsqlsim.architecture.Gateway;
+import dsqlsim.fault.Dns;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.FaultSchedule;
+import dsqlsim.fault.FaultSchedule.Occurrence;
+import dsqlsim.fault.HotKeys;
+import dsqlsim.fault.Load;
+import dsqlsim.fault.Operate;
+import dsqlsim.fault.RunningSystem;
+import dsqlsim.kernel.Event;
+import dsqlsim.kernel.Simulation;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.txn.Observer;
+import dsqlsim.world.World;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A run whose clients are outside the simulator. It deploys the scenario's architecture without its workloads, faults and
+ * surrounding services. The caller advances the time, sends requests to the gateway and injects faults.
+ */
+public final class LiveRun {
+    private static final int EVENT_KIND = 91;
+
+    /** Shorter than any idle period for which a design skips routine work. */
+    private static final long AWAKE_NANOS = 50_000_000;
+
+    private final Experiment run;
+    private final RunningSystem system;
+    private final List<Occurrence> active = new ArrayList<>();
+    private long injections;
+    /** Counts the calls of {@link #healAll}, which cancel the injections that were scheduled before. */
+    private int healings;
+
+    /** Deploys a scenario. The observer hears what the system does, and of acknowledged commits that were lost. */
+    public LiveRun(Scenario scenario, Observer observer) {
+        Options options = Options.STANDARD.withoutChecks().unmeasured().observing(observer);
+        run = new Experiment(bare(scenario), scenario.topology().design(), scenario.seed(), options);
+        system = new RunningSystem(run.world, run.deployment, run.clients, run.operators::actAfter, null);
+    }
+
+    private static Scenario bare(Scenario given) {
+        return new Scenario(
+                given.format(),
+                given.name(),
+                given.question(),
+                given.durationNanos(),
+                0,
+                given.seed(),
+                given.topology(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                given.preset(),
+                given.settings(),
+                given.isolation(),
+                given.network(),
+                given.clocks(),
+                0,
+                1,
+                null,
+                null,
+                List.of(),
+                new Scenario.Surroundings(List.of(), List.of(), null),
+                given.source());
+    }
+
+    public World world() {
+        return run.world;
+    }
+
+    public Gateway gateway() {
+        return run.deployment.gateway();
+    }
+
+    /** Schedules an action as an event of the run. */
+    public Event after(long delayNanos, Runnable action) {
+        Event event = new Event.Deferred(EVENT_KIND, action);
+        run.simulation.after(delayNanos, event);
+        return event;
+    }
+
+    /** Keeps the design from skipping routine work. This is needed if requests arrive that no scheduled event announces. */
+    public void keepAwake() {
+        after(AWAKE_NANOS, this::keepAwake);
+    }
+
+    /** Returns false for faults that act on the scenario's own clients or services, which a live run does not have. */
+    public static boolean supports(Fault fault) {
+        return !(fault.action() instanceof Load
+                || fault.action() instanceof HotKeys
+                || fault.action() instanceof Dns
+                || fault.action() instanceof Operate);
+    }
+
+    /**
+     * Schedules a fault whose times count from now.
+     *
+     * @param horizonNanos no injection starts later than this from now
+     * @param begun runs after each injection
+     */
+    public void inject(Fault fault, long horizonNanos, Runnable begun) {
+        Simulation simulation = run.simulation;
+        long origin = simulation.now();
+        int healingsBefore = healings;
+        Scenario scenario = run.scenario;
+        for (Occurrence each : FaultSchedule.of(
+                List.of(fault), scenario.topology(), scenario.settings(), simulation.seed(), horizonNanos)) {
+            after(each.at, () -> {
+                if (healings == healingsBefore) {
+                    begin(fault, each, origin);
+                    begun.run();
+                }
+            });
+        }
+    }
+
+    private void begin(Fault fault, Occurrence occurrence, long origin) {
+        boolean ends = occurrence.until != Occurrence.NEVER;
+        system.beginOf(fault.id(), injections++, ends ? origin + occurrence.until : Occurrence.NEVER);
+        occurrence.begin(system);
+        active.add(occurrence);
+        if (ends) {
+            after(occurrence.until - occurrence.at, () -> end(occurrence));
+        }
+    }
+
+    private void end(Occurrence occurrence) {
+        if (active.remove(occurrence)) {
+            occurrence.end();
+        }
+    }
+
+    /** Ends the active faults and cancels the scheduled ones. */
+    public void healAll() {
+        healings++;
+        new ArrayList<>(active).forEach(this::end);
+    }
+
+    /** Ends the run with an audit of the acknowledged commits. */
+    public void finish() {
+        run.listeners.finish(run.simulation.now());
+    }
+}
