@@ -61,10 +61,9 @@ final class ReadDependencies {
 
     private record RowUse(Tracked by, int row, int access, boolean writes) {}
 
-    /** By row. Looked up, never iterated. */
-    private final Map<Integer, List<RowUse>> reads = new HashMap<>();
-
-    private final Map<Integer, List<RowUse>> writes = new HashMap<>();
+    // Both maps are keyed by row.
+    private final Map<Integer, List<RowUse>> reads = new HashMap<>(); // Looked up, never iterated.
+    private final Map<Integer, List<RowUse>> writes = new HashMap<>(); // Looked up, never iterated.
     /** In the order of their snapshots. Those that have ended are removed from the front. */
     private final Deque<Tracked> running = new ArrayDeque<>();
 

@@ -50,7 +50,8 @@ class LinearizableReadsTest {
         assertThat(verdict(checker)).isEqualTo(SafetyVerdict.OK);
         end(read(7, 15, 9, 16, 1, null));
         assertThat(verdict(checker)).isEqualTo(SafetyVerdict.VIOLATED);
-        assertThat(checker.findings().result(true).evidence().get(0)).contains("#1's version had been read", "by #9");
+        assertThat(checker.findings().result(true).evidence().get(0))
+                .contains("#1's version had been read", "earlier reader was #9");
     }
 
     private void end(Attempt attempt) {

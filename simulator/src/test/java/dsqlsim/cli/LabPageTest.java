@@ -90,7 +90,7 @@ class LabPageTest {
         button("Run").click();
         until("document.getElementById('gist').textContent");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 (virginia) were unavailable for 4.21 s. No data was lost.");
+                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.21 s. No data was lost.");
         assertThat(driver.findElement(By.cssSelector("#sliders label")).getText())
                 .isEqualTo("Region failure detection time");
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);
@@ -114,7 +114,7 @@ class LabPageTest {
         assertThat(button("Cancel").isDisplayed()).isTrue();
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 (virginia) were unavailable for 4.29 s. No data was lost.");
+                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.29 s. No data was lost.");
     }
 
     @Test

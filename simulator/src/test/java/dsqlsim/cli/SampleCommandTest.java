@@ -80,11 +80,11 @@ class SampleCommandTest {
 
     @Test
     void showsWhereADistributionIsWrong() {
-        assertThat(run("exponential(10sec)")).isEqualTo(2);
+        assertThat(run("exponential(10lbs)")).isEqualTo(2);
         assertThat(err)
                 .hasToString(
                         "dsqlsim sample: DIST:1:13: expected a duration such as '20ms' (units: ns, us, ms, s, m, h, d),"
-                                + " not '10sec)'\n  exponential(10sec)\n              ^\n");
+                                + " not '10lbs)'\n  exponential(10lbs)\n              ^\n");
         assertThat(out.toString()).isEmpty();
     }
 

@@ -15,7 +15,8 @@ class MemoryTest {
             + " adjudicator.lease-renewal: 20ms, adjudicator.lease: 300ms, adjudicator.election-timeout: 200ms..400ms}";
 
     /** Bounded, but not full yet: a number for each tenth of a second, the latest effects. */
-    private static final List<String> BOUNDED = List.of("OverTime.", "Atomicity.", "WriteSkew.numbers.", "EntryRing.");
+    private static final List<String> BOUNDED =
+            List.of("OverTime.", "Atomicity.", "WriteSkew.numbers.", "EntryRing.", "RecentClaims.");
 
     private static Map<String, Long> after(String duration) {
         Scenario scenario = Told.scenario(
