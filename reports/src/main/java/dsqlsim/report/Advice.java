@@ -107,7 +107,7 @@ final class Advice {
                     && time.downtime().partial()) {
                 continue; // Clients do not fail over while most of their requests succeed.
             }
-            String remedy = remedy(result, phase);
+            String remedy = remedy(result, phase, timers(time).get(part.getKey()));
             if (part.getKey().equals(UNEXPLAINED)) {
                 sentences.add("No recorded event explains " + length + " of the " + outage + ".");
             } else if (remedy != null && sentences.size() < NAMED) {
@@ -128,8 +128,14 @@ final class Advice {
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 
-    /** Users who operate the database themselves can also change its parameters. */
-    private static String remedy(RunResult result, RecoveryPhase phase) {
+    /** Users control their own alarms and health checks. If they operate the database themselves, they also control its parameters. */
+    private static String remedy(RunResult result, RecoveryPhase phase, String timer) {
+        if ("monitoring.period".equals(timer)) {
+            return "probe more often, or shorten the alarm's evaluation period (monitoring)";
+        }
+        if ("route53.interval".equals(timer)) {
+            return "lower route53.interval or the health check's failure threshold";
+        }
         List<String> ids =
                 used(result, phase.parameters).stream().map(AssumptionUse::id).toList();
         return phase.remedy == null && result.run().selfOperated() && !ids.isEmpty()
@@ -139,9 +145,11 @@ final class Advice {
 
     /** The main unpublished assumption behind an outage. If the run recorded which timers fired, only those are named. */
     static Optional<String> unpublished(RunResult result, RecoveryTime time) {
-        Map<String, String> timers =
-                time.downtime() == null ? Map.of() : time.downtime().timers();
-        return unpublished(result, time.parts(), timers, time.seconds(), "the RTO");
+        return unpublished(result, time.parts(), timers(time), time.seconds(), "the RTO");
+    }
+
+    private static Map<String, String> timers(RecoveryTime time) {
+        return time.downtime() == null ? Map.of() : time.downtime().timers();
     }
 
     /** The unpublished parameters behind the longest phase that has any; empty if no major phase has. */

@@ -191,7 +191,7 @@ final class ComparisonColumns {
             return "not affected";
         }
         if (!design.recovered()) {
-            return design.allUnavailable() ? "down*" : "not recovered";
+            return design.allUnavailable() ? "down*" : unrecovered(design);
         }
         return design.rto() == null ? UNKNOWN : Figures.duration(design.rto());
     }
@@ -201,7 +201,12 @@ final class ComparisonColumns {
             return Figures.NONE;
         }
         Double seconds = design.detail().rtoByRegion().get(region);
-        return seconds == null ? "not recovered" : Figures.duration(seconds);
+        return seconds == null ? unrecovered(design) : Figures.duration(seconds);
+    }
+
+    /** An outage that is still shorter than the objective when the run ends says nothing about recovery. */
+    static String unrecovered(WorstCase design) {
+        return design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN ? UNKNOWN : "not recovered";
     }
 
     private String loss(WorstCase design) {

@@ -173,7 +173,7 @@ public final class ComparisonReport {
             chart.row(
                     each.architecture(),
                     BarChart.span(style, 0, length) + limit,
-                    each.recovered() ? columns.outage(each) : "not recovered");
+                    each.recovered() ? columns.outage(each) : ComparisonColumns.unrecovered(each));
         }
         chart.axis(axis);
         return chart.html();

@@ -10,16 +10,19 @@ import java.util.List;
  * @param lost acknowledged commits that no surviving component has
  * @param unavailable acknowledged commits that only a component has that is still down
  * @param overwritten acknowledged writes that conflict resolution discarded
+ * @param diverged acknowledged writes that conflict resolution will discard when replication resumes
  * @param allUnavailable true if no data could be read at the end of the run
  * @param seconds the RPO
  */
-record DataLoss(long lost, long unavailable, long overwritten, boolean allUnavailable, double seconds) {
-    /** The loss that some faults of a run caused; with replications, the worst count of lost commits and the worst RPO. */
+record DataLoss(long lost, long unavailable, long overwritten, long diverged, boolean allUnavailable, double seconds) {
+    /** The loss that some faults of a run caused; with replications, the worst value of each figure. */
     static DataLoss of(RunResult result, List<FaultResult> faults) {
         boolean all = faults.size() == result.faults().size();
         double lost = 0;
         long unavailable = 0;
         long overwritten = 0;
+        long diverged = 0;
+        boolean unbounded = false;
         double seconds = 0;
         for (FaultResult fault : faults) {
             RecoveryPoint rpo = fault.rpo();
@@ -29,23 +32,30 @@ record DataLoss(long lost, long unavailable, long overwritten, boolean allUnavai
                     Math.max(seconds, FigureOverRuns.highest(result, FigureOverRuns.during(result, fault, "rpo"), own));
             unavailable = Math.max(unavailable, rpo.stillUnavailable());
             overwritten += rpo.overwritten();
+            diverged += rpo.diverged();
+            unbounded |= rpo.allUnavailable()
+                    || FigureOverRuns.find(result, FigureOverRuns.during(result, fault, "rpo"))
+                            .filter(each -> each.never() > 0)
+                            .isPresent();
         }
-        return new DataLoss(
-                Math.round(all ? FigureOverRuns.highest(result, "lost", lost) : lost),
-                unavailable,
-                overwritten,
-                faults.stream().anyMatch(each -> each.rpo().allUnavailable()),
-                seconds);
+        if (all) {
+            lost = FigureOverRuns.highest(result, "lost", lost);
+            unavailable = Math.round(FigureOverRuns.highest(result, "unavailable", (double) unavailable));
+            long most = Math.round(FigureOverRuns.highest(result, "overwritten", (double) overwritten));
+            diverged = diverged > 0 && diverged == overwritten ? most : diverged;
+            overwritten = most;
+        }
+        return new DataLoss(Math.round(lost), unavailable, overwritten - diverged, diverged, unbounded, seconds);
     }
 
     /** The worst loss of an architecture in a comparison. */
     static DataLoss of(WorstCase design) {
         return new DataLoss(
-                design.lost(), design.unavailable(), design.overwritten(), design.allUnavailable(), design.rpo());
+                design.lost(), design.unavailable(), design.overwritten(), 0, design.allUnavailable(), design.rpo());
     }
 
     boolean isNone() {
-        return !allUnavailable && lost + unavailable + overwritten == 0;
+        return !allUnavailable && lost + unavailable + overwritten + diverged == 0;
     }
 
     /** The RPO as text. It is unbounded while no data can be read. */
@@ -67,6 +77,9 @@ record DataLoss(long lost, long unavailable, long overwritten, boolean allUnavai
         if (overwritten > 0) {
             parts.add(Figures.counted(overwritten, "write") + " overwritten");
         }
+        if (diverged > 0) {
+            parts.add(Figures.counted(diverged, "write") + " to be overwritten");
+        }
         return String.join(", ", parts);
     }
 
@@ -84,6 +97,10 @@ record DataLoss(long lost, long unavailable, long overwritten, boolean allUnavai
         }
         if (overwritten > 0) {
             sentences.add(were(overwritten, "acknowledged write") + " silently overwritten.");
+        }
+        if (diverged > 0) {
+            sentences.add("At least " + Figures.counted(diverged, "acknowledged write")
+                    + " will be silently overwritten when replication resumes.");
         }
         return sentences.isEmpty() ? "No data was lost." : String.join(" ", sentences);
     }

@@ -220,6 +220,7 @@ public record FaultResult(
      * @param stillUnavailable how many were unavailable when the run ended
      * @param overwritten how many acknowledged writes were silently overwritten because the fault delayed replication
      * @param lostSeconds the time span of the lost commits alone
+     * @param diverged how many of the overwritten writes still exist, and will be discarded when replication resumes; left out if 0
      */
     @JsonPropertyOrder({
         "lost",
@@ -228,6 +229,7 @@ public record FaultResult(
         "all-unavailable",
         "still-unavailable",
         "overwritten",
+        "diverged",
         "lost-seconds",
         "transactions"
     })
@@ -241,12 +243,35 @@ public record FaultResult(
             @JsonProperty(required = true) List<LostTransaction> transactions,
             @JsonProperty("still-unavailable") long stillUnavailable,
             long overwritten,
-            @JsonProperty("lost-seconds") Double lostSeconds) {
+            @JsonProperty("lost-seconds") Double lostSeconds,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long diverged) {
 
         public RecoveryPoint {
             transactions = Frozen.list(transactions);
             lostSeconds =
                     lostSeconds == null ? seconds : lostSeconds; // In older files, seconds covers lost commits only.
+        }
+
+        /** A recovery point without diverged writes. */
+        public RecoveryPoint(
+                long lost,
+                long unavailable,
+                Double seconds,
+                boolean allUnavailable,
+                List<LostTransaction> transactions,
+                long stillUnavailable,
+                long overwritten,
+                Double lostSeconds) {
+            this(
+                    lost,
+                    unavailable,
+                    seconds,
+                    allUnavailable,
+                    transactions,
+                    stillUnavailable,
+                    overwritten,
+                    lostSeconds,
+                    0);
         }
 
         /** A recovery point that is determined by lost commits alone. */

@@ -24,19 +24,21 @@ public final class Gist {
     /** Such as {@code Writes in us-east-1 were unavailable for 4.14 s. No data was lost.} */
     public static String of(RunResult result) {
         String outcome = result.faults().isEmpty() ? withoutFaults(result) : failingBefore(result) + outage(result);
-        return outcome + loss(result) + violation(result);
+        return OutageWithoutFault.sentence(result) + outcome + loss(result) + violation(result);
     }
 
     /** Writes can also be overwritten in normal operation. These do not count towards the RPO of a fault. */
     private static String loss(RunResult result) {
         DataLoss loss = DataLoss.of(result, result.faults());
-        long others = result.overwritten() - loss.overwritten();
+        long others = result.overwritten()
+                - DataLoss.of(FigureOverRuns.first(result), result.faults()).overwritten();
         String count = loss.isNone()
                 ? Figures.counted(others, "acknowledged write")
                 : "Another " + Figures.counted(others, "write");
         String overwritten = others <= 0
                 ? ""
-                : " " + count + (others == 1 ? " was" : " were") + " silently overwritten in normal operation.";
+                : " " + count + (others == 1 ? " was" : " were") + " silently overwritten in normal operation"
+                        + FigureOverRuns.firstRun(result) + ".";
         return (loss.isNone() && (result.faults().isEmpty() || others > 0) ? "" : " " + loss.sentences()) + overwritten;
     }
 
@@ -45,7 +47,8 @@ public final class Gist {
                 .map(FaultResult::failingBefore)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(share -> Figures.coarseShare(share) + " of requests were already failing before the fault. ")
+                .map(share -> Figures.coarseShare(share) + " of requests were already failing before the fault"
+                        + FigureOverRuns.firstRun(result) + ". ")
                 .orElse("");
     }
 
@@ -93,15 +96,18 @@ public final class Gist {
         worst.ifPresent(each -> sentences.add(
                 WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0, each.sentence() + each.writes()));
         if (sentences.isEmpty()) {
+            String none = OutageWithoutFault.worst(result).isPresent()
+                    ? "No fault caused a further outage"
+                    : "There was no outage";
             return degraded(result)
                             .orElseGet(() -> slowest(result)
-                                    .map(time -> "There was no outage, but " + slowdown(time))
-                                    .orElse("There was no outage."))
+                                    .map(time -> none + ", but " + slowdown(result, time))
+                                    .orElse(none + "."))
                     + aborts(result);
         }
         slowest(result)
                 .filter(time -> time.slower().since() >= SLOW_SECONDS)
-                .ifPresent(time -> sentences.add("Outside the outage, " + slowdown(time)));
+                .ifPresent(time -> sentences.add("Outside the outage, " + slowdown(result, time)));
         return String.join(" ", sentences);
     }
 
@@ -117,7 +123,8 @@ public final class Gist {
         result.faults().forEach(fault -> all.addAll(WorstOutage.degraded(result, fault)));
         return all.stream()
                 .max(Comparator.comparingDouble(WorstOutage::seconds))
-                .map(each -> each.sentence() + " This is within the tolerated share and does not count as an outage.");
+                .map(each -> each.sentence() + " This is within the tolerated share and does not count as an outage"
+                        + FigureOverRuns.firstRun(result) + ".");
     }
 
     /** The operation with the highest p95 latency among those that a fault slowed down. */
@@ -132,9 +139,9 @@ public final class Gist {
                 .max(Comparator.comparingDouble(time -> time.slower().since()));
     }
 
-    private static String slowdown(RecoveryTime time) {
+    private static String slowdown(RunResult result, RecoveryTime time) {
         return "p95 latency of " + Story.plural(time.operation()) + " in " + time.region() + " rose from "
                 + Figures.duration(time.slower().before()) + " to "
-                + Figures.duration(time.slower().since()) + ".";
+                + Figures.duration(time.slower().since()) + FigureOverRuns.firstRun(result) + ".";
     }
 }

@@ -11,10 +11,12 @@ import java.util.RandomAccess;
  * Independent repetitions of the run; {@code scalars} is empty when there was only one.
  *
  * @param count how many there were
+ * @param worst for each fault that caused an outage, the longest one of all replications; left out if empty
  */
 public record Replications(
         @JsonProperty(required = true) int count,
-        @JsonProperty(required = true) List<Scalar> scalars) {
+        @JsonProperty(required = true) List<Scalar> scalars,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorstRun> worst) {
     /** So many values of each number are listed, so that a result of a million replications can still be opened. */
     public static final int SAMPLES_MAX = 10_000;
 
@@ -23,7 +25,24 @@ public record Replications(
 
     public Replications {
         scalars = Frozen.list(scalars);
+        worst = Frozen.list(worst);
     }
+
+    /** Replications without the details of the worst outages. */
+    public Replications(int count, List<Scalar> scalars) {
+        this(count, scalars, null);
+    }
+
+    /**
+     * The longest outage of a fault in any replication.
+     *
+     * @param fault the id of the fault
+     * @param seed the seed that reproduces that replication alone
+     */
+    public record WorstRun(
+            @JsonProperty(required = true) String fault,
+            @JsonProperty(required = true) long seed,
+            @JsonProperty(required = true) FaultResult.RecoveryTime rto) {}
 
     /** The figures in which the runs differ. */
     public List<Scalar> varied() {

@@ -100,7 +100,10 @@ final class RunFigures {
             return new Headline(
                     label, "rto", "unknown", WorstOutage.reason(unknown.orElse(faults.get(0))), Tone.UNSURE);
         }
-        String bound = open
+        boolean unknownElsewhere = !open
+                && worst(faults, ObjectiveResult::rtoVerdict) == Verdict.UNKNOWN
+                && FigureOverRuns.isRepeated(result);
+        String bound = (open || unknownElsewhere)
                         && objective(faults) != null
                         && !Double.isInfinite(worst.get().seconds())
                 ? "at least "
@@ -109,7 +112,7 @@ final class RunFigures {
                 label,
                 "rto",
                 bound + worst.get().value(),
-                worst.get().note(),
+                worst.get().note() + (unknownElsewhere ? "; unknown in some runs" : ""),
                 tone(worst.get().seconds()));
     }
 
@@ -161,7 +164,7 @@ final class RunFigures {
         long open = sum(result, each -> each.transactions().open());
         boolean backlog =
                 open > BACKLOG_SHARE * sum(result, each -> each.transactions().offered());
-        return backlog ? "; " + Figures.count(open) + " unfinished at the end" : "";
+        return backlog ? "; " + Figures.count(open) + " unfinished at the end" + FigureOverRuns.firstRun(result) : "";
     }
 
     private Optional<Headline> aborts() {

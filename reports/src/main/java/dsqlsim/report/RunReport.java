@@ -109,7 +109,7 @@ public final class RunReport {
         blocks.add(new KeyFigures(Headline.of(result), FigureOverRuns.statistic(result)));
         WorstOutage.of(result, result.faults())
                 .filter(WorstOutage::hasPhases)
-                .ifPresent(worst -> blocks.add(breakdown(worst.time())));
+                .ifPresent(worst -> blocks.add(breakdown(worst)));
         Story.certainty(result).ifPresent(assumed -> blocks.add(new ReportText(assumed)));
         for (Requirement each : requirements) {
             ReportText name = new ReportText("Requirement: " + each.name());
@@ -120,8 +120,9 @@ public final class RunReport {
         return new Section("answer", "", blocks);
     }
 
-    private ReportText breakdown(RecoveryTime time) {
-        String title = "RTO breakdown" + FigureOverRuns.firstRun(result) + ": ";
+    private ReportText breakdown(WorstOutage worst) {
+        RecoveryTime time = worst.time();
+        String title = "RTO breakdown" + worst.run() + ": ";
         return ReportText.drawn(
                 title + OutageParts.sum(time),
                 "<span class=\"breakdown\">" + title + Figures.duration(time.seconds())
@@ -297,10 +298,10 @@ public final class RunReport {
                 .figure("p90", each -> Figures.value(each.p90(), each.unit()))
                 .only(FULL)
                 .figure("p99", each -> Figures.value(each.p99(), each.unit()))
-                .figure("max", each -> Figures.value(each.max(), each.unit()))
+                .figure("max", each -> each.never() > 0 ? "unbounded" : Figures.value(each.max(), each.unit()))
                 .table("Replications")
                 .atMost(REPLICATED_SHOWN);
-        String hint = "The summary shows the worst run. Charts, workload tables and traces show run 1."
+        String hint = "The summary shows the worst value of each figure. Charts, workload tables and traces show run 1."
                 + " In the distributions, a dot is one run, the line is the mean and the bar is its 95 % confidence interval. "
                 + (all.scalars().size() - all.varied().size())
                 + " other metrics are identical in all runs or have no samples; see the result file.";

@@ -28,6 +28,7 @@ public enum RunStatus {
                 verdicts.add(Verdict.MISSED);
             }
         }
+        OutageWithoutFault.failure(result).ifPresent(reason -> verdicts.add(Verdict.MISSED));
         if (result.verdict() == RunVerdict.MET) {
             return verdicts.isEmpty() ? NOTHING_EXPECTED : PASS;
         }

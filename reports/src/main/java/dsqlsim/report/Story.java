@@ -84,6 +84,7 @@ public final class Story {
                 .map(FaultResult::unjudged)
                 .filter(Objects::nonNull)
                 .forEach(failures::add);
+        OutageWithoutFault.failure(result).ifPresent(failures::add);
         for (ExpectationResult each : result.expectations()) {
             if (each.verdict() != Verdict.MET) {
                 failures.add((each.verdict() == Verdict.MISSED ? "Expectation missed: " : "Expectation not verified: ")
@@ -238,7 +239,8 @@ public final class Story {
         return new DataLoss(
                 rpo.lost(),
                 rpo.stillUnavailable(),
-                rpo.overwritten(),
+                rpo.overwritten() - rpo.diverged(),
+                rpo.diverged(),
                 rpo.allUnavailable(),
                 rpo.seconds() == null ? 0 : rpo.seconds());
     }

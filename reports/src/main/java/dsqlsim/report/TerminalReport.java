@@ -195,8 +195,9 @@ public final class TerminalReport {
         String of(List<Double> shares, int width) {
             StringBuilder line = new StringBuilder();
             for (int place = 0; place < width; place++) {
-                line.append(
-                        level(mean(shares, edge(shares.size(), place, width), edge(shares.size(), place + 1, width))));
+                int from = edge(shares.size(), place, width);
+                int to = Math.max(edge(shares.size(), place + 1, width), Math.min(shares.size(), from + 1));
+                line.append(level(mean(shares, from, to)));
             }
             return line.toString();
         }

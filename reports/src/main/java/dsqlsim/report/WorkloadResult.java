@@ -17,6 +17,7 @@ import java.util.Map;
  * @param availabilityTime the share of time for which requests were served
  * @param latency by operation, see {@link LatencyStats}
  * @param errors unsuccessful attempts and transactions by cause; only causes that occurred
+ * @param outageWithoutFault null (and left out) if there was none, and in the results of phases
  */
 @JsonPropertyOrder({
     "name",
@@ -29,7 +30,8 @@ import java.util.Map;
     "availability-time",
     "throughput",
     "latency",
-    "errors"
+    "errors",
+    "outage-without-fault"
 })
 public record WorkloadResult(
         @JsonProperty(required = true) String name,
@@ -48,11 +50,42 @@ public record WorkloadResult(
 
         @JsonProperty(required = true) Double throughput,
         @JsonProperty(required = true) Map<String, LatencyStats> latency,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ErrorCount> errors) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ErrorCount> errors,
+
+        @JsonProperty("outage-without-fault") @JsonInclude(JsonInclude.Include.NON_NULL)
+        OutageWithoutFault outageWithoutFault) {
 
     public WorkloadResult {
         latency = Frozen.map(latency);
         errors = Frozen.list(errors);
+    }
+
+    /** A result that has no outage without a fault. */
+    public WorkloadResult(
+            String name,
+            String region,
+            Transactions transactions,
+            Attempts attempts,
+            Double abortRate,
+            Double retryAmplification,
+            Double availability,
+            Double availabilityTime,
+            Double throughput,
+            Map<String, LatencyStats> latency,
+            List<ErrorCount> errors) {
+        this(
+                name,
+                region,
+                transactions,
+                attempts,
+                abortRate,
+                retryAmplification,
+                availability,
+                availabilityTime,
+                throughput,
+                latency,
+                errors,
+                null);
     }
 
     /** A result without error counts. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The longest outage of some faults, over all workloads, regions, operations and replications.
@@ -21,16 +22,45 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     /** Empty if no recovery time is known. Of equally long outages, that of writes is chosen. */
     static Optional<WorstOutage> of(RunResult result, List<FaultResult> faults) {
         List<WorstOutage> all = new ArrayList<>();
-        for (FaultResult fault : faults) {
-            for (RecoveryTime time : fault.rto()) {
-                if (time.seconds() != null || !isUnknown(fault)) {
-                    all.add(new WorstOutage(result, fault, time, FigureOverRuns.seconds(result, fault, time)));
-                }
-            }
-        }
-        return all.stream()
-                .max(Comparator.comparingDouble(WorstOutage::seconds)
-                        .thenComparing(each -> each.time.operation().equals("write")));
+        faults.forEach(fault -> all.addAll(all(result, fault)));
+        return longest(all.stream());
+    }
+
+    private static Optional<WorstOutage> longest(Stream<WorstOutage> outages) {
+        return outages.max(Comparator.comparingDouble(WorstOutage::seconds)
+                .thenComparing(WorstOutage::isOfWorstRun)
+                .thenComparing(each -> each.time.operation().equals("write")));
+    }
+
+    /** The outages of a fault. With replications, the longest outage of any run comes first. */
+    private static List<WorstOutage> all(RunResult result, FaultResult fault) {
+        List<RecoveryTime> times = new ArrayList<>();
+        result.replications().worst().stream()
+                .filter(each -> each.fault().equals(fault.id()))
+                .forEach(each -> times.add(each.rto()));
+        fault.rto().stream()
+                .filter(time -> time.seconds() != null || !isUnknown(fault))
+                .forEach(times::add);
+        return times.stream()
+                .map(time -> new WorstOutage(result, fault, time, FigureOverRuns.seconds(result, fault, time)))
+                .toList();
+    }
+
+    /** True if {@code time} describes the outage that lasted {@code seconds}, and not a shorter one of the first replication. */
+    private boolean isOfWorstRun() {
+        return (time.seconds() == null ? Double.POSITIVE_INFINITY : time.seconds()) >= seconds;
+    }
+
+    /** The run that the phases are from, such as {@code " (worst of 3 runs)"}; empty for a single run. */
+    String run() {
+        return FigureOverRuns.isRepeated(result) && isOfWorstRun()
+                ? " (" + FigureOverRuns.statistic(result) + ")"
+                : FigureOverRuns.firstRun(result);
+    }
+
+    /** The details of the outage; null if they are unknown for the worst run. */
+    private Downtime downtime() {
+        return isOfWorstRun() ? time.downtime() : null;
     }
 
     /** The tolerated partial failures of a fault. Only the first replication records them. */
@@ -64,9 +94,9 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     /** The affected requests: {@code 8 % of writes in us-east-1 (payments)}. */
     private String subject() {
-        Downtime downtime = time.downtime();
+        Downtime downtime = downtime();
         List<String> names = new ArrayList<>();
-        if (time.workload() != null) {
+        if (time.workload() != null && isOfWorstRun()) {
             names.add("workload " + time.workload());
         }
         if (downtime != null && downtime.transaction() != null) {
@@ -77,37 +107,35 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     }
 
     private String share() {
-        return isPartial() ? Figures.coarseShare(time.downtime().unserved()) + " of " : "";
+        return isPartial() ? Figures.coarseShare(downtime().unserved()) + " of " : "";
     }
 
     private boolean isPartial() {
-        return time.downtime() != null && time.downtime().partial();
+        return downtime() != null && downtime().partial();
     }
 
     /** The text beside the RTO. */
     String note() {
         if (seconds == 0) {
-            return "no outage";
+            return OutageWithoutFault.worst(result).isPresent() ? "no outage caused by a fault" : "no outage";
         }
         return subject()
                 + (isRepeated()
-                        ? "; " + time.downtime().count() + " outages, "
-                                + Figures.duration(time.downtime().total()) + " in total"
+                        ? "; " + downtime().count() + " outages, "
+                                + Figures.duration(downtime().total()) + " in total"
                         : "");
     }
 
     private boolean isRepeated() {
-        return time.downtime() != null && time.downtime().count() > 1;
+        return downtime() != null && downtime().count() > 1;
     }
 
     /** A sentence on the longest write outage of the same fault, if this outage is of another operation; else empty. */
     String writes() {
-        List<RecoveryTime> writes = fault.rto().stream()
-                .filter(each -> each.operation().equals("write"))
-                .toList();
         return time.operation().equals("write")
                 ? ""
-                : of(result, List.of(fault.with(writes)))
+                : longest(all(result, fault).stream()
+                                .filter(each -> each.time.operation().equals("write")))
                         .filter(each -> each.seconds > 0)
                         .map(each -> " " + Story.capitalized(each.share() + "writes in " + each.time.region()) + " "
                                 + each.course() + ".")
@@ -132,8 +160,8 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                     ? "did " + value().replace("recovered", "recover")
                     : effect() + " from " + Figures.moment(begun) + " and did not recover";
         }
-        if (isRepeated() && !runs) {
-            Downtime downtime = time.downtime();
+        if (isRepeated()) {
+            Downtime downtime = downtime();
             return effect() + " " + downtime.count() + " times, starting at "
                     + Figures.moment(Math.round(downtime.first() * 10) / 10.0) + ", for "
                     + Figures.duration(downtime.total()) + " in total (longest: " + value() + ")";
@@ -143,25 +171,27 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     private String effect() {
         if (!isPartial()) {
-            return "were unavailable";
+            return time.downtime() != null && time.downtime().partial()
+                    ? "were partly unavailable"
+                    : "were unavailable";
         }
-        double failed = time.downtime().failed() / time.downtime().unserved();
+        double failed = downtime().failed() / downtime().unserved();
         return failed >= MOSTLY ? "failed" : failed <= 1 - MOSTLY ? "stalled" : "failed or stalled";
     }
 
     private String hung() {
-        Downtime downtime = time.downtime();
+        Downtime downtime = downtime();
         return downtime == null || downtime.hungClients() == 0
                 ? ""
                 : " " + downtime.hungClients() + " of " + Figures.counted(downtime.clients(), "client") + " hung.";
     }
 
     private String shared() {
-        if (time.downtime() == null || time.downtime().sharedWith().isEmpty()) {
+        if (downtime() == null || downtime().sharedWith().isEmpty()) {
             return "";
         }
         List<String> faults = new ArrayList<>(List.of(fault.id()));
-        faults.addAll(time.downtime().sharedWith());
+        faults.addAll(downtime().sharedWith());
         return " The outage is shared between the faults " + Story.listed(faults) + ".";
     }
 }

@@ -38,6 +38,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
      * @param region the failed region; null if the faults name none
      * @param affected false if the scenario has faults and none of them hit the architecture
      * @param downAtEnd true if the database was down when the run ended
+     * @param unjudgedOutage true if an outage without a fault fails the run
      * @param loadReducedAt seconds; null if the whole run had the full load
      */
     record Base(
@@ -46,6 +47,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
             boolean affected,
             boolean rtoKnown,
             boolean downAtEnd,
+            boolean unjudgedOutage,
             Double loadReducedAt,
             Map<String, Double> commitP50,
             Map<String, Double> commitP50Struck,
@@ -64,6 +66,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 affected,
                 ComparisonSummary.knowsOutages(result),
                 run.down(),
+                result.hasUnjudgedOutage(),
                 Double.isFinite(run.reducedFromSeconds()) ? (Double) run.reducedFromSeconds() : null,
                 commitMedians(result, "before"),
                 commitMedians(result, regionFault),
@@ -146,7 +149,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
         if (base.region != null && (known || !recovered)) {
             rtoByRegion.put(base.region, rto);
         }
-        boolean unjudged = faults.stream().anyMatch(each -> each.unjudged() != null);
+        boolean unjudged = base.unjudgedOutage || faults.stream().anyMatch(each -> each.unjudged() != null);
         return new WorstCase(
                 base.architecture,
                 base.affected ? base.region : null,

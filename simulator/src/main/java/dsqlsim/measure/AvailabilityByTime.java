@@ -80,7 +80,7 @@ final class AvailabilityByTime {
         }
     }
 
-    private static int[] halved(int[] counts) {
+    static int[] halved(int[] counts) {
         int[] sums = new int[counts.length];
         for (int i = 0; i < counts.length; i++) {
             sums[i / 2] += counts[i];

@@ -22,19 +22,27 @@ final class ClientCounts implements Observer {
     private final Tally[][] tallies;
     private final OpenTransactions open;
     private final AvailabilityByTime byTime;
+    /** By workload: the search for an outage without a fault, and its result when the run is over. */
+    private final OutagesWithoutFault[] beforeFaults;
+
+    private final ServiceOutage[] withoutFault;
     /** By workload: true if its last write failed. */
     private final boolean[] lastWriteFailed;
 
     private final Duplicates duplicates = new Duplicates();
     private long runEnd;
 
-    ClientCounts(MeasurePlan plan, Phases phases, RecoveryTimes recoveries, TimelineCounts timeline) {
+    ClientCounts(
+            MeasurePlan plan, Phases phases, FaultWindows windows, RecoveryTimes recoveries, TimelineCounts timeline) {
         this.plan = plan;
         this.phases = phases;
         this.recoveries = recoveries;
         this.timeline = timeline;
         this.open = new OpenTransactions(plan.workloads().size());
         this.byTime = new AvailabilityByTime(plan);
+        this.beforeFaults = new OutagesWithoutFault[plan.workloads().size()];
+        Arrays.setAll(beforeFaults, w -> new OutagesWithoutFault(windows, plan.warmupNanos()));
+        this.withoutFault = new ServiceOutage[beforeFaults.length];
         this.lastWriteFailed = new boolean[plan.workloads().size()];
         this.tallies = new Tally[phases.count()][plan.workloads().size()];
         for (int phase = 0; phase < tallies.length; phase++) {
@@ -49,6 +57,7 @@ final class ClientCounts implements Observer {
         }
         open.add(workload, transaction, now, recoveries.offered(region, transaction, wanted, now));
         timeline.of(workload).offered(now);
+        beforeFaults[workload].offered(wanted);
     }
 
     @Override
@@ -66,6 +75,7 @@ final class ClientCounts implements Observer {
         if (operation == Operation.TRANSACTION) {
             return;
         }
+        beforeFaults[workload].answered(open.oldest(workload), now);
         boolean readOnlyCommit = operation == Operation.COMMIT && !attempt.plan.claimsRows();
         for (int phase : phases.timedAt(from)) {
             if (readOnlyCommit) {
@@ -88,6 +98,9 @@ final class ClientCounts implements Observer {
         }
         timeline.of(workload).ended(attempt.outcome, attempt.endedAt);
         duplicates.ended(attempt);
+        if (attempt.outcome.aborted()) {
+            beforeFaults[workload].answered(open.oldest(workload), attempt.endedAt);
+        }
     }
 
     @Override
@@ -107,6 +120,7 @@ final class ClientCounts implements Observer {
         if (!last.plan.readOnly()) {
             lastWriteFailed[last.plan.workload] = !succeeded && !last.outcome.aborted();
         }
+        beforeFaults[last.plan.workload].finished(last.offeredAt, last.endedAt, succeeded || last.outcome.aborted());
         finish(transaction, last.plan, last.region, last.offeredAt, last.endedAt, succeeded);
         if (duplicates.finished(last, succeeded) > 0) {
             for (int phase : phases.at(last.offeredAt)) {
@@ -118,6 +132,7 @@ final class ClientCounts implements Observer {
     @Override
     public void finishedWithoutAttempt(
             long transaction, int workload, int region, Plan wanted, long offeredAt, long now) {
+        beforeFaults[workload].finished(offeredAt, now, false);
         finish(transaction, wanted, region, offeredAt, now, false);
     }
 
@@ -134,9 +149,25 @@ final class ClientCounts implements Observer {
             int workload = w;
             tallies[Phases.WHOLE][w].addTimes(tallies[Phases.BEFORE][w]);
             open.each(w, offeredAt -> settle(workload, offeredAt, now));
+            withoutFault[w] = beforeFaults[w].finish(open.oldest(w), now);
         }
         runEnd = now;
-        byTime.finish(now, recoveries::outagesOf);
+        byTime.finish(now, this::outagesOf);
+    }
+
+    /** The longest outage of a workload before the first fault; null without one. Its last evidence is its end. */
+    ServiceOutage outageWithoutFault(int workload) {
+        return withoutFault[workload];
+    }
+
+    private List<List<ServiceOutage>> outagesOf(int workload) {
+        List<List<ServiceOutage>> all = new ArrayList<>(recoveries.outagesOf(workload));
+        ServiceOutage own = withoutFault[workload];
+        if (own != null) {
+            all.add(List.of(
+                    new ServiceOutage(own.from(), own.lastEvidence(), own.lastEvidence(), own.unserved(), 0, 0)));
+        }
+        return all;
     }
 
     void clear(int phase) {
@@ -209,6 +240,7 @@ final class ClientCounts implements Observer {
 
     private void settle(int workload, long offeredAt, long now) {
         long deadline = plan.workloads().get(workload).deadlineNanos();
+        beforeFaults[workload].unfinished(offeredAt, now);
         boolean overdue = now - offeredAt >= (deadline == MeasurePlan.NONE ? OVERDUE_NANOS : deadline);
         for (int phase : phases.at(offeredAt)) {
             tallies[phase][workload].open++;

@@ -91,6 +91,11 @@ public final class DurabilityAudit {
         recovering = null;
     }
 
+    /** Reports the commit time of each acknowledged write that will be overwritten once replication catches up. */
+    void diverged(LongConsumer committedAt) {
+        survivors.diverged(committedAt);
+    }
+
     void finish() {
         finish(-1);
     }

@@ -2,6 +2,7 @@ package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.Verdict;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,6 +58,24 @@ final class FaultVerdicts {
         return "No objective covers the " + (outage ? "outage" : "data loss") + " caused by '" + entry.id()
                 + "'. Its disruption type is '" + entry.disruption() + "', but the scenario has objectives only for "
                 + stated + ". Add an objective for '" + entry.disruption() + "'" + relabel + ".";
+    }
+
+    /** The result for an outage that no fault caused; null for null. Objectives cover only faults, so none can judge it. */
+    OutageWithoutFault withoutFault(int workload, ServiceOutage outage) {
+        if (outage == null) {
+            return null;
+        }
+        String unjudged = objectives.isEmpty()
+                ? null
+                : "No objective covers the outage of workload '"
+                        + plan.workloads().get(workload).name()
+                        + "', because no fault caused it. Check the load, the connection pool and the timeouts.";
+        return new OutageWithoutFault(
+                outage.from() / 1e9,
+                (outage.lastEvidence() - outage.from()) / 1e9,
+                outage.ended(),
+                outage.unserved(),
+                unjudged);
     }
 
     private ObjectiveTarget target(int fault) {

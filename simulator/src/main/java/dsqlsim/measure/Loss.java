@@ -36,6 +36,7 @@ final class Loss {
     private long stillUnavailable;
     private boolean allMissing;
     private long overwritten;
+    private long diverged;
     /** The first and last commit time of what is lost or overwritten. */
     private long earliest = Long.MAX_VALUE;
 
@@ -68,6 +69,12 @@ final class Loss {
     void overwritten(long committedAt) {
         overwritten++;
         gone(committedAt);
+    }
+
+    /** Counts a write that will be overwritten when the fault heals. It counts as overwritten too. */
+    void diverged(long committedAt) {
+        diverged++;
+        overwritten(committedAt);
     }
 
     private void gone(long committedAt) {
@@ -144,7 +151,8 @@ final class Loss {
                 shown.stream().map(each -> transaction(each, plan, keys)).toList(),
                 stillUnavailable,
                 overwritten,
-                seconds());
+                seconds(),
+                diverged);
     }
 
     private static LostTransaction transaction(Lost lost, MeasurePlan plan, IntFunction<String> keys) {

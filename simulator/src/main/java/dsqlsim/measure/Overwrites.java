@@ -13,6 +13,10 @@ final class Overwrites {
     private long normalLagNanos = -1;
     private long arrivedAt = -1;
     private long lagNanos;
+    /** The last arrival that was much later than normal, and the commit time of its write. */
+    private long lateAt = -1;
+
+    private long lateCommittedAt;
 
     Overwrites(FaultWindows windows, DurabilityAudit audit) {
         this.windows = windows;
@@ -24,15 +28,37 @@ final class Overwrites {
         lagNanos = lag;
         if (windows.last(now) < 0) {
             normalLagNanos = Math.max(normalLagNanos, lag);
+        } else if (lag > limitNanos()) {
+            lateAt = now;
+            lateCommittedAt = now - lag;
         }
     }
 
     void lostUpdate(long now) {
-        if (now == arrivedAt && lagNanos > 2 * (normalLagNanos < 0 ? ASSUMED_LAG_NANOS : normalLagNanos)) {
-            int fault = windows.delaying(now - lagNanos, now);
-            if (fault >= 0) {
-                audit.loss(fault).overwritten(now - lagNanos);
-            }
+        // A write may be applied a little after it arrives.
+        boolean appliedLater =
+                now != arrivedAt && lateAt >= 0 && now - lateAt <= Math.max(ASSUMED_LAG_NANOS, limitNanos());
+        long committedAt = appliedLater ? lateCommittedAt : now - lagNanos;
+        int fault = appliedLater || now == arrivedAt ? delaying(committedAt, now) : -1;
+        if (fault >= 0) {
+            audit.loss(fault).overwritten(committedAt);
         }
+    }
+
+    /** Counts a write that has not been replicated when the run ends, and that will be overwritten when it is. */
+    void diverged(long committedAt, long now) {
+        int fault = delaying(committedAt, now);
+        if (fault >= 0) {
+            audit.loss(fault).diverged(committedAt);
+        }
+    }
+
+    /** The fault that delayed the replication of a commit until now; -1 if the lag is normal. */
+    private int delaying(long committedAt, long now) {
+        return now - committedAt > limitNanos() ? windows.delaying(committedAt, now) : -1;
+    }
+
+    private long limitNanos() {
+        return 2 * (normalLagNanos < 0 ? ASSUMED_LAG_NANOS : normalLagNanos);
     }
 }

@@ -62,7 +62,7 @@ public final class Recorder implements Observer {
         audit = new DurabilityAudit(plan.faults().size(), survivors);
         windows = new FaultWindows(plan.faults());
         recoveries = new RecoveryTimes(plan, phases, windows, marks, audit::recovered);
-        clients = new ClientCounts(plan, phases, recoveries, timeline);
+        clients = new ClientCounts(plan, phases, windows, recoveries, timeline);
         overwrites = new Overwrites(windows, audit);
         actions = new OperatorActions(plan, windows, clients::areFailing);
     }
@@ -273,6 +273,7 @@ public final class Recorder implements Observer {
         recoveries.finish(now);
         clients.finish(now);
         waits.finish();
+        audit.diverged(committedAt -> overwrites.diverged(committedAt, now));
         audit.finish(recoveries.unrecoveredFault());
     }
 

@@ -6,6 +6,7 @@ import dsqlsim.measure.Tally.Scope;
 import dsqlsim.report.Contention;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
+import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.HotKey;
 import dsqlsim.report.RunResult.PhaseResult;
@@ -40,8 +41,20 @@ public final class ResultBuilder {
         this.clients = new ClientResults(recorder);
     }
 
+    /** The workloads of a scenario without objectives. */
     public List<WorkloadResult> workloads() {
-        return clients.workloads(Phases.WHOLE);
+        return workloads(List.of());
+    }
+
+    /** The workloads. With objectives, an outage without a fault is marked as unjudged. */
+    public List<WorkloadResult> workloads(List<ObjectiveTarget> objectives) {
+        FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
+        List<WorkloadResult> all = new ArrayList<>();
+        for (int w = 0; w < plan.workloads().size(); w++) {
+            all.add(clients.workload(
+                    w, Phases.WHOLE, verdicts.withoutFault(w, recorder.clients.outageWithoutFault(w))));
+        }
+        return all;
     }
 
     public List<RegionResult> regions() {
@@ -194,7 +207,7 @@ public final class ResultBuilder {
         List<WorkloadResult> workloads(int phase) {
             List<WorkloadResult> all = new ArrayList<>();
             for (int w = 0; w < plan.workloads().size(); w++) {
-                all.add(workload(w, phase));
+                all.add(workload(w, phase, null));
             }
             return all;
         }
@@ -211,7 +224,7 @@ public final class ResultBuilder {
             return all;
         }
 
-        private WorkloadResult workload(int index, int phase) {
+        private WorkloadResult workload(int index, int phase, OutageWithoutFault outage) {
             MeasurePlan.MeasuredWorkload load = plan.workloads().get(index);
             Tally tally = recorder.clients.of(index, phase);
             return new WorkloadResult(
@@ -225,7 +238,8 @@ public final class ResultBuilder {
                     recorder.clients.availabilityByTime(Scope.workload(index), phase),
                     throughput(tally, phase),
                     latency(tally),
-                    ErrorCounts.of(tally, plan.engine().isDsql()));
+                    ErrorCounts.of(tally, plan.engine().isDsql()),
+                    outage);
         }
 
         private RegionResult region(int region, int phase) {

@@ -15,6 +15,7 @@ import dsqlsim.txn.Observer;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Clock;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** The listeners to a run: its measures, or an audit of its commits alone, its checks, its fingerprint, and whoever else was asked to. */
 final class Listeners {
@@ -53,6 +54,11 @@ final class Listeners {
         @Override
         public boolean retains(int journal, long sequence) {
             return to.retains(journal, sequence);
+        }
+
+        @Override
+        public void diverged(LongConsumer committedAt) {
+            to.diverged(committedAt);
         }
 
         @Override

@@ -4,6 +4,7 @@ import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -53,20 +54,36 @@ public final class Repetition {
     private Kept packed(Kept kept) {
         PackedScalars scalars = PackedScalars.of(kept.scalars(), latest);
         latest = scalars;
-        return new Kept(kept.first(), scalars, kept.judged(), kept.seed());
+        return new Kept(kept.first(), scalars, kept.judged(), kept.seed(), kept.longestOutages());
     }
 
     /**
      * The part of a replication that is kept: the whole trial of the first alone.
      *
      * @param first null but for replication 0
+     * @param longestOutages by fault; empty for replications whose values a result does not list
      */
-    public record Kept(Trial first, Map<String, Double> scalars, Trial.Judgements judged, long seed) {
+    public record Kept(
+            Trial first,
+            Map<String, Double> scalars,
+            Trial.Judgements judged,
+            long seed,
+            Map<String, RecoveryTime> longestOutages) {
+        /** A replication without the details of its outages. */
+        public Kept(Trial first, Map<String, Double> scalars, Trial.Judgements judged, long seed) {
+            this(first, scalars, judged, seed, Map.of());
+        }
+
         public static Kept of(int replication, Trial whole) {
             if (replication == 0) {
                 whole.result();
             }
-            return new Kept(replication == 0 ? whole : null, whole.scalars(), whole.judged(), whole.seed());
+            return new Kept(
+                    replication == 0 ? whole : null,
+                    whole.scalars(),
+                    whole.judged(),
+                    whole.seed(),
+                    replication < Replications.SAMPLES_MAX ? whole.longestOutages() : Map.of());
         }
 
         public RunVerdict verdict() {
@@ -95,6 +112,11 @@ public final class Repetition {
         SafetyResult evidence(int which, int replication);
 
         Replications distributions();
+
+        /** By the id of a fault, its longest outage in one replication; empty if that is not known. */
+        default Map<String, RecoveryTime> longestOutages(int replication) {
+            return Map.of();
+        }
     }
 
     /** Replications that are held in memory. */
@@ -140,6 +162,11 @@ public final class Repetition {
         }
 
         @Override
+        public Map<String, RecoveryTime> longestOutages(int replication) {
+            return all.get(replication).longestOutages();
+        }
+
+        @Override
         public Replications distributions() {
             ReplicationScalars scalars = new ReplicationScalars();
             all.forEach(each -> scalars.add(each.scalars()));
@@ -182,7 +209,7 @@ public final class Repetition {
             verdict = verdict == RunVerdict.MET ? RunVerdict.MISSED : verdict;
         }
         RunResult judged = verdicts.size() == 1 ? first : judged(first, all);
-        return judged.with(first.run(), verdict, all.distributions(), warnings);
+        return judged.with(first.run(), verdict, WorstReplications.of(first.faults(), all), warnings);
     }
 
     /** Judges all replications by the questions that are asked of a run. */

@@ -67,16 +67,17 @@ final class ResultOfRun {
         Measures measures = new Measures(of.listeners.recorder, safety, cost == null ? null : (Double) cost.total());
         List<ExpectationResult> expectations = new ExpectationEvaluator(measures).evaluate(expected);
         List<FaultResult> faults = builder.faults(objectives());
-        List<WorkloadResult> workloads = builder.workloads();
+        List<WorkloadResult> workloads = builder.workloads(objectives());
         List<RegionResult> regions = builder.regions();
         Map<String, Double> scalars = Scalars.of(measures, of.plan);
-        RunVerdict verdict = verdict(safety, expectations, faults);
+        RunVerdict verdict = verdict(safety, expectations, faults, workloads);
         return new Trial(
                 Trial.Judgements.of(verdict, expectations, faults, safety),
                 of.simulation.seed(),
                 scalars,
                 of.faults.idle(),
                 builder.away(),
+                Trial.longestOutages(faults),
                 () -> new RunResult(
                         RunResult.FORMAT,
                         source(),
@@ -125,7 +126,10 @@ final class ResultOfRun {
     }
 
     private static RunVerdict verdict(
-            List<SafetyResult> safety, List<ExpectationResult> expectations, List<FaultResult> faults) {
+            List<SafetyResult> safety,
+            List<ExpectationResult> expectations,
+            List<FaultResult> faults,
+            List<WorkloadResult> workloads) {
         boolean violated =
                 safety.stream().anyMatch(each -> each.verdict() == SafetyVerdict.VIOLATED && !each.expected());
         if (violated) {
@@ -136,7 +140,10 @@ final class ResultOfRun {
                 .allMatch(each -> each.objective() == null
                         ? each.unjudged() == null
                         : each.objective().verdict() == Verdict.MET);
-        return expectationsMet && objectivesMet ? RunVerdict.MET : RunVerdict.MISSED;
+        boolean unjudged = workloads.stream()
+                .map(WorkloadResult::outageWithoutFault)
+                .anyMatch(each -> each != null && each.unjudged() != null);
+        return expectationsMet && objectivesMet && !unjudged ? RunVerdict.MET : RunVerdict.MISSED;
     }
 
     private ScenarioSource source() {

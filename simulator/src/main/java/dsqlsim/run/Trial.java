@@ -4,9 +4,12 @@ import dsqlsim.measure.UsersAway;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -21,6 +24,7 @@ public final class Trial {
     private final Map<String, Double> scalars;
     private final List<Idle> idle;
     private final List<UsersAway> away;
+    private final Map<String, RecoveryTime> longestOutages;
     /** Holds on to the whole run; null once there is a result. */
     private Supplier<RunResult> assembly;
 
@@ -56,7 +60,7 @@ public final class Trial {
     }
 
     Trial(Judgements judged, long seed, Map<String, Double> scalars, List<Idle> idle, Supplier<RunResult> assembly) {
-        this(judged, seed, scalars, idle, List.of(), assembly);
+        this(judged, seed, scalars, idle, List.of(), Map.of(), assembly);
     }
 
     Trial(
@@ -65,12 +69,14 @@ public final class Trial {
             Map<String, Double> scalars,
             List<Idle> idle,
             List<UsersAway> away,
+            Map<String, RecoveryTime> longestOutages,
             Supplier<RunResult> assembly) {
         this.judged = judged;
         this.seed = seed;
         this.scalars = scalars;
         this.idle = idle;
         this.away = away;
+        this.longestOutages = longestOutages;
         this.assembly = assembly;
     }
 
@@ -81,7 +87,27 @@ public final class Trial {
                 result.run().seed(),
                 scalars,
                 List.of(),
+                List.of(),
+                longestOutages(result.faults()),
                 () -> result);
+    }
+
+    /** The longest outage of each fault that caused one. Of equally long outages, that of writes is chosen. */
+    static Map<String, RecoveryTime> longestOutages(List<FaultResult> faults) {
+        Map<String, RecoveryTime> longest = new LinkedHashMap<>();
+        for (FaultResult fault : faults) {
+            fault.rto().stream()
+                    .filter(each -> WorstReplications.seconds(each) > 0)
+                    .max(Comparator.comparingDouble(WorstReplications::seconds)
+                            .thenComparing(each -> each.operation().equals("write")))
+                    .ifPresent(each -> longest.put(fault.id(), each));
+        }
+        return longest;
+    }
+
+    /** By the id of a fault, the longest outage that it caused. */
+    public Map<String, RecoveryTime> longestOutages() {
+        return longestOutages;
     }
 
     /** All that is known of it. */

@@ -4,6 +4,7 @@ import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.RunResult;
@@ -162,6 +163,12 @@ public final class StoredReplications implements JudgedReplications {
     @Override
     public SafetyResult evidence(int which, int replication) {
         return study.trial(0, replication, Options.STANDARD).judged().safety().get(which);
+    }
+
+    /** The details of outages are not stored, so the replication is run again. */
+    @Override
+    public Map<String, RecoveryTime> longestOutages(int replication) {
+        return study.trial(0, replication, Options.STANDARD).longestOutages();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dsqlsim.txn;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** The surviving parts of an architecture, and the commits that they can still produce: asked by the audit of acknowledged commits. */
 public interface Survivors {
@@ -26,6 +27,12 @@ public interface Survivors {
 
     /** True if journals still keep this entry, so that it can be looked up later as well as now. */
     boolean retains(int journal, long sequence);
+
+    /**
+     * Reports the commit time of each acknowledged write that conflict resolution will discard once replication catches up. Only an
+     * architecture with several writers has such writes.
+     */
+    default void diverged(LongConsumer committedAt) {}
 
     /** One copy of the rows of a partition, as an audit reads it: what it would show, whatever it says of itself. */
     interface Copy {

@@ -11,9 +11,12 @@ import dsqlsim.architecture.Outlook;
 import dsqlsim.architecture.SessionGateway;
 import dsqlsim.architecture.lww.LwwMessages.EndpointConnect;
 import dsqlsim.architecture.lww.LwwMessages.ReplicaRequest;
+import dsqlsim.architecture.lww.OriginLog.LogEntry;
+import dsqlsim.architecture.lww.Store.DottedVersion;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
+import java.util.function.LongConsumer;
 
 /** The design at work: what the audit and faults ask of it. */
 final class LwwDeployment implements Deployment, Survivors {
@@ -88,6 +91,33 @@ final class LwwDeployment implements Deployment, Survivors {
     @Override
     public boolean retains(int journal, long sequence) {
         return sequence > layout.everywhere(journal);
+    }
+
+    /** Only a row's newest write in a region is reported. Whether older ones count as lost depends on their order of arrival. */
+    @Override
+    public void diverged(LongConsumer committedAt) {
+        for (Replica origin : layout.origins) {
+            OriginLog log = origin.replication.log(origin.origin);
+            for (long sequence = log.first(); origin.up() && sequence <= log.last(); sequence++) {
+                LogEntry entry = log.at(sequence);
+                for (DottedVersion item : entry.items) {
+                    DottedVersion held = origin.store.get(item.write.row);
+                    boolean newest = held != null && held.write == item.write;
+                    if (entry.acknowledged
+                            && newest
+                            && layout.origins.stream().anyMatch(each -> willDiscard(each, item))) {
+                        committedAt.accept(entry.durableAt);
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean willDiscard(Replica replica, DottedVersion item) {
+        LogEntry entry = item.write.entry;
+        return replica.up()
+                && replica.replication.log(entry.origin).last() < entry.sequence
+                && replica.store.wouldLose(item);
     }
 
     // ---- faults

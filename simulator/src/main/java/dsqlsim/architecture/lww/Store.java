@@ -36,6 +36,15 @@ final class Store {
         }
     }
 
+    /** True if a version from another region would become a new lost update on arrival. Nothing is changed. */
+    boolean wouldLose(DottedVersion newcomer) {
+        DottedVersion holder = get(newcomer.write.row);
+        return holder != null
+                && !newcomer.write.lost
+                && !holder.knows(newcomer.write)
+                && !resolver.prevails(newcomer, holder);
+    }
+
     /** Everything that another replica holds. */
     void copy(Store other) {
         rows = other.rows.copy();

@@ -1,0 +1,50 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The longest outage of a workload before the first fault, or in a run without faults. Overload is the usual cause.
+ *
+ * @param from seconds at which it began
+ * @param seconds its length, up to the first fault or the end of the run
+ * @param recovered false if it lasted until the first fault or the end of the run
+ * @param unserved the share of transactions that failed or waited too long
+ * @param unjudged the reason why it fails the run; null (and left out) if the scenario has no objectives
+ */
+public record OutageWithoutFault(
+        @JsonProperty(required = true) double from,
+        @JsonProperty(required = true) double seconds,
+        @JsonProperty(required = true) boolean recovered,
+        @JsonProperty(required = true) double unserved,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String unjudged) {
+
+    /** The workload with the longest such outage; empty if none had one. */
+    static Optional<WorkloadResult> worst(RunResult result) {
+        return result.workloads().stream()
+                .filter(each -> each.outageWithoutFault() != null)
+                .max(Comparator.comparingDouble(each -> each.outageWithoutFault().seconds));
+    }
+
+    /** The reason why such an outage fails the run; empty if none does. */
+    static Optional<String> failure(RunResult result) {
+        return worst(result).map(each -> each.outageWithoutFault().unjudged);
+    }
+
+    /** A sentence on the longest such outage of a run, followed by a space; empty without one. */
+    static String sentence(RunResult result) {
+        return worst(result)
+                .map(each -> each.outageWithoutFault().sentence(result, each))
+                .orElse("");
+    }
+
+    private String sentence(RunResult result, WorkloadResult workload) {
+        String until = result.faults().isEmpty() ? ", until the run ended" : ", until the first fault";
+        return Figures.coarseShare(unserved) + " of transactions in " + workload.region() + " (workload "
+                + workload.name()
+                + ") failed or stalled without a fault for " + Figures.duration(seconds) + (recovered ? "" : until)
+                + FigureOverRuns.firstRun(result) + ". ";
+    }
+}

@@ -1,0 +1,61 @@
+package dsqlsim.run;
+
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Replications;
+import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.Replications.WorstRun;
+import dsqlsim.run.Repetition.JudgedReplications;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the replication with the longest outage of each fault, so that a report can describe the outage whose RTO it shows. */
+final class WorstReplications {
+    /** A missing value is an outage without an end or an unknown RTO. Telling them apart may cost a run, so only a few are tried. */
+    private static final int TRIED = 20;
+
+    private WorstReplications() {}
+
+    /** The distributions of all replications, with the worst outages among those whose values are listed. */
+    static Replications of(List<FaultResult> faults, JudgedReplications all) {
+        Replications distributions = all.distributions();
+        List<WorstRun> worst = new ArrayList<>();
+        for (FaultResult fault : faults) {
+            String suffix = faults.size() == 1 ? ")" : ") during " + fault.id();
+            distributions.scalars().stream()
+                    .filter(each ->
+                            each.name().startsWith("rto(") && each.name().endsWith(suffix) && longest(each) > 0)
+                    .max(Comparator.comparingDouble(WorstReplications::longest))
+                    .flatMap(each -> find(fault.id(), each, all))
+                    .ifPresent(worst::add);
+        }
+        return worst.isEmpty()
+                ? distributions
+                : new Replications(distributions.count(), distributions.scalars(), worst);
+    }
+
+    /** The length of an outage; infinite if it did not end. */
+    static double seconds(RecoveryTime time) {
+        return time.seconds() == null ? Double.POSITIVE_INFINITY : time.seconds();
+    }
+
+    private static double longest(Scalar rto) {
+        return rto.never() > 0 ? Double.POSITIVE_INFINITY : rto.max() == null ? 0 : rto.max();
+    }
+
+    private static Optional<WorstRun> find(String fault, Scalar rto, JudgedReplications all) {
+        for (int r = 0, tried = 0; r < rto.values().size() && tried < TRIED; r++) {
+            Double value = rto.values().get(r);
+            if (rto.never() > 0 ? value == null : rto.max().equals(value)) {
+                tried++;
+                RecoveryTime time = all.longestOutages(r).get(fault);
+                if (time != null && seconds(time) >= longest(rto)) {
+                    return Optional.of(new WorstRun(fault, all.seed(r), time));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}
