@@ -58,7 +58,8 @@ public final class AnyScenario {
                 "crash: {role: storage, zone: us-east-1a}",
                 "crash: {role: adjudicator-leader}",
                 "partition: {isolate: [us-east-1a]}",
-                "zone-outage: us-east-1a");
+                "zone-outage: us-east-1a",
+                "region-outage: us-east-1");
     }
 
     /** Generates a six-second DSQL scenario with at most three faults from {@link #fault()}. */

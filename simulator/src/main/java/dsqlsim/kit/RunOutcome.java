@@ -53,9 +53,13 @@ public final class RunOutcome extends Outcome {
         return this;
     }
 
-    /** Asserts that the scenario meets all of its expectations and objectives. */
+    /** Asserts that the scenario meets all of its expectations and objectives. It fails if there are none, because nothing was checked. */
     @Override
     public RunOutcome meetsExpectations() {
+        if (result.expectations().isEmpty() && result.faults().stream().allMatch(each -> each.objective() == null)) {
+            throw failure(
+                    "the scenario has no expectations or objectives to check. Add an 'expect' list, or use hasNoViolation()");
+        }
         for (ExpectationResult each : result.expectations()) {
             if (each.verdict() != Verdict.MET) {
                 throw failure("expectation not met: " + each.text() + ". Result: " + Story.found(result, each));

@@ -19,7 +19,7 @@ class DsqlsimTest {
 
     @Test
     void aScenarioIsRunAndAskedAbout() {
-        SMALL.seed(3).run().hasNoViolation().meetsExpectations().hasCommitted("orders", 100);
+        SMALL.seed(3).run().hasNoViolation().hasCommitted("orders", 100);
     }
 
     @Test

@@ -1,0 +1,36 @@
+package dsqlsim.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import net.jqwik.api.Example;
+
+/** The kit does not let a test pass without checking anything. */
+class KitCoverageTest {
+    private static final Dsqlsim BARE = Dsqlsim.yaml("""
+            dsqlsim: 1
+            duration: 3s
+            warmup: 200ms
+            workload: [{name: orders, arrivals: 5/s, transactions: {reads: 1, writes: 1}}]
+            faults: []
+            """);
+
+    @Example
+    void meetsExpectationsFailsIfThereAreNone() {
+        assertThatThrownBy(() -> BARE.run().meetsExpectations())
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("no expectations or objectives");
+    }
+
+    @Example
+    void generatedFaultsIncludeTheLossOfARegion() {
+        String loss = AnyScenario.fault()
+                .sampleStream()
+                .limit(2_000)
+                .filter(each -> each.contains("region-outage"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(BARE.with(loss).run().hasNoViolation().result().run().reproduce())
+                .contains("region-outage");
+    }
+}
