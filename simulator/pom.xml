@@ -49,6 +49,14 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Most tests use one thread. Each JVM keeps its own record of failed properties. -->
+          <forkCount>2</forkCount>
+          <systemPropertyVariables><jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database></systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>

@@ -155,7 +155,7 @@ class StudyTest {
                 .isEqualTo("holds a different study: its seed is 1, not 4; its number of replications is 2, not 3");
         assertThatThrownBy(() -> StudyFolder.open(folder, plan(2, 9)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("another study");
+                .hasMessageContaining("a different study");
         Files.writeString(folder.resolve("study.json"), "{}");
         assertThat(StudyFolder.refusal(folder, plan(2, 1)).orElseThrow()).contains("not a study plan");
     }
