@@ -204,8 +204,8 @@ public final class Repetition {
         RunVerdict verdict = violated == 0 ? first.verdict() : RunVerdict.VIOLATED;
         if (missed > 0) {
             warnings.add(missed + " of the other " + (verdicts.size() - 1)
-                    + " replications missed an expectation or objective. The first is number " + firstMissed
-                    + ": run it alone with --seed " + all.seed(firstMissed) + " --set repeat=1");
+                    + " replications missed an expectation or objective. Reproduce the first of them with --seed "
+                    + all.seed(firstMissed) + " --set repeat=1");
             verdict = verdict == RunVerdict.MET ? RunVerdict.MISSED : verdict;
         }
         RunResult judged = verdicts.size() == 1 ? first : judged(first, all);
