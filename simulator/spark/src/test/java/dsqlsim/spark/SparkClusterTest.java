@@ -60,6 +60,25 @@ class SparkClusterTest {
     }
 
     @Test
+    void aRiskStudyResumesAfterItsDriverIsKilled() throws IOException, InterruptedException {
+        Path there = folder.resolve("risk-there");
+        String[] risk = {"risk", "aurora-zone-outage", "--architectures", "aurora-multi-az", "--runs", "12", "--out"};
+        Process worker = cluster.worker("fourth");
+        Process driver = cluster.submit("risk-driver", with(risk, there));
+        Path runs = there.resolve("episodes");
+        LocalCluster.await(() -> Files.exists(runs) && runs.toFile().list().length >= 2 || !driver.isAlive(), "two runs");
+        LocalCluster.kill(driver);
+        assertThat(there.resolve("risk.json")).as(cluster.log("risk-driver")).doesNotExist();
+
+        assertStatus(0, "risk-again", cluster.submit("risk-again", with(risk, there)));
+        assertThat(cluster.log("risk-again")).contains("resuming");
+        LocalCluster.kill(worker);
+        Path here = folder.resolve("risk-here");
+        assertStatus(0, "risk-local", cluster.local("risk-local", with(risk, here)));
+        assertThat(there.resolve("risk.json")).hasSameBinaryContentAs(here.resolve("risk.json"));
+    }
+
+    @Test
     void anExplorationFindsTheSameFirst() throws IOException, InterruptedException {
         String[] exploration = {"explore", "--bug", "no-conflict-check", "--runs", "100", "--no-shrink", "--out"};
         Process worker = cluster.worker("third");
