@@ -66,7 +66,8 @@ class SparkClusterTest {
         Process worker = cluster.worker("fourth");
         Process driver = cluster.submit("risk-driver", with(risk, there));
         Path runs = there.resolve("episodes");
-        LocalCluster.await(() -> Files.exists(runs) && runs.toFile().list().length >= 2 || !driver.isAlive(), "two runs");
+        LocalCluster.await(
+                () -> Files.exists(runs) && runs.toFile().list().length >= 2 || !driver.isAlive(), "two runs");
         LocalCluster.kill(driver);
         assertThat(there.resolve("risk.json")).as(cluster.log("risk-driver")).doesNotExist();
 
