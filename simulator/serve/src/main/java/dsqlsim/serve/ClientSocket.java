@@ -168,6 +168,7 @@ final class ClientSocket implements WireSession.SessionPeer {
     @Override
     public void send(byte[] bytes) {
         answered = true;
+        ports.loop.replied();
         if (outputBytes.addAndGet(bytes.length) <= OUTPUT_BYTES_MAX) {
             output.add(bytes);
         } else {

@@ -9,9 +9,10 @@ import java.util.function.Consumer;
 
 /** Advances a cluster with the wall clock, and runs the work of the network threads on the cluster's thread. */
 final class WallClockLoop {
-    /** The step of the clock while a client waits. */
-    private static final long BUSY_TICK_NANOS = 1_000_000;
+    /** While a client waits, simulated time may lead the wall clock by this much. That saves most wake-ups. */
+    private static final long LEAD_NANOS = 4_000_000;
 
+    private static final long STEP_NANOS = 250_000;
     private static final long IDLE_TICK_NANOS = 50_000_000;
     /** Simulated time slips once it is this far behind. Racing to catch up would shorten faults and time-outs. */
     private static final long LAG_MAX_NANOS = 250_000_000;
@@ -28,6 +29,7 @@ final class WallClockLoop {
     /** The value of {@link System#nanoTime} at simulated time zero. It moves when time slips. */
     private long origin;
 
+    private boolean replied;
     private long slippedNanos;
     private long warnedNanos;
     private long nextWarningAt;
@@ -60,7 +62,8 @@ final class WallClockLoop {
         setEpoch();
         long nextHealthCheck = HEALTH_EVERY_NANOS;
         while (!stopping && cluster.now() < endNanos) {
-            long tick = cluster.isBusy() ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
+            runAhead(endNanos);
+            long tick = cluster.isBusy() ? 0 : IDLE_TICK_NANOS;
             Runnable task = tasks.poll(cluster.now() + tick - wall(), TimeUnit.NANOSECONDS);
             slipIfBehind();
             cluster.advanceTo(Math.min(endNanos, Math.max(cluster.now(), wall())));
@@ -77,6 +80,19 @@ final class WallClockLoop {
         return true;
     }
 
+    /** Notes that a client got a reply. Its next request should not find the simulation further ahead. */
+    void replied() {
+        replied = true;
+    }
+
+    private void runAhead(long endNanos) {
+        long limit = Math.min(endNanos, wall() + LEAD_NANOS);
+        replied = false;
+        while (!replied && cluster.now() < limit && cluster.isBusy()) {
+            cluster.advanceTo(Math.min(limit, cluster.now() + STEP_NANOS));
+        }
+    }
+
     private long wall() {
         return System.nanoTime() - origin;
     }
@@ -90,8 +106,8 @@ final class WallClockLoop {
         if (lag <= LAG_MAX_NANOS) {
             return;
         }
-        origin += lag - BUSY_TICK_NANOS;
-        slippedNanos += lag - BUSY_TICK_NANOS;
+        origin += lag;
+        slippedNanos += lag;
         setEpoch();
         if (slippedNanos - warnedNanos >= WARN_FROM_NANOS && System.nanoTime() - nextWarningAt >= 0) {
             warnedNanos = slippedNanos;

@@ -87,11 +87,17 @@ class PgbenchBenchmarkTest {
     }
 
     /** The CPU time of a process and its descendants, including those that have ended. */
-    private static long ticks(ProcessHandle root) throws IOException {
+    private static long ticks(ProcessHandle root) {
+        assertThat(root.isAlive()).isTrue();
         long ticks = 0;
         for (ProcessHandle each :
                 Stream.concat(Stream.of(root), root.descendants()).toList()) {
-            String stat = Files.readString(Path.of("/proc/" + each.pid() + "/stat"));
+            String stat;
+            try {
+                stat = Files.readString(Path.of("/proc/" + each.pid() + "/stat"));
+            } catch (IOException e) { // The process has just ended, and its time has moved to its parent.
+                return ticks(root);
+            }
             List<String> fields = Splitter.on(' ').splitToList(stat.substring(stat.lastIndexOf(')') + 2));
             ticks += fields.subList(11, 15).stream().mapToLong(Long::parseLong).sum();
         }
