@@ -98,6 +98,19 @@ class ServeCommandTest {
     }
 
     @Test
+    void anExternalServerMayAskForScramAndMustGiveASuperuser() {
+        try (SqlBackend admin = new PostgresConnection(SharedPostgres.address(), Map.of(), pid -> {})) {
+            admin.script("set password_encryption = 'scram-sha-256'; create role ordinary login password 'a+b@c'");
+        }
+        String server = "@127.0.0.1:" + SharedPostgres.address().port();
+        assertThat(run("--port", "0", "--postgres", "postgresql://ordinary:wrong" + server))
+                .isEqualTo(2);
+        assertThat(run("--port", "0", "--postgres", "postgresql://ordinary:a+b%40c" + server))
+                .isEqualTo(2);
+        assertThat(output.toString()).containsSubsequence("password authentication failed", "must be a superuser");
+    }
+
+    @Test
     void theManualUsesExistingOptions() throws IOException {
         CommandLine command = new CommandLine(new ServeFlags());
         assertThat(Pattern.compile("(?<= |`)--[a-z-]+")
