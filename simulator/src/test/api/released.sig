@@ -389,6 +389,7 @@ hfds design,partitions,places,shards
 
 CLSS public final dsqlsim.architecture.aurora.Aurora
 intf dsqlsim.architecture.Architecture
+meth public boolean canHave(dsqlsim.ledger.PlantedBug)
 meth public dsqlsim.architecture.Architecture$Family family()
 meth public dsqlsim.architecture.Architecture$RegionSpan span()
 meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
@@ -444,6 +445,7 @@ CLSS abstract interface dsqlsim.architecture.package-info
 CLSS public final dsqlsim.architecture.selfmanaged.SelfManaged
 cons public init()
 intf dsqlsim.architecture.Architecture
+meth public boolean canHave(dsqlsim.ledger.PlantedBug)
 meth public boolean selfOperated()
 meth public dsqlsim.architecture.Architecture$Family family()
 meth public dsqlsim.architecture.Architecture$RegionSpan span()
