@@ -59,6 +59,11 @@ public interface SqlBackend extends AutoCloseable {
         checked(exchange(List.of(PgMessage.of('Q', sql))));
     }
 
+    /** Returns the session to the state in which it was opened. */
+    default void reset() {
+        script("discard all");
+    }
+
     static List<List<String>> rows(List<PgMessage> replies) {
         return replies.stream()
                 .filter(each -> each.type() == 'D')

@@ -51,10 +51,17 @@ public final class SqlEngine {
     /** The view that the tables show, or null. */
     private TransactionView viewer;
 
-    /** Creates the engine for a database in which {@code owner} is a session of the client's role. */
-    public SqlEngine(SqlBackend owner, LongSupplier clock) {
+    /**
+     * Creates the engine for a database in which {@code owner} is a session of the client's role.
+     *
+     * @param installed true if an earlier engine has generated the code for the same tables
+     */
+    public SqlEngine(SqlBackend owner, LongSupplier clock, boolean installed) {
         rows = new RowStore(clock, table -> catalog.hasPrimaryKey(table));
         catalog = new RelationCatalog(owner.query(RelationCatalog.QUERY));
+        if (installed) {
+            return;
+        }
         owner.run(
                 "select dsqlsim.install($1)",
                 TextArrays.write(catalog.all().stream()

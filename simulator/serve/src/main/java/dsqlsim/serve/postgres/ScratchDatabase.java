@@ -129,6 +129,11 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
         return new PostgresConnection(client, all, this::terminate);
     }
 
+    /** Opens a session of the server's superuser in this database. */
+    public SqlBackend openAs(PostgresAddress superuser, Map<String, String> settings) {
+        return connect(superuser.in(client.database()), settings);
+    }
+
     private synchronized void terminate(int pid) {
         try {
             admin.run(

@@ -66,7 +66,7 @@ final class BackendPool implements AutoCloseable {
 
     private static boolean reset(SqlBackend backend) {
         try {
-            backend.script("discard all");
+            backend.reset();
             return true;
         } catch (SqlError e) {
             backend.close();

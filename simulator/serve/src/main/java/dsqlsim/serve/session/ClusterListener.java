@@ -3,11 +3,18 @@ package dsqlsim.serve.session;
 import dsqlsim.fault.Fault;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.summary.UnknownCommit;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Hears what happens in a served cluster. Every call is made at the simulated time of its event. */
 public interface ClusterListener {
     /** A session starts to execute a statement. */
-    default void statement(int session, String sql) {}
+    default void statement(int session, String sql, Supplier<List<String>> parameters) {}
+
+    /** A session commits writes, and no fault is queued for it. The result is the fault to apply, or null. */
+    default CommitFault committing(int session, Supplier<String> writes) {
+        return null;
+    }
 
     /** A session sends an error to its client. */
     default void failed(int session, SqlError error) {}

@@ -55,7 +55,7 @@ final class Committer {
     }
 
     private void send(SqlTransaction transaction, Runnable then) {
-        CommitFault fault = transaction.changesAnything() ? nextFault() : null;
+        CommitFault fault = transaction.changesAnything() ? nextFault(transaction) : null;
         CommitEffect effect = fault == null ? null : fault.effect();
         if (effect == CommitEffect.CONFLICT) {
             transaction.attempt.abortInjected = true;
@@ -69,6 +69,14 @@ final class Committer {
         if (effect == CommitEffect.INJECT) {
             cluster.inject(fault.fault());
         }
+        if (effect == CommitEffect.DELAY) {
+            link.sleep(fault.delayNanos(), () -> deliver(transaction, effect, then));
+        } else {
+            deliver(transaction, effect, then);
+        }
+    }
+
+    private void deliver(SqlTransaction transaction, CommitEffect effect, Runnable then) {
         link.commit(outcome -> {
             if (effect == CommitEffect.LOSE_REPLY) {
                 link.noteUnknown(transaction, "reply lost", link.truthOf(transaction));
@@ -85,8 +93,11 @@ final class Committer {
         });
     }
 
-    private CommitFault nextFault() {
-        return faults.isEmpty() ? cluster.commitFaults.poll() : faults.poll();
+    private CommitFault nextFault(SqlTransaction transaction) {
+        CommitFault queued = faults.isEmpty() ? cluster.commitFaults.poll() : faults.poll();
+        return queued != null
+                ? queued
+                : cluster.listener.committing(session.id(), () -> transaction.describeWrites(cluster.engine.catalog()));
     }
 
     private void acknowledged(SqlTransaction transaction) {

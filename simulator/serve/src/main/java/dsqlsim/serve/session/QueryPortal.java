@@ -1,10 +1,16 @@
 package dsqlsim.serve.session;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dsqlsim.serve.protocol.BodyReader;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.session.QueryPipeline.PreparedQuery;
 import dsqlsim.serve.sql.SqlStatement;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -26,6 +32,21 @@ final class QueryPortal {
 
     SqlStatement sql() {
         return query.sql;
+    }
+
+    /** The parameters for people to read. Binary values are shown in hexadecimal, and SQL NULL is null. */
+    List<String> parameters() {
+        BodyReader body = PgMessage.of('B', (Object) binding).reader();
+        int[] formats = new int[body.int16()];
+        Arrays.setAll(formats, i -> body.int16());
+        List<String> values = new ArrayList<>();
+        for (int count = body.int16(); values.size() < count; ) {
+            boolean binary = formats.length > 0 && formats[Math.min(values.size(), formats.length - 1)] != 0;
+            int length = body.int32();
+            byte[] bytes = body.bytes(Math.max(0, length));
+            values.add(length < 0 ? null : binary ? "\\x" + HexFormat.of().formatHex(bytes) : new String(bytes, UTF_8));
+        }
+        return values;
     }
 
     boolean hasRun() {

@@ -9,9 +9,12 @@ import dsqlsim.run.Observers;
 import dsqlsim.scenario.FaultText;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.serve.engine.Evaluation;
 import dsqlsim.serve.engine.RowSlot;
+import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.engine.SqlBackend.BackendSource;
 import dsqlsim.serve.engine.SqlEngine;
+import dsqlsim.serve.engine.SqlEngine.ClientBackend;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.serve.summary.ClientExperience;
@@ -21,6 +24,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -56,12 +61,18 @@ public final class ServedCluster implements AutoCloseable {
     private final Scenario scenario;
     private final long cancelSalt;
     private final Set<WireSession> sessions = new LinkedHashSet<>();
+    private ClientBackend inspector;
     private long epochMicros = EPOCH_MICROS;
     private long lastAttempt;
     private int sessionCount;
 
     /** Deploys a scenario's cluster on a database that holds the initial data, and schedules the scenario's faults. */
     public ServedCluster(Scenario scenario, BackendSource database, ServeOptions options) {
+        this(scenario, database, options, false);
+    }
+
+    /** Deploys a cluster. {@code reused} skips the preparation of tables that an earlier cluster has served. */
+    public ServedCluster(Scenario scenario, BackendSource database, ServeOptions options, boolean reused) {
         this.scenario = scenario;
         rules = options.rules();
         listener = options.listener();
@@ -71,7 +82,7 @@ public final class ServedCluster implements AutoCloseable {
         ageLimitNanos = scenario.settings().nanos("limits.transaction-age");
         recording = new ClientExperience(scenario.topology().places().fullRegionNames());
         backends = new BackendPool(database, rowLimit, options.statementLimitNanos());
-        engine = new SqlEngine(backends.owner(), this::now);
+        engine = new SqlEngine(backends.owner(), this::now, reused);
         log = new CommitLog(this, engine.rows(), scenario.settings());
         run = new LiveRun(scenario, new Observers(new DurableCommits(log::durable), new SystemWatch()));
         scenario.faults().stream().filter(LiveRun::supports).forEach(each -> inject(each, scenario.durationNanos()));
@@ -197,6 +208,29 @@ public final class ServedCluster implements AutoCloseable {
         return recording;
     }
 
+    /** Runs a query on the newest committed state, outside simulated time. It changes nothing. A failure throws an {@link SqlError}. */
+    public List<List<String>> queryCommitted(String sql) {
+        if (inspector == null) {
+            inspector = new ClientBackend(backends.take(Map.of()));
+        }
+        Evaluation result =
+                engine.tryOut(inspector, Map.of(), nowMicros(), List.of(), SqlBackend.statement(sql), List.of());
+        if (result.error != null) {
+            throw new SqlError(result.error);
+        }
+        return SqlBackend.rows(result.replies);
+    }
+
+    /** Returns true if the true outcome of every commit is known. */
+    public boolean isSettled() {
+        return log.isSettled();
+    }
+
+    /** Returns true if a client has committed DDL. */
+    public boolean hasChangedSchema() {
+        return schema.version() > 0;
+    }
+
     /** The number of rows and keys that are held in memory. */
     public int trackedRows() {
         return engine.rows().size();
@@ -216,6 +250,10 @@ public final class ServedCluster implements AutoCloseable {
     @Override
     public void close() {
         new ArrayList<>(sessions).forEach(WireSession::shutDown);
+        if (inspector != null) {
+            backends.give(Map.of(), inspector.sql);
+            inspector = null;
+        }
         backends.close();
     }
 

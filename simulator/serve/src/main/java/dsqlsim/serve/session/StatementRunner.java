@@ -100,7 +100,7 @@ final class StatementRunner {
             replies.complete(portal.fetch(limit, replies::add));
             return;
         }
-        cluster.listener.statement(session, sql.text());
+        cluster.listener.statement(session, sql.text(), portal::parameters);
         if (sql.kind().isLocal()) {
             drain();
             block.execute(sql);

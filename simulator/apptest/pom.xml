@@ -1,0 +1,82 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>dsqlsim-apptest</artifactId>
+  <name>dsqlsim application tests</name>
+  <description>Runs an application's JDBC code against the simulated cluster, from JUnit 5 or jqwik. Built only with -Pserve.</description>
+  <properties>
+    <skipTests>false</skipTests>
+  </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>org.springframework</groupId><artifactId>spring-framework-bom</artifactId><version>6.2.8</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
+  <dependencies>
+    <dependency>
+      <groupId>io.dsqlsim</groupId><artifactId>dsqlsim-serve</artifactId><version>${project.version}</version>
+      <!-- Only reports need it, and it clashes with Spring's own copy. -->
+      <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.13</version></dependency>
+    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.18.15</version></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.10.1</version></dependency>
+    <!-- Users get both test engines from this one dependency. The platform is named so that its version wins over jqwik's. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.retry</groupId><artifactId>spring-retry</artifactId><version>2.0.12</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>3.49.5</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId><version>3.19.24</version><scope>test</scope></dependency>
+    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>6.6.18.Final</version><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <!-- Builds simulator/example as a user would, against artifacts that are installed in a repository under target. -->
+      <plugin>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <version>3.9.1</version>
+        <configuration>
+          <skipInstallation>${skipTests}</skipInstallation>
+          <skipInvocation>${skipTests}</skipInvocation>
+          <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+          <projectsDirectory>${project.basedir}/../example</projectsDirectory>
+          <pomIncludes><pomInclude>pom.xml</pomInclude></pomIncludes>
+          <cloneProjectsTo>${project.build.directory}/example</cloneProjectsTo>
+          <cloneClean>true</cloneClean>
+          <settingsFile>src/test/example/settings.xml</settingsFile>
+          <mergeUserSettings>true</mergeUserSettings>
+          <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
+          <goals><goal>test</goal></goals>
+          <properties>
+            <test>*Test,Bugs</test>
+            <dsqlsim.runs>25</dsqlsim.runs>
+            <maven.test.failure.ignore>true</maven.test.failure.ignore>
+            <argLine>-XX:TieredStopAtLevel=1</argLine>
+          </properties>
+          <streamLogsOnFailures>true</streamLogsOnFailures>
+        </configuration>
+        <executions><execution><goals><goal>install</goal><goal>run</goal></goals></execution></executions>
+      </plugin>
+      <!-- The example's bugs fail on purpose, so ExampleCheck reads its reports. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>example</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>test</goal></goals>
+            <configuration><test>ExampleCheck</test></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,34 @@
+package dsqlsim.apptest;
+
+import java.util.Locale;
+
+/** The faults that can be aimed at an application, from the mildest to the most severe. */
+public enum FaultType {
+    /** The COMMIT fails with 40001. */
+    CONFLICT(0),
+    /** The connection breaks before the COMMIT arrives. */
+    LOSE_REQUEST(0),
+    /** The COMMIT runs, and the connection breaks before its reply. */
+    LOSE_REPLY(0),
+    /** The COMMIT runs, and its reply is XX000. */
+    UNAVAILABLE(0),
+    /** The COMMIT arrives late. It runs even if the client has given up. */
+    DELAY_COMMIT(8_000),
+    /** The connection breaks during a statement. This fault counts statements instead of commits. */
+    DROP_CONNECTION(0),
+    /** The connection's zone is down for ten seconds, starting shortly after the COMMIT is sent. */
+    ZONE_LOSS(30),
+    /** The connection's region is down for ten seconds, starting shortly after the COMMIT is sent. */
+    REGION_LOSS(30);
+
+    /** The longest delay that is generated, or 0 if the fault has no delay. */
+    final int millisMax;
+
+    FaultType(int millisMax) {
+        this.millisMax = millisMax;
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

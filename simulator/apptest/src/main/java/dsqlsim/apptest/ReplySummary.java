@@ -1,0 +1,43 @@
+package dsqlsim.apptest;
+
+import dsqlsim.serve.protocol.MessageFramer;
+import dsqlsim.serve.protocol.PgMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Turns the replies on one connection into lines of the history. */
+final class ReplySummary {
+    private static final int ROWS_SHOWN = 3;
+
+    private final MessageFramer framer = new MessageFramer(Integer.MAX_VALUE);
+    private final List<List<String>> rows = new ArrayList<>();
+
+    void add(byte[] bytes, Consumer<String> history) {
+        framer.add(bytes, bytes.length);
+        for (PgMessage reply = framer.next(); reply != null; reply = framer.next()) {
+            if (reply.type() == 'D' && rows.size() <= ROWS_SHOWN) {
+                rows.add(reply.columns());
+            } else if (reply.type() == 'E') {
+                history.accept("-> ERROR " + reply.field('C') + " " + reply.field('M'));
+                rows.clear();
+            } else if (reply.type() == 'C') {
+                String tag = reply.reader().text();
+                if (!tag.equals("BEGIN") && !tag.equals("ROLLBACK")) {
+                    history.accept("-> " + tag + (rows.isEmpty() ? "" : ": " + describe(rows)));
+                }
+                rows.clear();
+            }
+        }
+    }
+
+    /** Shows the first rows, such as {@code (1, a) (2, b)}. */
+    static String describe(List<List<String>> rows) {
+        return rows.stream()
+                        .limit(ROWS_SHOWN)
+                        .map(row -> "(" + String.join(", ", row) + ")")
+                        .collect(Collectors.joining(" "))
+                + (rows.size() > ROWS_SHOWN ? " ..." : "");
+    }
+}
