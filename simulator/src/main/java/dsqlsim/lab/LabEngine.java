@@ -78,7 +78,8 @@ public final class LabEngine {
     private static String question(String text) {
         String field = "\nquestion: ";
         int start = text.indexOf(field) + field.length();
-        return text.substring(start, text.indexOf('\n', start));
+        String line = text.substring(start, text.indexOf('\n', start));
+        return line.startsWith("\"") ? line.substring(1, line.length() - 1) : line;
     }
 
     /**
