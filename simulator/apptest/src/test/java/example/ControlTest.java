@@ -21,6 +21,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -151,11 +153,22 @@ class ControlTest {
         assertThatThrownBy(() -> run("1", async)).hasMessageContainingAll("CompletableFuture.runAsync", "app.actor");
 
         try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
-            CompletableFuture.runAsync(
-                            () -> assertThatThrownBy(() -> connect(app)), task -> new Thread(task, "adder").start())
+            ExecutorService adder = Executors.newSingleThreadExecutor(task -> new Thread(task, "adder"));
+            CompletableFuture.runAsync(() -> assertThatThrownBy(() -> connect(app)), adder)
                     .join();
+            adder.shutdown();
             app.actor("idle", () -> {});
             assertThatThrownBy(app::run).hasMessageContaining("The thread 'adder'");
+        }
+    }
+
+    @Test
+    void backgroundWorkThatTheTestStartsIsNamed() {
+        class Flusher extends Thread {}
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
+            assertThatThrownBy(() -> new Flusher().start()).hasMessageContaining("Thread.start");
+            app.actor("idle", () -> {});
+            assertThatThrownBy(app::run).hasMessageContaining("The test hands work to another thread");
         }
     }
 

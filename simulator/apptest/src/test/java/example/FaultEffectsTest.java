@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,6 +78,27 @@ class FaultEffectsTest {
             assertThat(app.history()).anyMatch(line -> line.contains("region-outage: eu-west-1"));
             assertThat(Bank.sql(app.dataSource(), "select count(*) from account"))
                     .isEqualTo("0");
+        }
+    }
+
+    @Test
+    void aBatchThatTakesManyWritesArrivesInOrder() {
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1,delay-commit@1+50ms")).schema(Bank.SCHEMA)) {
+            app.actor("loader", () -> {
+                try (Connection connection = DriverManager.getConnection(app.jdbcUrl("us-east-2"));
+                        PreparedStatement insert =
+                                connection.prepareStatement("insert into payment (invoice) values (?)")) {
+                    connection.setAutoCommit(false);
+                    for (int i = 0; i < 300; i++) {
+                        insert.setString(1, "x".repeat(500));
+                        insert.addBatch();
+                    }
+                    insert.executeBatch();
+                    connection.commit();
+                }
+            });
+            app.run();
+            assertThat(app.queryLong("select count(*) from payment")).isEqualTo(300);
         }
     }
 

@@ -20,6 +20,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -64,7 +65,7 @@ class SearchTest {
     }
 
     static class WithJqwik {
-        @Property(tries = 100, seed = "1")
+        @Property(tries = 100, seed = "1", shrinking = ShrinkingMode.FULL)
         void paysTwice(@ForAll FaultPlan plan) {
             Bank.payment(new SimulatedApp(plan), false);
         }

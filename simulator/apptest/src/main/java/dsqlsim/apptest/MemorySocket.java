@@ -41,6 +41,7 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
 
     private final ActorScheduler scheduler;
     private final Deque<ByteArrayInputStream> arrived = new ArrayDeque<>();
+    private final Deque<Runnable> underway = new ArrayDeque<>();
     private Actor reader;
     private int timeoutMillis;
     private boolean ended;
@@ -60,11 +61,7 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
             String message = "The thread '" + Thread.currentThread().getName()
                     + "' uses the simulated database, but it is not an actor of a running SimulatedApp. Run concurrent work"
                     + " with app.actor(...), and use app.dataSource(...) instead of a connection pool or a login time-out.";
-            boolean closesLeak = StackWalker.getInstance()
-                    .walk(frames -> frames.anyMatch(each -> each.getClassName().equals(CLEANER)));
-            if (!closesLeak) {
-                ActorScheduler.escapedAnywhere(message);
-            }
+            ActorScheduler.escapedAnywhere(message);
             throw new SocketException(message);
         }
         actor.requireLive();
@@ -86,6 +83,12 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
     }
 
     private void transmit(byte[] bytes) throws SocketException {
+        if (Actor.current() == null
+                && StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.anyMatch(each -> each.getClassName().equals(CLEANER)))) {
+            return; // The time of a garbage collection must not affect a run.
+        }
         user = owner().name();
         ByteBuffer packet = ByteBuffer.wrap(bytes);
         if (session == null && bytes.length == CANCEL_REQUEST_BYTES && packet.getInt(4) == StartupCodes.CANCEL) {
@@ -100,14 +103,21 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
         deliver(() -> session.receive(bytes));
     }
 
+    /** Events at the same time fire in any order, so one event at a time takes the arrivals from a queue. */
     private void deliver(Runnable arrival) {
-        scheduler.after(Math.max(0, heldUntil - scheduler.now()), () -> {
-            if (heldUntil > scheduler.now()) {
-                deliver(arrival);
-            } else {
-                arrival.run();
-            }
-        });
+        underway.add(arrival);
+        if (underway.size() == 1) {
+            scheduler.after(Math.max(0, heldUntil - scheduler.now()), this::arrive);
+        }
+    }
+
+    private void arrive() {
+        while (!underway.isEmpty() && heldUntil <= scheduler.now()) {
+            underway.remove().run();
+        }
+        if (!underway.isEmpty()) {
+            scheduler.after(heldUntil - scheduler.now(), this::arrive);
+        }
     }
 
     private int receive(byte[] into, int offset, int length) throws IOException {

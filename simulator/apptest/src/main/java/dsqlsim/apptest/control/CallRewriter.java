@@ -21,6 +21,7 @@ final class CallRewriter extends MethodVisitor {
     private static final int INTERFACE_METHOD_REFERENCE = 11;
     private static final String TIME = Type.getInternalName(VirtualTime.class);
     private static final String RANDOMNESS = Type.getInternalName(VirtualRandomness.class);
+    private static final String GUARD = Type.getInternalName(ThreadGuard.class);
     private static final String CLOCK = "Ljava/time/Clock;";
 
     private static final Map<String, String> SUBCLASSES = Map.of(
@@ -115,6 +116,7 @@ final class CallRewriter extends MethodVisitor {
                 if (SUBCLASSES.containsKey(owner)
                         || ARGUMENTS.containsKey(owner)
                         || readsClock(owner, name)
+                        || name.equals("start")
                         || handsOver(owner, name)
                         || REPLACEMENTS.containsKey(owner + "." + name + reader.readUTF8(member + 2, buffer))) {
                     return true;
@@ -156,9 +158,12 @@ final class CallRewriter extends MethodVisitor {
             }
             call(owner, name, "(" + CLOCK + ")" + Type.getReturnType(descriptor).getDescriptor());
         } else {
-            if (handsOver(owner, name)) {
+            if (opcode == Opcodes.INVOKEVIRTUAL && name.equals("start") && descriptor.equals("()V")) {
+                super.visitInsn(Opcodes.DUP); // Only the receiver tells whether this is a subclass of Thread.
+                call(GUARD, "beforeStart", "(Ljava/lang/Object;)V");
+            } else if (handsOver(owner, name)) {
                 super.visitLdcInsn(owner.substring(owner.lastIndexOf('/') + 1) + "." + name);
-                call(TIME, "beforeHandOver", "(Ljava/lang/String;)V");
+                call(GUARD, "beforeHandOver", "(Ljava/lang/String;)V");
             }
             super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         }

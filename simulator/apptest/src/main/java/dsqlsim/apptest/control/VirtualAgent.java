@@ -11,7 +11,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 
 /** A Java agent that attaches itself, and applies {@link CallRewriter} to the application and its libraries. */
 public final class VirtualAgent implements ClassFileTransformer {
-    /** The simulator, the driver and test tools keep real time. */
+    /** The simulator, the driver, loggers and test tools keep real time. */
     private static final List<String> UNTOUCHED = List.of(
             "dsqlsim/",
             "org/postgresql/",
@@ -27,6 +27,9 @@ public final class VirtualAgent implements ClassFileTransformer {
             "org/gradle/",
             "worker/org/gradle/",
             "com/intellij/",
+            "ch/qos/logback/",
+            "org/apache/logging/",
+            "org/slf4j/",
             "jdk/",
             "com/sun/proxy/");
 

@@ -171,17 +171,4 @@ public final class VirtualTime {
             actor.scheduler.after(Math.min(SLEEP_NANOS_MAX, TimeUnit.MILLISECONDS.toNanos(millis)), task);
         }
     }
-
-    /** Runs before each call that hands work to another thread. */
-    public static void beforeHandOver(String call) {
-        Actor actor = Actor.current();
-        if (actor != null && !actor.isTest()) {
-            String message = "Actor '" + actor.name() + "' hands work to another thread with " + call + " "
-                    + TurnWatchdog.place(new Throwable().getStackTrace())
-                    + ". The simulation cannot schedule that thread. Run the work with app.actor(...), for example through"
-                    + " an Executor that the test passes in.";
-            actor.scheduler.escaped(message);
-            throw new IllegalStateException(message);
-        }
-    }
 }
