@@ -346,7 +346,7 @@ public final class Story {
         return time.seconds() == null ? "not recovered" : Figures.duration(time.seconds());
     }
 
-    /** How much slower operations were that succeeded, for a table: {@code 2.8 ms / 39 ms}. */
+    /** Formats the latency of successful operations before and during a fault: {@code 2.8 ms / 39 ms}. */
     public static String slower(RecoveryTime time) {
         Slower slower = time.slower();
         return slower.since() == null

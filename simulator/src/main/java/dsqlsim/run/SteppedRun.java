@@ -148,7 +148,7 @@ public final class SteppedRun {
         return followed.title();
     }
 
-    /** How the transaction ended, for its client and in the database. */
+    /** The outcome of the transaction, for its client and in the database. */
     public String outcome() {
         return followed.outcome();
     }

@@ -84,7 +84,7 @@ final class PoolSlots {
         /** When the running attempt got this connection, in nanoseconds. */
         long grantedAt;
 
-        /** When the connection was opened or last released. */
+        /** The time at which the connection was opened or last released. */
         long idleSince;
         /** True if the server has refused a write on this connection because it is read-only. */
         boolean readOnly;
