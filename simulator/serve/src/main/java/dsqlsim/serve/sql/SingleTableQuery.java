@@ -1,6 +1,7 @@
 package dsqlsim.serve.sql;
 
-import dsqlsim.serve.sql.SqlToken.TokenType;
+import dsqlsim.sql.internal.SqlToken;
+import dsqlsim.sql.internal.SqlToken.TokenType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dsqlsim.serve.sql;
 
+import dsqlsim.sql.internal.SqlLexer;
+import dsqlsim.sql.internal.SqlToken;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,10 @@
 package dsqlsim.serve.sql;
 
 import dsqlsim.serve.protocol.SqlError;
-import dsqlsim.serve.sql.SqlToken.TokenType;
+import dsqlsim.sql.internal.SqlLexer;
+import dsqlsim.sql.internal.SqlSplitter;
+import dsqlsim.sql.internal.SqlToken;
+import dsqlsim.sql.internal.SqlToken.TokenType;
 import dsqlsim.txn.Verb;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,27 +49,18 @@ public final class SqlStatement {
         List<SqlToken> tokens = new ArrayList<>();
         SqlLexer lexer = new SqlLexer(text);
         int from = 0;
-        int parentheses = 0;
-        int blocks = 0; // The depth of BEGIN ATOMIC and CASE in the body of a function.
+        SqlSplitter splitter = new SqlSplitter();
         for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
             if (++count > tokensMax) {
                 throw new SqlError("54001", "the query exceeds dsqlsim's limit of " + tokensMax + " tokens");
             }
-            if (token.is(";") && parentheses <= 0 && blocks == 0) {
+            if (splitter.endsStatement(token)) {
                 if (!tokens.isEmpty()) {
                     statements.add(new SqlStatement(text, from, token.to(), tokens));
                     tokens = new ArrayList<>();
                 }
                 from = token.to();
                 continue;
-            }
-            parentheses += token.is("(") ? 1 : token.is(")") ? -1 : 0;
-            if (blocks > 0) {
-                blocks += token.is("case") ? 1 : token.is("end") ? -1 : 0;
-            } else if (token.is("atomic")
-                    && tokens.size() > 1
-                    && tokens.get(tokens.size() - 1).is("begin")) {
-                blocks = 1;
             }
             tokens.add(token);
         }

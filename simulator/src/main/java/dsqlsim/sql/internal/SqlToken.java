@@ -1,4 +1,4 @@
-package dsqlsim.serve.sql;
+package dsqlsim.sql.internal;
 
 /**
  * A token of SQL text.
@@ -7,9 +7,9 @@ package dsqlsim.serve.sql;
  * @param from the offset of its first character
  * @param to the offset after its last character
  */
-record SqlToken(TokenType type, String value, int from, int to) {
+public record SqlToken(TokenType type, String value, int from, int to) {
     /** The lexical classes. A number counts as a word. */
-    enum TokenType {
+    public enum TokenType {
         WORD,
         QUOTED_NAME,
         STRING,
@@ -17,16 +17,16 @@ record SqlToken(TokenType type, String value, int from, int to) {
     }
 
     /** Returns true if this is a given keyword or symbol. */
-    boolean is(String text) {
+    public boolean is(String text) {
         return (type == TokenType.WORD || type == TokenType.SYMBOL) && value.equals(text);
     }
 
-    boolean isName() {
+    public boolean isName() {
         return type == TokenType.WORD || type == TokenType.QUOTED_NAME;
     }
 
     /** The form that rules match. It has no spaces, and keeps a string only if that is one short word. */
-    String normalized() {
+    public String normalized() {
         return switch (type) {
             case WORD, SYMBOL -> value;
             case QUOTED_NAME -> "\"";

@@ -1,19 +1,20 @@
-package dsqlsim.serve.sql;
+package dsqlsim.sql.internal;
 
 import com.google.common.base.Ascii;
-import dsqlsim.serve.sql.SqlToken.TokenType;
+import dsqlsim.sql.internal.SqlToken.TokenType;
 
 /** Reads tokens by PostgreSQL's lexical rules and skips comments. It accepts any text; PostgreSQL reports syntax errors. */
-final class SqlLexer {
+public final class SqlLexer {
     private final String text;
     private int position;
+    private boolean unclosed;
 
-    SqlLexer(String text) {
+    public SqlLexer(String text) {
         this.text = text;
     }
 
     /** Returns the next token, or null at the end. */
-    SqlToken next() {
+    public SqlToken next() {
         skipBlanks();
         if (position >= text.length()) {
             return null;
@@ -29,6 +30,7 @@ final class SqlLexer {
         }
         if (first == '/' && text.startsWith("/*", from)) {
             position = text.length();
+            unclosed = true;
             return new SqlToken(TokenType.STRING, "", from, position);
         }
         if (isWordPart(first)) {
@@ -41,8 +43,13 @@ final class SqlLexer {
         return string != null ? string : new SqlToken(TokenType.SYMBOL, String.valueOf(first), from, ++position);
     }
 
+    /** Returns true if the text ended inside a quote or comment. The last token then holds the rest of the text. */
+    public boolean isUnclosed() {
+        return unclosed;
+    }
+
     /** Continues at a later offset. */
-    void skipTo(int offset) {
+    public void skipTo(int offset) {
         position = offset;
     }
 
@@ -86,12 +93,14 @@ final class SqlLexer {
     private SqlToken quoted(int from, char quote, boolean backslashes) {
         StringBuilder value = new StringBuilder();
         position++;
+        unclosed = true;
         while (position < text.length()) {
             char c = text.charAt(position++);
             boolean more = position < text.length();
             if (more && (c == quote ? text.charAt(position) == quote : backslashes && c == '\\')) {
                 value.append(text.charAt(position++));
             } else if (c == quote) {
+                unclosed = false;
                 break;
             } else {
                 value.append(c);
@@ -110,6 +119,7 @@ final class SqlLexer {
         }
         String delimiter = text.substring(from, end + 1);
         int closing = text.indexOf(delimiter, end + 1);
+        unclosed = closing < 0;
         position = closing < 0 ? text.length() : closing + delimiter.length();
         return new SqlToken(
                 TokenType.STRING, text.substring(end + 1, closing < 0 ? position : closing), from, position);
