@@ -84,7 +84,13 @@ public record Comparison(
         objectives = Frozen.list(objectives);
     }
 
-    /** Creates a comparison without objectives and load. */
+    /**
+     * Creates a comparison without objectives and load.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public Comparison(
             int format,
             ScenarioSource scenario,
@@ -122,27 +128,19 @@ public record Comparison(
                 null);
     }
 
+    /** Returns an empty builder. */
+    public static ComparisonBuilder builder() {
+        return new ComparisonBuilder();
+    }
+
+    /** Returns a builder that holds every component of this record. */
+    public ComparisonBuilder toBuilder() {
+        return new ComparisonBuilder(this);
+    }
+
     /** Returns a copy in which no architecture is the scenario's own. */
     public Comparison withoutPrimary() {
-        return new Comparison(
-                format,
-                scenario,
-                seed,
-                repeat,
-                version,
-                workloadFingerprint,
-                worst,
-                designs,
-                leftOut,
-                table,
-                promises,
-                differences,
-                warnings,
-                reproduce,
-                results,
-                objectives,
-                load,
-                null);
+        return toBuilder().primary(null).build();
     }
 
     /** Returns the label of the statistic that {@link #worst} and {@link #table} use, such as {@code worst of 3 runs}. */
@@ -170,7 +168,7 @@ public record Comparison(
 
     /** The same with other rows of the headline. */
     public Comparison with(List<WorstCase> headline) {
-        return with(headline, reproduce, results);
+        return toBuilder().worst(headline).build();
     }
 
     /** The same, by another command line that reproduces it. */
@@ -179,29 +177,7 @@ public record Comparison(
                 .map(each -> each.with(
                         each.run().reproducedBy(command), each.verdict(), each.replications(), each.warnings()))
                 .toList();
-        return with(worst, command, runs);
-    }
-
-    private Comparison with(List<WorstCase> headline, String command, List<RunResult> runs) {
-        return new Comparison(
-                format,
-                scenario,
-                seed,
-                repeat,
-                version,
-                workloadFingerprint,
-                headline,
-                designs,
-                leftOut,
-                table,
-                promises,
-                differences,
-                warnings,
-                command,
-                runs,
-                objectives,
-                load,
-                primary);
+        return toBuilder().reproduce(command).results(runs).build();
     }
 
     /** The result of a design with the region struck whose loss hurts it most; it must have run. */

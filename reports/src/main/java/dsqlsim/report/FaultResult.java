@@ -85,7 +85,13 @@ public record FaultResult(
         degraded = Frozen.list(degraded);
     }
 
-    /** The result of a fault that acted on the architecture. */
+    /**
+     * The result of a fault that acted on the architecture.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public FaultResult(
             String id,
             String kind,
@@ -125,7 +131,13 @@ public record FaultResult(
                 null);
     }
 
-    /** The result of a fault that is no bad write or dropped table. */
+    /**
+     * The result of a fault that is no bad write or dropped table.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public FaultResult(
             String id,
             String kind,
@@ -163,7 +175,13 @@ public record FaultResult(
                 null);
     }
 
-    /** A result without figures per workload and without caveats. */
+    /**
+     * A result without figures per workload and without caveats.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public FaultResult(
             String id,
             String kind,
@@ -195,50 +213,24 @@ public record FaultResult(
                 null);
     }
 
+    /** Returns an empty builder. */
+    public static FaultResultBuilder builder() {
+        return new FaultResultBuilder();
+    }
+
+    /** Returns a builder that holds every component of this record. */
+    public FaultResultBuilder toBuilder() {
+        return new FaultResultBuilder(this);
+    }
+
     /** The same with other recovery times for users. */
     public FaultResult with(List<RecoveryTime> times) {
-        return new FaultResult(
-                id,
-                kind,
-                description,
-                disruption,
-                at,
-                healed,
-                windows,
-                times,
-                endpointRto,
-                rpo,
-                objective,
-                workloadRto,
-                degraded,
-                rtoUnknown,
-                failingBefore,
-                unjudged,
-                mistake,
-                noEffect);
+        return toBuilder().rto(times).build();
     }
 
     /** The same with the state of its mistake. */
     public FaultResult withMistake(MistakeResult state) {
-        return new FaultResult(
-                id,
-                kind,
-                description,
-                disruption,
-                at,
-                healed,
-                windows,
-                rto,
-                endpointRto,
-                rpo,
-                objective,
-                workloadRto,
-                degraded,
-                rtoUnknown,
-                failingBefore,
-                unjudged,
-                state,
-                noEffect);
+        return toBuilder().mistake(state).build();
     }
 
     /** The same fault if it never started. Its zero downtime then verifies no RTO objective. {@code reason} is a lower-case clause. */
@@ -253,48 +245,12 @@ public record FaultResult(
                         Verdict.UNKNOWN,
                         objective.rpoVerdict(),
                         objective.served());
-        return new FaultResult(
-                id,
-                kind,
-                description,
-                disruption,
-                at,
-                healed,
-                windows,
-                rto,
-                endpointRto,
-                rpo,
-                unverified,
-                workloadRto,
-                degraded,
-                reason,
-                failingBefore,
-                unjudged,
-                mistake,
-                noEffect);
+        return toBuilder().objective(unverified).rtoUnknown(reason).build();
     }
 
     /** The same fault if it did not act on the architecture. {@code reason} is a lower-case clause. */
     public FaultResult withoutEffect(String reason) {
-        return new FaultResult(
-                id,
-                kind,
-                description,
-                disruption,
-                at,
-                healed,
-                windows,
-                rto,
-                endpointRto,
-                rpo,
-                objective,
-                workloadRto,
-                degraded,
-                rtoUnknown,
-                failingBefore,
-                unjudged,
-                mistake,
-                reason);
+        return toBuilder().noEffect(reason).build();
     }
 
     /** True if the fault is a bad write or dropped table that no restore has undone. */
@@ -304,25 +260,7 @@ public record FaultResult(
 
     /** The same, judged otherwise. */
     public FaultResult judged(ObjectiveResult other) {
-        return new FaultResult(
-                id,
-                kind,
-                description,
-                disruption,
-                at,
-                healed,
-                windows,
-                rto,
-                endpointRto,
-                rpo,
-                other,
-                workloadRto,
-                degraded,
-                rtoUnknown,
-                failingBefore,
-                unjudged,
-                mistake,
-                noEffect);
+        return toBuilder().objective(other).build();
     }
 
     /**

@@ -96,7 +96,13 @@ public record RunResult(
         warnings = Frozen.list(warnings);
     }
 
-    /** A result without a contention report. */
+    /**
+     * A result without a contention report.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public RunResult(
             int format,
             ScenarioSource scenario,
@@ -146,32 +152,24 @@ public record RunResult(
                 null);
     }
 
+    /** Returns an empty builder. */
+    public static RunResultBuilder builder() {
+        return new RunResultBuilder();
+    }
+
+    /** Returns a builder that holds every component of this record. */
+    public RunResultBuilder toBuilder() {
+        return new RunResultBuilder(this);
+    }
+
     /** The same run, with these parts in place of its own. */
     public RunResult with(RunSummary summary, RunVerdict verdict, Replications replications, List<String> warnings) {
-        return new RunResult(
-                format,
-                scenario,
-                summary,
-                verdict,
-                metrics,
-                workloads,
-                regions,
-                waits,
-                incidents,
-                hotKeys,
-                phases,
-                faults,
-                failoverGaps,
-                events,
-                safety,
-                expectations,
-                timeline,
-                cost,
-                assumptions,
-                replications,
-                twin,
-                warnings,
-                contention);
+        return toBuilder()
+                .run(summary)
+                .verdict(verdict)
+                .replications(replications)
+                .warnings(warnings)
+                .build();
     }
 
     /** The metrics of each replication whose values are listed. */
@@ -212,58 +210,12 @@ public record RunResult(
 
     /** The same run with other verdicts on what was asked of it, and on its safety. */
     public RunResult judged(List<ExpectationResult> expected, List<FaultResult> others, List<SafetyResult> checks) {
-        return new RunResult(
-                format,
-                scenario,
-                run,
-                verdict,
-                metrics,
-                workloads,
-                regions,
-                waits,
-                incidents,
-                hotKeys,
-                phases,
-                others,
-                failoverGaps,
-                events,
-                checks,
-                expected,
-                timeline,
-                cost,
-                assumptions,
-                replications,
-                twin,
-                warnings,
-                contention);
+        return toBuilder().faults(others).safety(checks).expectations(expected).build();
     }
 
     /** The same run with its twin beside it. */
     public RunResult besideTwin(Diff other) {
-        return new RunResult(
-                format,
-                scenario,
-                run,
-                verdict,
-                metrics,
-                workloads,
-                regions,
-                waits,
-                incidents,
-                hotKeys,
-                phases,
-                faults,
-                failoverGaps,
-                events,
-                safety,
-                expectations,
-                timeline,
-                cost,
-                assumptions,
-                replications,
-                other,
-                warnings,
-                contention);
+        return toBuilder().twin(other).build();
     }
 
     /** The verdict on a whole run. */

@@ -87,7 +87,13 @@ public record WorstCase(
         commitP50Struck = Frozen.map(commitP50Struck);
     }
 
-    /** Creates the figures without details. */
+    /**
+     * Creates the figures without details.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public WorstCase(
             String architecture,
             String struck,
@@ -125,6 +131,16 @@ public record WorstCase(
                 range,
                 error,
                 null);
+    }
+
+    /** Returns an empty builder. */
+    public static WorstCaseBuilder builder() {
+        return new WorstCaseBuilder();
+    }
+
+    /** Returns a builder that holds every component of this record. */
+    public WorstCaseBuilder toBuilder() {
+        return new WorstCaseBuilder(this);
     }
 
     /**
@@ -212,24 +228,7 @@ public record WorstCase(
 
     /** Returns the entry of an architecture whose simulation failed. */
     public static WorstCase failed(String architecture, String error) {
-        return new WorstCase(
-                architecture,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                Map.of(),
-                null,
-                Map.of(),
-                Map.of(),
-                null,
-                null,
-                null,
-                error);
+        return WorstCase.builder().architecture(architecture).error(error).build();
     }
 
     /** True if no restore undid a bad write or dropped table. */
@@ -267,57 +266,36 @@ public record WorstCase(
     /** Returns the worse value of each figure. Both must have figures. */
     public WorstCase orWorse(WorstCase other) {
         WorstCase longer = outage() >= other.outage() ? this : other;
-        return new WorstCase(
-                architecture,
-                worse(other).struck,
-                worst(verdict, other.verdict),
-                Math.max(lost, other.lost),
-                Math.max(unavailable, other.unavailable),
-                allUnavailable || other.allUnavailable,
-                Math.max(rpo, other.rpo),
-                longer.rto,
-                longer.recovered,
-                longer.parts,
-                Math.max(overwritten, other.overwritten),
-                slower(commitP50, other.commitP50),
-                slower(commitP50Struck, other.commitP50Struck),
-                either(costMonth, other.costMonth, Math::max),
-                null,
-                null,
-                null,
-                detail == null || other.detail == null ? null : detail.orWorse(other.detail, worse(other).detail));
+        return WorstCase.builder()
+                .architecture(architecture)
+                .struck(worse(other).struck)
+                .verdict(worst(verdict, other.verdict))
+                .lost(Math.max(lost, other.lost))
+                .unavailable(Math.max(unavailable, other.unavailable))
+                .allUnavailable(allUnavailable || other.allUnavailable)
+                .rpo(Math.max(rpo, other.rpo))
+                .rto(longer.rto)
+                .recovered(longer.recovered)
+                .parts(longer.parts)
+                .overwritten(Math.max(overwritten, other.overwritten))
+                .commitP50(slower(commitP50, other.commitP50))
+                .commitP50Struck(slower(commitP50Struck, other.commitP50Struck))
+                .costMonth(either(costMonth, other.costMonth, Math::max))
+                .detail(
+                        detail == null || other.detail == null
+                                ? null
+                                : detail.orWorse(other.detail, worse(other).detail))
+                .build();
     }
 
     /** Returns a copy with the range of the RTO. */
     public WorstCase ranging(RecoveryRange other) {
-        return with(minutesAway, other);
+        return toBuilder().range(other).build();
     }
 
     /** Returns a copy with the expected annual downtime. */
     public WorstCase costing(Double minutes) {
-        return with(minutes, range);
-    }
-
-    private WorstCase with(Double minutes, RecoveryRange its) {
-        return new WorstCase(
-                architecture,
-                struck,
-                verdict,
-                lost,
-                unavailable,
-                allUnavailable,
-                rpo,
-                rto,
-                recovered,
-                parts,
-                overwritten,
-                commitP50,
-                commitP50Struck,
-                costMonth,
-                minutes,
-                its,
-                error,
-                detail);
+        return toBuilder().minutesAway(minutes).build();
     }
 
     /** Ranks an unknown RTO above every known one, because the worst case is then unknown too. */

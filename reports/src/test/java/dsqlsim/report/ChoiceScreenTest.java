@@ -24,25 +24,21 @@ class ChoiceScreenTest {
 
     private static WorstCase design(String name, double rto, long lost, double cost) {
         CaseDetail detail = new CaseDetail(verdict(rto <= 60), verdict(lost == 0), 0.95, Map.of(), false, false, null);
-        return new WorstCase(
-                name,
-                "us-east-1",
-                verdict(rto <= 60 && lost == 0),
-                lost,
-                0L,
-                false,
-                lost * 0.001,
-                rto,
-                true,
-                Map.of(),
-                0L,
-                Map.of("us-east-1", 0.019),
-                Map.of(),
-                cost,
-                null,
-                null,
-                null,
-                detail);
+        return WorstCase.builder()
+                .architecture(name)
+                .struck("us-east-1")
+                .verdict(verdict(rto <= 60 && lost == 0))
+                .lost(lost)
+                .unavailable(0L)
+                .allUnavailable(false)
+                .rpo(lost * 0.001)
+                .rto(rto)
+                .recovered(true)
+                .overwritten(0L)
+                .commitP50(Map.of("us-east-1", 0.019))
+                .costMonth(cost)
+                .detail(detail)
+                .build();
     }
 
     private static RunResult result(WorstCase design) {
@@ -57,25 +53,19 @@ class ChoiceScreenTest {
                 .map(each ->
                         new ComparedDesign(each.architecture(), List.of(), List.of(), "<about> " + each.architecture()))
                 .toList();
-        return new Comparison(
-                Comparison.FORMAT,
-                Sample.regionIsolation().scenario(),
-                1,
-                3,
-                "0.1.0",
-                "0",
-                List.of(designs),
-                described,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                "dsqlsim decide",
-                Stream.of(designs).map(ChoiceScreenTest::result).toList(),
-                List.of(OBJECTIVE),
-                500.0,
-                null);
+        return Comparison.builder()
+                .scenario(Sample.regionIsolation().scenario())
+                .seed(1)
+                .repeat(3)
+                .version("0.1.0")
+                .workloadFingerprint("0")
+                .worst(List.of(designs))
+                .designs(described)
+                .reproduce("dsqlsim decide")
+                .results(Stream.of(designs).map(ChoiceScreenTest::result).toList())
+                .objectives(List.of(OBJECTIVE))
+                .load(500.0)
+                .build();
     }
 
     private static String screen(ComposedReport report) {

@@ -20,55 +20,49 @@ class ComparisonReportTest {
     private static Comparison comparison() {
         RunResult good = Sample.regionIsolation();
         RunResult bad = HostileSample.result();
-        return new Comparison(
-                Comparison.FORMAT,
-                good.scenario(),
-                1,
-                3,
-                "0.1.0",
-                "0123456789abcdef",
-                List.of(worst(good, 4.1, true, 0), worst(bad, null, false, 3), WorstCase.failed("four", "it broke")),
-                List.of(
+        return Comparison.builder()
+                .scenario(good.scenario())
+                .seed(1)
+                .repeat(3)
+                .version("0.1.0")
+                .workloadFingerprint("0123456789abcdef")
+                .worst(List.of(
+                        worst(good, 4.1, true, 0), worst(bad, null, false, 3), WorstCase.failed("four", "it broke")))
+                .designs(List.of(
                         new ComparedDesign("one", List.of(), List.of()),
-                        new ComparedDesign("<b>two</b>", List.of("has its clients in one region"), List.of())),
-                List.of(new Comparison.LeftOut("three", "it needs 3 regions")),
-                List.of(new ComparisonRow(
+                        new ComparedDesign("<b>two</b>", List.of("has its clients in one region"), List.of())))
+                .leftOut(List.of(new Comparison.LeftOut("three", "it needs 3 regions")))
+                .table(List.of(new ComparisonRow(
                         "rpo",
                         "RPO",
                         "s",
                         "lower",
                         List.of(new ComparisonRow.Cell(0.0, "0 s", true), new ComparisonRow.Cell(0.4, "400 ms", false)),
-                        "two ships its log later")),
-                List.of(new PromiseResult(
-                        "<b>two</b>", "durability", null, PromiseVerdict.NOT_PROMISED, "3 lost", "its guide")),
-                List.of(
+                        "two ships its log later")))
+                .promises(List.of(new PromiseResult(
+                        "<b>two</b>", "durability", null, PromiseVerdict.NOT_PROMISED, "3 lost", "its guide")))
+                .differences(List.of(
                         new MetricDifference("<b>two</b>", "one", "rpo", "s", 0.0, 0.4, 0.4, new Interval(0.3, 0.5)),
                         new MetricDifference(
-                                "<b>two</b>", "one", "lost", "count", 0.0, 3.0, 3.0, new Interval(-1.0, 7.0))),
-                List.of(),
-                "dsqlsim compare region-isolation",
-                List.of(good, bad));
+                                "<b>two</b>", "one", "lost", "count", 0.0, 3.0, 3.0, new Interval(-1.0, 7.0))))
+                .reproduce("dsqlsim compare region-isolation")
+                .results(List.of(good, bad))
+                .build();
     }
 
     private static WorstCase worst(RunResult result, Double rto, boolean recovered, long lost) {
-        return new WorstCase(
-                result.run().architecture(),
-                null,
-                null,
-                lost,
-                0L,
-                false,
-                lost * 0.2,
-                rto,
-                recovered,
-                Map.of(),
-                0L,
-                Map.of("us-east-1", 0.0284),
-                Map.of(),
-                277.0,
-                null,
-                null,
-                null);
+        return WorstCase.builder()
+                .architecture(result.run().architecture())
+                .lost(lost)
+                .unavailable(0L)
+                .allUnavailable(false)
+                .rpo(lost * 0.2)
+                .rto(rto)
+                .recovered(recovered)
+                .overwritten(0L)
+                .commitP50(Map.of("us-east-1", 0.0284))
+                .costMonth(277.0)
+                .build();
     }
 
     @Test

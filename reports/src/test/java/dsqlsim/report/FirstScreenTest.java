@@ -44,23 +44,16 @@ class FirstScreenTest {
 
     private static FaultResult fault(
             String disruption, ObjectiveResult objective, RecoveryPoint rpo, String unknown, RecoveryTime... times) {
-        return new FaultResult(
-                disruption + "-fault",
-                "crash",
-                null,
-                disruption,
-                60,
-                null,
-                List.of(),
-                List.of(times),
-                List.of(),
-                rpo,
-                objective,
-                List.of(),
-                List.of(),
-                unknown,
-                null,
-                null);
+        return FaultResult.builder()
+                .id(disruption + "-fault")
+                .kind("crash")
+                .disruption(disruption)
+                .at(60)
+                .rto(List.of(times))
+                .rpo(rpo)
+                .objective(objective)
+                .rtoUnknown(unknown)
+                .build();
     }
 
     private static RunResult result(RunVerdict verdict, FaultResult... faults) {

@@ -22,46 +22,34 @@ final class HostileSample {
         FaultResult fault = good.faults().get(0);
         String evil =
                 "</script><script>document.title='owned'</script>\u2028<img src=x onerror=alert(1)> & \"quotes\" 'n `ticks`";
-        FaultResult lossy = new FaultResult(
-                "cut <b>off</b>",
-                fault.kind(),
-                evil,
-                fault.disruption(),
-                fault.at(),
-                null,
-                List.of(),
-                List.of(
+        FaultResult lossy = FaultResult.builder()
+                .id("cut <b>off</b>")
+                .kind(fault.kind())
+                .description(evil)
+                .disruption(fault.disruption())
+                .at(fault.at())
+                .rto(List.of(
                         new RecoveryTime(
                                 "us-east-1", "write", fault.at(), 41.25, true, Map.of(), new Slower(0.085, 0.9)),
                         new RecoveryTime(
                                 "us-east-2", "write", fault.at(), null, false, Map.of(), new Slower(0.085, 0.9)),
                         new RecoveryTime(
-                                "us-east-2", "read", fault.at(), null, false, Map.of(), new Slower(0.085, null))),
-                List.of(),
-                new RecoveryPoint(
+                                "us-east-2", "read", fault.at(), null, false, Map.of(), new Slower(0.085, null))))
+                .rpo(new RecoveryPoint(
                         3,
                         17,
                         0.412,
                         false,
                         List.of(new LostTransaction(
-                                "ohio-orders/17/204", evil, 60.2, List.of("main/17", "main/" + evil)))),
-                new ObjectiveResult(30.0, 0.0, 1.0, Verdict.MISSED, Verdict.MISSED, Verdict.MISSED));
-        return new RunResult(
-                good.format(),
-                new ScenarioSource(evil, evil, good.scenario().sha256(), evil),
-                good.run(),
-                RunVerdict.VIOLATED,
-                good.metrics(),
-                good.workloads(),
-                good.regions(),
-                good.waits(),
-                new TreeMap<>(Map.of("conflicts", 9L, "lost-updates", 4L)),
-                good.hotKeys(),
-                good.phases(),
-                List.of(lossy),
-                good.failoverGaps(),
-                good.events(),
-                List.of(
+                                "ohio-orders/17/204", evil, 60.2, List.of("main/17", "main/" + evil)))))
+                .objective(new ObjectiveResult(30.0, 0.0, 1.0, Verdict.MISSED, Verdict.MISSED, Verdict.MISSED))
+                .build();
+        return good.toBuilder()
+                .scenario(new ScenarioSource(evil, evil, good.scenario().sha256(), evil))
+                .verdict(RunVerdict.VIOLATED)
+                .incidents(new TreeMap<>(Map.of("conflicts", 9L, "lost-updates", 4L)))
+                .faults(List.of(lossy))
+                .safety(List.of(
                         new SafetyResult(
                                 "durability",
                                 SafetyVerdict.VIOLATED,
@@ -83,18 +71,16 @@ final class HostileSample {
                                 12,
                                 false,
                                 Map.of("stale-read", 4L),
-                                List.of())),
-                List.of(
+                                List.of())))
+                .expectations(List.of(
                         new ExpectationResult("rpo == 0s", 0.412, Verdict.MISSED, 38, "s", null),
                         new ExpectationResult(
                                 "abort-rate < 2% during " + evil, null, Verdict.UNKNOWN, 41, "share", null),
                         new ExpectationResult(
-                                "safety(durability) == violated", null, Verdict.MET, 42, null, "violated")),
-                good.timeline(),
-                null,
-                good.assumptions(),
-                good.replications(),
-                null,
-                List.of(evil));
+                                "safety(durability) == violated", null, Verdict.MET, 42, null, "violated")))
+                .cost(null)
+                .twin(null)
+                .warnings(List.of(evil))
+                .build();
     }
 }

@@ -34,14 +34,13 @@ final class Sample {
 
     /** Everything is met. */
     static RunResult regionIsolation() {
-        return new RunResult(
-                RunResult.FORMAT,
-                new ScenarioSource(
+        return RunResult.builder()
+                .scenario(new ScenarioSource(
                         "region-isolation",
                         "What do users in Ohio see, and is anything lost, when us-east-2 is cut off for two minutes?",
                         "3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855e",
-                        "scenarios/region-isolation.yaml"),
-                new RunSummary(
+                        "scenarios/region-isolation.yaml"))
+                .run(new RunSummary(
                         "dsql-multi-region",
                         false,
                         null,
@@ -53,89 +52,55 @@ final class Sample {
                         20,
                         12_345_678,
                         4_567_890,
-                        "dsqlsim run region-isolation --seed 1"),
-                RunVerdict.MET,
-                Map.of("lost", 0.0, "rto(us-east-1, write)", 4.1),
-                workloads(1),
-                regions(),
-                waits(),
-                Map.of("lost-updates", 0L),
-                List.of(
+                        "dsqlsim run region-isolation --seed 1"))
+                .verdict(RunVerdict.MET)
+                .metrics(Map.of("lost", 0.0, "rto(us-east-1, write)", 4.1))
+                .workloads(workloads(1))
+                .regions(regions())
+                .waits(waits())
+                .incidents(Map.of("lost-updates", 0L))
+                .hotKeys(List.of(
                         new HotKey("main/0", 3120, 188),
                         new HotKey("main/1", 1650, 61),
-                        new HotKey("main/2", 1101, 20)),
-                phases(),
-                List.of(fault()),
-                List.of(
+                        new HotKey("main/2", 1101, 20)))
+                .phases(phases())
+                .faults(List.of(fault()))
+                .failoverGaps(List.of(
                         new FailoverGap(1, AT, 3.906, 3.62, "cut"),
                         new FailoverGap(3, AT, 4.012, 3.668, "cut"),
                         new FailoverGap(1, 211.4, 0.0221, 0.0113, "hand-over"),
-                        new FailoverGap(3, 211.6, 0.0237, 0.0121, "hand-over")),
-                events(),
-                safety(),
-                expectations(),
-                SampleTimeline.timeline(),
-                null,
-                assumptions(),
-                Replications.ONE,
-                null,
-                List.of("the votes of 2 candidates crossed at 63.61 s: the election of shard 3 took a second round"));
+                        new FailoverGap(3, 211.6, 0.0237, 0.0121, "hand-over")))
+                .events(events())
+                .safety(safety())
+                .expectations(expectations())
+                .timeline(SampleTimeline.timeline())
+                .assumptions(assumptions())
+                .warnings(List.of(
+                        "the votes of 2 candidates crossed at 63.61 s: the election of shard 3 took a second round"))
+                .build();
     }
 
     /** A run that measured nothing at all: no workload, no fault, no timeline. */
     static RunResult empty() {
         RunResult good = regionIsolation();
-        return new RunResult(
-                good.format(),
-                good.scenario(),
-                good.run(),
-                RunVerdict.MET,
-                Map.of(),
-                List.of(),
-                List.of(),
-                Map.of(),
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                new Timeline(0.1, 0, List.of()),
-                null,
-                List.of(),
-                Replications.ONE,
-                null,
-                List.of());
+        return RunResult.builder()
+                .format(good.format())
+                .scenario(good.scenario())
+                .run(good.run())
+                .verdict(RunVerdict.MET)
+                .timeline(new Timeline(0.1, 0, List.of()))
+                .build();
     }
 
     static RunResult withWarningAndName(RunResult result, String text) {
         ScenarioSource scenario =
                 new ScenarioSource(text, text, result.scenario().sha256(), text);
-        return new RunResult(
-                result.format(),
-                scenario,
-                result.run(),
-                result.verdict(),
-                result.metrics(),
-                result.workloads(),
-                result.regions(),
-                result.waits(),
-                result.incidents(),
-                result.hotKeys(),
-                result.phases(),
-                result.faults(),
-                result.failoverGaps(),
-                result.events(),
-                result.safety(),
-                result.expectations(),
-                result.timeline(),
-                null,
-                result.assumptions(),
-                result.replications(),
-                null,
-                List.of(text));
+        return result.toBuilder()
+                .scenario(scenario)
+                .cost(null)
+                .twin(null)
+                .warnings(List.of(text))
+                .build();
     }
 
     static RunResult withTimeline(RunResult result, Timeline timeline) {
@@ -143,29 +108,12 @@ final class Sample {
     }
 
     static RunResult with(RunResult result, List<SystemEvent> events, Timeline timeline) {
-        return new RunResult(
-                result.format(),
-                result.scenario(),
-                result.run(),
-                result.verdict(),
-                result.metrics(),
-                result.workloads(),
-                result.regions(),
-                result.waits(),
-                result.incidents(),
-                result.hotKeys(),
-                result.phases(),
-                result.faults(),
-                result.failoverGaps(),
-                events,
-                result.safety(),
-                result.expectations(),
-                timeline,
-                null,
-                result.assumptions(),
-                result.replications(),
-                null,
-                result.warnings());
+        return result.toBuilder()
+                .events(events)
+                .timeline(timeline)
+                .cost(null)
+                .twin(null)
+                .build();
     }
 
     private static List<WorkloadResult> workloads(double share) {
@@ -245,15 +193,14 @@ final class Sample {
     }
 
     private static FaultResult fault() {
-        return new FaultResult(
-                "ohio-cut-off",
-                "partition",
-                "us-east-2 isolated",
-                "region",
-                AT,
-                HEALED,
-                List.of(),
-                List.of(
+        return FaultResult.builder()
+                .id("ohio-cut-off")
+                .kind("partition")
+                .description("us-east-2 isolated")
+                .disruption("region")
+                .at(AT)
+                .healed(HEALED)
+                .rto(List.of(
                         rto("us-east-1", "read", 3.412, parts("detect", 3.2, "evict", 0.204)),
                         rto(
                                 "us-east-1",
@@ -263,12 +210,13 @@ final class Sample {
                         new RecoveryTime("us-east-1", "connect", null, 0.0, true, Map.of(), new Slower(0.012, 0.012)),
                         rto("us-east-2", "read", 11.218, parts("reroute", 11.218)),
                         rto("us-east-2", "write", 11.231, parts("reroute", 11.231)),
-                        rto("us-east-2", "connect", 10.9, parts("reroute", 10.9))),
-                List.of(
+                        rto("us-east-2", "connect", 10.9, parts("reroute", 10.9))))
+                .endpointRto(List.of(
                         rto("us-east-1", "write", 4.012, Map.of()),
-                        new RecoveryTime("us-east-2", "write", AT, null, false, Map.of(), new Slower(0.031, null))),
-                new RecoveryPoint(0, 0, 0.0, false, List.of()),
-                new ObjectiveResult(30.0, 0.0, 1.0, Verdict.MET, Verdict.MET, Verdict.MET));
+                        new RecoveryTime("us-east-2", "write", AT, null, false, Map.of(), new Slower(0.031, null))))
+                .rpo(new RecoveryPoint(0, 0, 0.0, false, List.of()))
+                .objective(new ObjectiveResult(30.0, 0.0, 1.0, Verdict.MET, Verdict.MET, Verdict.MET))
+                .build();
     }
 
     private static RecoveryTime rto(String region, String operation, double seconds, Map<String, Double> parts) {

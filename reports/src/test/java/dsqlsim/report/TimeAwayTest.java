@@ -46,18 +46,16 @@ class TimeAwayTest {
         assertThat(older).isNotEqualTo(text);
         FaultResult fault = ResultJson.read(older).faults().get(0);
         assertThat(TimeAway.of(fault, Sample.END)).contains(new TimeAway(60, 72, "RTO 12 s"));
-        FaultResult often = new FaultResult(
-                fault.id(),
-                fault.kind(),
-                null,
-                fault.disruption(),
-                60,
-                90.0,
-                List.of(new FaultWindow(60, 70.0), new FaultWindow(80, 90.0)),
-                fault.rto(),
-                List.of(),
-                fault.rpo(),
-                null);
+        FaultResult often = FaultResult.builder()
+                .id(fault.id())
+                .kind(fault.kind())
+                .disruption(fault.disruption())
+                .at(60)
+                .healed(90.0)
+                .windows(List.of(new FaultWindow(60, 70.0), new FaultWindow(80, 90.0)))
+                .rto(fault.rto())
+                .rpo(fault.rpo())
+                .build();
         assertThat(TimeAway.of(often, Sample.END)).as("after one of them").isEmpty();
     }
 

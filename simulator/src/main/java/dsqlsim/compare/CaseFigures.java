@@ -127,18 +127,10 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
         if (objective != null && objective.rpo() != null && seconds > objective.rpo()) {
             objective = missed(objective, objective.rtoVerdict(), Verdict.MISSED);
         }
-        return new FaultResult(
-                fault.id(),
-                fault.kind(),
-                fault.description(),
-                fault.disruption(),
-                fault.at(),
-                fault.healed(),
-                fault.windows(),
-                fault.rto(),
-                fault.endpointRto(),
-                new RecoveryPoint(lost, 0, seconds, false, List.of()),
-                objective);
+        return fault.toBuilder()
+                .rpo(new RecoveryPoint(lost, 0, seconds, false, List.of()))
+                .objective(objective)
+                .build();
     }
 
     private static ObjectiveResult missed(ObjectiveResult objective, Verdict rto, Verdict rpo) {
@@ -171,28 +163,30 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
             rtoByRegion.put(base.region, rto);
         }
         boolean unjudged = base.unjudgedOutage || faults.stream().anyMatch(each -> each.unjudged() != null);
-        return new WorstCase(
-                base.architecture,
-                base.affected ? base.region : null,
-                unjudged ? Verdict.MISSED : verdict(ObjectiveResult::verdict, tested),
-                faults.stream().mapToLong(each -> each.rpo().lost()).sum(),
-                faults.stream()
+        return WorstCase.builder()
+                .architecture(base.architecture)
+                .struck(base.affected ? base.region : null)
+                .verdict(unjudged ? Verdict.MISSED : verdict(ObjectiveResult::verdict, tested))
+                .lost(faults.stream().mapToLong(each -> each.rpo().lost()).sum())
+                .unavailable(faults.stream()
                         .mapToLong(each -> each.rpo().stillUnavailable())
                         .max()
-                        .orElse(0),
-                faults.stream().anyMatch(each -> each.rpo().allUnavailable()),
-                faults.stream().mapToDouble(each -> each.rpo().seconds()).max().orElse(0),
-                rto,
-                recovered,
-                longest == null ? Map.of() : longest.parts(),
-                faults.stream().mapToLong(each -> each.rpo().overwritten()).sum(),
-                base.commitP50,
-                base.commitP50Struck,
-                base.costMonth,
-                null,
-                null,
-                null,
-                new CaseDetail(
+                        .orElse(0))
+                .allUnavailable(faults.stream().anyMatch(each -> each.rpo().allUnavailable()))
+                .rpo(faults.stream()
+                        .mapToDouble(each -> each.rpo().seconds())
+                        .max()
+                        .orElse(0))
+                .rto(rto)
+                .recovered(recovered)
+                .parts(longest == null ? Map.of() : longest.parts())
+                .overwritten(faults.stream()
+                        .mapToLong(each -> each.rpo().overwritten())
+                        .sum())
+                .commitP50(base.commitP50)
+                .commitP50Struck(base.commitP50Struck)
+                .costMonth(base.costMonth)
+                .detail(new CaseDetail(
                         verdict(ObjectiveResult::rtoVerdict, tested),
                         verdict(ObjectiveResult::rpoVerdict, tested),
                         base.availabilityTime,
@@ -200,7 +194,8 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                         extended,
                         fromBackup,
                         base.loadReducedAt,
-                        faults.stream().anyMatch(FaultResult::leavesDamage)));
+                        faults.stream().anyMatch(FaultResult::leavesDamage)))
+                .build();
     }
 
     /** Returns the worst verdict over all faults; null if no objective applies. */

@@ -67,34 +67,36 @@ final class Composition {
         }
         String fingerprint = fingerprint(all, designs, warnings);
         boolean wholeRuns = depth != Depth.HEADLINE || all.stream().noneMatch(DesignRun::shortened);
-        return new Comparison(
-                Comparison.FORMAT,
-                designs.get(0).result().scenario(),
-                seed,
-                repeat,
-                ProgramVersion.NUMBER,
-                fingerprint,
-                worst,
-                designs.stream().map(Composition::design).toList(),
-                fits.stream()
+        return Comparison.builder()
+                .scenario(designs.get(0).result().scenario())
+                .seed(seed)
+                .repeat(repeat)
+                .version(ProgramVersion.NUMBER)
+                .workloadFingerprint(fingerprint)
+                .worst(worst)
+                .designs(designs.stream().map(Composition::design).toList())
+                .leftOut(fits.stream()
                         .filter(each -> !each.fits())
                         .map(each -> new Comparison.LeftOut(each.architecture().name(), each.reason()))
-                        .toList(),
-                new ComparisonTable(designs, wholeRuns).rows(),
-                designs.stream()
+                        .toList())
+                .table(new ComparisonTable(designs, wholeRuns).rows())
+                .promises(designs.stream()
                         .flatMap(each -> PromiseFindings.of(each).stream())
-                        .toList(),
-                differences(designs, wholeRuns),
-                warnings,
-                reproduce(fits, repeat),
-                designs.stream().flatMap(each -> each.results().stream()).toList(),
-                Objectives.stated(scenario),
-                load(),
-                designs.stream()
+                        .toList())
+                .differences(differences(designs, wholeRuns))
+                .warnings(warnings)
+                .reproduce(reproduce(fits, repeat))
+                .results(designs.stream()
+                        .flatMap(each -> each.results().stream())
+                        .toList())
+                .objectives(Objectives.stated(scenario))
+                .load(load())
+                .primary(designs.stream()
                         .map(DesignRuns::name)
                         .filter(scenario.topology().design().name()::equals)
                         .findFirst()
-                        .orElse(null));
+                        .orElse(null))
+                .build();
     }
 
     /** Returns the worst figures over the runs of one architecture. */

@@ -163,23 +163,24 @@ public final class ResultBuilder {
         FaultRecovery recovery = recorder.recoveries.of(fault);
         Loss loss = recorder.audit.loss(fault);
         FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
-        return new FaultResult(
-                entry.id(),
-                entry.kind(),
-                entry.description(),
-                entry.disruption(),
-                windows.get(0).at(),
-                windows.get(windows.size() - 1).healed(),
-                windows.size() == 1 ? List.of() : windows,
-                recovery.ofRegions,
-                recovery.ofEndpoints,
-                loss.point(plan, names::key),
-                recorder.windows.answers(fault) ? null : verdicts.judge(fault, recovery, loss),
-                recovery.ofWorkloads,
-                recovery.degraded,
-                recovery.unknown(),
-                recovery.failingBefore(),
-                verdicts.unjudged(fault, recovery, loss));
+        return FaultResult.builder()
+                .id(entry.id())
+                .kind(entry.kind())
+                .description(entry.description())
+                .disruption(entry.disruption())
+                .at(windows.get(0).at())
+                .healed(windows.get(windows.size() - 1).healed())
+                .windows(windows.size() == 1 ? List.of() : windows)
+                .rto(recovery.ofRegions)
+                .endpointRto(recovery.ofEndpoints)
+                .rpo(loss.point(plan, names::key))
+                .objective(recorder.windows.answers(fault) ? null : verdicts.judge(fault, recovery, loss))
+                .workloadRto(recovery.ofWorkloads)
+                .degraded(recovery.degraded)
+                .rtoUnknown(recovery.unknown())
+                .failingBefore(recovery.failingBefore())
+                .unjudged(verdicts.unjudged(fault, recovery, loss))
+                .build();
     }
 
     private SystemEvent event(Mark mark) {

@@ -45,30 +45,19 @@ public final class LiveRun {
     }
 
     private static Scenario bare(Scenario given) {
-        return new Scenario(
-                given.format(),
-                given.name(),
-                given.question(),
-                given.durationNanos(),
-                0,
-                given.seed(),
-                given.topology(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                given.preset(),
-                given.settings(),
-                given.isolation(),
-                given.network(),
-                given.clocks(),
-                0,
-                1,
-                null,
-                null,
-                List.of(),
-                new Scenario.Surroundings(List.of(), List.of(), null),
-                given.source());
+        return given.toBuilder()
+                .warmupNanos(0)
+                .workloads(List.of())
+                .faults(List.of())
+                .objectives(List.of())
+                .expectations(List.of())
+                .stopAttempts(0)
+                .repeat(1)
+                .precision(null)
+                .sweep(null)
+                .risk(List.of())
+                .around(new Scenario.Surroundings(List.of(), List.of(), null))
+                .build();
     }
 
     public World world() {

@@ -15,7 +15,6 @@ import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
-import dsqlsim.report.Replications;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.RegionResult;
@@ -94,30 +93,28 @@ final class ResultOfRun {
                 of.faults.idle(),
                 builder.away(),
                 Trial.longestOutages(faults),
-                () -> new RunResult(
-                        RunResult.FORMAT,
-                        source(),
-                        summary(),
-                        verdict,
-                        scalars,
-                        workloads,
-                        regions,
-                        builder.waits(),
-                        builder.incidents(),
-                        builder.hotKeys(),
-                        builder.phases(),
-                        faults,
-                        builder.failoverGaps(),
-                        builder.events(),
-                        safety,
-                        expectations,
-                        builder.timeline().with(of.places.topology()),
-                        cost,
-                        AssumptionsUsed.of(scenario, of.architecture),
-                        Replications.ONE,
-                        null,
-                        warnings(faults),
-                        builder.contention()));
+                () -> RunResult.builder()
+                        .scenario(source())
+                        .run(summary())
+                        .verdict(verdict)
+                        .metrics(scalars)
+                        .workloads(workloads)
+                        .regions(regions)
+                        .waits(builder.waits())
+                        .incidents(builder.incidents())
+                        .hotKeys(builder.hotKeys())
+                        .phases(builder.phases())
+                        .faults(faults)
+                        .failoverGaps(builder.failoverGaps())
+                        .events(builder.events())
+                        .safety(safety)
+                        .expectations(expectations)
+                        .timeline(builder.timeline().with(of.places.topology()))
+                        .cost(cost)
+                        .assumptions(AssumptionsUsed.of(scenario, of.architecture))
+                        .warnings(warnings(faults))
+                        .contention(builder.contention())
+                        .build());
     }
 
     private static Expected expected(Expectation each) {

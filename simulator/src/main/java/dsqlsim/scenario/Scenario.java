@@ -76,7 +76,13 @@ public record Scenario(
         caveats = List.copyOf(caveats);
     }
 
-    /** A scenario without caveats. */
+    /**
+     * A scenario without caveats.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
     public Scenario(
             int format,
             String name,
@@ -128,100 +134,52 @@ public record Scenario(
                 List.of());
     }
 
+    /** Returns an empty builder. */
+    public static ScenarioBuilder builder() {
+        return new ScenarioBuilder();
+    }
+
+    /** Returns a builder that holds every component of this record. */
+    public ScenarioBuilder toBuilder() {
+        return new ScenarioBuilder(this);
+    }
+
     /** The same experiment on another system, with the clients' routing to match; the settings of the file are kept. */
     public Scenario on(Topology other, List<WorkloadSpec> theirs, boolean multiRegion) {
         Settings fitted = DistantTimers.fit(settings.under(preset, multiRegion), other, network, clocks);
-        return with(other, theirs, faults, expectations, fitted, around);
+        return toBuilder().topology(other).workloads(theirs).settings(fitted).build();
     }
 
     /** The same without some of its faults, and without expectations: they may speak of them. */
     public Scenario without(Collection<String> faultIds) {
         List<Fault> others =
                 faults.stream().filter(each -> !faultIds.contains(each.id())).toList();
-        return with(topology, workloads, others, List.of(), settings, around);
+        return toBuilder().faults(others).expectations(List.of()).build();
     }
 
     /** The same with other faults. */
     public Scenario facing(List<Fault> others) {
-        return with(topology, workloads, others, expectations, settings, around);
+        return toBuilder().faults(others).build();
     }
 
     /** The same with other operations. */
     public Scenario answered(List<ScheduledOrder> orders) {
-        return with(topology, workloads, faults, expectations, settings, around.with(orders));
+        return toBuilder().around(around.with(orders)).build();
     }
 
     /** The same with another value of an assumption of the ledger. */
     public Scenario assuming(String assumption, String value) {
-        return with(topology, workloads, faults, expectations, settings.with(assumption, value), around);
+        return toBuilder().settings(settings.with(assumption, value)).build();
     }
 
     /** The same for one run, whose settings remember what was asked for. */
     public Scenario forOneRun() {
-        return with(topology, workloads, faults, expectations, settings.remembering(), around);
+        return toBuilder().settings(settings.remembering()).build();
     }
 
     /** The same for so long, in nanoseconds. */
     public Scenario lasting(long nanos) {
-        return new Scenario(
-                format,
-                name,
-                question,
-                nanos,
-                warmupNanos,
-                seed,
-                topology,
-                workloads,
-                faults,
-                objectives,
-                expectations,
-                preset,
-                settings,
-                isolation,
-                network,
-                clocks,
-                stopAttempts,
-                repeat,
-                precision,
-                sweep,
-                risk,
-                around,
-                source,
-                caveats);
-    }
-
-    private Scenario with(
-            Topology where,
-            List<WorkloadSpec> who,
-            List<Fault> wrong,
-            List<Expectation> wanted,
-            Settings constants,
-            Surroundings surroundings) {
-        return new Scenario(
-                format,
-                name,
-                question,
-                durationNanos,
-                warmupNanos,
-                seed,
-                where,
-                who,
-                wrong,
-                objectives,
-                wanted,
-                preset,
-                constants,
-                isolation,
-                network,
-                clocks,
-                stopAttempts,
-                repeat,
-                precision,
-                sweep,
-                risk,
-                surroundings,
-                source,
-                caveats);
+        return toBuilder().durationNanos(nanos).build();
     }
 
     /** All that fails by itself: as the file says, else as often as the ledger has it for places and links. */

@@ -97,42 +97,44 @@ final class ScenarioParser {
         List<Fault> faults = faults(faultsField, topology, workloads, duration);
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
         Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
-        Scenario scenario = new Scenario(
-                FORMAT,
-                name,
-                question,
-                duration,
-                warmup,
-                seed,
-                topology,
-                workloads,
-                faults,
-                yaml.optional("objectives", "RTO and RPO objectives, by disruption type.")
-                        .or(List.of(), ObjectivesParser::parse),
-                expectations(
+        Scenario scenario = Scenario.builder()
+                .format(FORMAT)
+                .name(name)
+                .question(question)
+                .durationNanos(duration)
+                .warmupNanos(warmup)
+                .seed(seed)
+                .topology(topology)
+                .workloads(workloads)
+                .faults(faults)
+                .objectives(yaml.optional("objectives", "RTO and RPO objectives, by disruption type.")
+                        .or(List.of(), ObjectivesParser::parse))
+                .expectations(expectations(
                         yaml.optional(
                                 "expect",
                                 "Conditions that must hold, each as `metric comparator value [during phase]`."),
-                        expectations),
-                preset,
-                DistantTimers.fit(settings, topology, network, clocks),
-                isolation(yaml.optional("isolation", "Isolation level. Default: snapshot.")),
-                network,
-                clocks,
-                stop,
-                repeat.or(1L, Shape.integer(1, REPEAT_MAX)).intValue(),
-                precision(
+                        expectations))
+                .preset(preset)
+                .settings(DistantTimers.fit(settings, topology, network, clocks))
+                .isolation(isolation(yaml.optional("isolation", "Isolation level. Default: snapshot.")))
+                .network(network)
+                .clocks(clocks)
+                .stopAttempts(stop)
+                .repeat(repeat.or(1L, Shape.integer(1, REPEAT_MAX)).intValue())
+                .precision(precision(
                         yaml.optional(
                                 "precision",
                                 "Repeats the run until the confidence intervals are narrow enough, such as {rto: 5%}."),
-                        repeat),
-                yaml.optional("sweep", "A parameter study.").or(null, sweeps::parse),
-                yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.")
-                        .or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)),
-                around(yaml, topology, settings, duration),
-                source,
-                yaml.optional("caveats", "Known limits of this scenario. Every result repeats them as warnings.")
-                        .or(List.of(), each -> each.list(caveat -> caveat.value(Shape.TEXT))));
+                        repeat))
+                .sweep(yaml.optional("sweep", "A parameter study.").or(null, sweeps::parse))
+                .risk(yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.")
+                        .or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)))
+                .around(around(yaml, topology, settings, duration))
+                .source(source)
+                .caveats(yaml.optional(
+                                "caveats", "Known limits of this scenario. Every result repeats them as warnings.")
+                        .or(List.of(), each -> each.list(caveat -> caveat.value(Shape.TEXT))))
+                .build();
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
             new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
         }
