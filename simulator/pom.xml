@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>${revision}</version></parent>
   <artifactId>dsqlsim-simulator</artifactId>
   <name>dsqlsim simulator</name>
   <description>The engine, the architectures, the checkers and the command line.</description>
@@ -13,32 +13,41 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.github.jsqlparser</groupId><artifactId>jsqlparser</artifactId></dependency>
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <!-- Optional: only users of dsqlsim.kit.AnyScenario need it, and bring it themselves. -->
-    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>provided</scope><optional>true</optional></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
-    <!-- The laboratory's page in a real browser. -->
-    <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-reports</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><scope>provided</scope><optional>true</optional>
+      <exclusions>
+        <exclusion><groupId>org.junit.platform</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.opentest4j</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <profiles>
+    <!-- The launcher sets maven.test.skip, so its build downloads none of these libraries. -->
+    <profile>
+      <id>test-libraries</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
+        <!-- The laboratory's page in a real browser. -->
+        <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-reports</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <!-- Another reader of Parquet files: 80 MB that only those need who test everything. Without it its tests are skipped. -->
     <profile>
       <id>lab</id>
       <dependencies>
         <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <id>api</id>
-      <activation><property><name>!quick</name></property></activation>
-      <build><plugins><plugin><groupId>jakarta.tck</groupId><artifactId>sigtest-maven-plugin</artifactId></plugin></plugins></build>
     </profile>
   </profiles>
   <build>
@@ -48,6 +57,12 @@
       <resource><directory>../scenarios</directory><targetPath>dsqlsim/scenarios</targetPath><includes><include>*.yaml</include><include>laboratory/*.yaml</include></includes></resource>
     </resources>
     <plugins>
+      <!-- Writes the project's version into ProgramVersion. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>templating-maven-plugin</artifactId>
+        <executions><execution><goals><goal>filter-sources</goal></goals></execution></executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

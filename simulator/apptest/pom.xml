@@ -1,11 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>dsqlsim-apptest</artifactId>
   <name>dsqlsim application tests</name>
   <description>Runs an application's JDBC code against the simulated cluster, from JUnit 5 or jqwik. Built only with -Pserve.</description>
   <properties>
+    <api.packages>dsqlsim.apptest.**</api.packages>
     <skipTests>false</skipTests>
   </properties>
   <dependencyManagement>

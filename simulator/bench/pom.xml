@@ -1,11 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>dsqlsim-bench</artifactId>
   <name>dsqlsim bench</name>
   <description>Benchmarks of the kernel and of the whole model; built only with -Pbench.</description>
   <properties>
+    <api.packages>dsqlsim.bench.**</api.packages>
     <jmh.version>1.37</jmh.version>
     <ssj.version>3.3.2</ssj.version>
   </properties>

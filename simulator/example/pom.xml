@@ -13,7 +13,7 @@
     <dependency>
       <groupId>io.dsqlsim</groupId>
       <artifactId>dsqlsim-apptest</artifactId>
-      <version>0.1.0</version>
+      <version>0.2.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,10 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>dsqlsim-lab</artifactId>
   <name>dsqlsim lab</name>
   <description>The simulator as WebAssembly, and the laboratory around it: a folder for any web server; built only with -Plab.</description>
+  <properties>
+    <api.packages>dsqlsim.lab.browser.**</api.packages>
+  </properties>
   <dependencies>
     <!-- First, for TeaVM takes the first class of a name. -->
     <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-lab-platform</artifactId></dependency>

@@ -1,11 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>dsqlsim-spark</artifactId>
   <name>dsqlsim spark</name>
   <description>Studies on a Spark cluster, which brings Spark; built only with -Pspark.</description>
   <properties>
+    <api.packages>dsqlsim.spark.**</api.packages>
     <!-- The oldest Spark that is served: what is compiled against it runs on 4.x, too. -->
     <spark.version>3.5.10</spark.version>
   </properties>
@@ -39,7 +40,7 @@
     <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.12.18</version><scope>provided</scope></dependency>
     <!-- So that it is built first. -->
     <dependency>
-      <groupId>io.dsqlsim</groupId><artifactId>dsqlsim-spark-engine</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+      <groupId>io.dsqlsim</groupId><artifactId>dsqlsim-spark-engine</artifactId><version>1</version><type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

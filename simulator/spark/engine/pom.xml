@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.dsqlsim</groupId>
   <artifactId>dsqlsim-spark-engine</artifactId>
-  <version>0.1.0</version>
+  <version>1</version> <!-- A test fixture, which is never released. -->
   <packaging>pom</packaging>
   <name>dsqlsim spark engine</name>
   <description>The Spark that the tests of the Spark job start; built only with -Pspark. Another one: -Dengine.version=4.3.0 -Dengine.scala=2.13</description>

@@ -24,6 +24,95 @@ intf java.lang.annotation.Annotation
 meth public abstract !hasdefault boolean alphabetic()
 meth public abstract !hasdefault java.lang.String[] value()
 
+CLSS public final dsqlsim.event.EventSubjects
+fld public final static java.lang.String ALL_REGIONS = "all regions"
+fld public final static java.lang.String MAJOR_VERSION = "major version"
+fld public final static java.lang.String MINOR_VERSION = "minor version"
+fld public final static java.lang.String ONE_REGION = "one region"
+supr java.lang.Object
+
+CLSS public final dsqlsim.event.EventTypes
+fld public final static java.lang.String ALARM_CLEARED = "alarm-cleared"
+fld public final static java.lang.String ALARM_RAISED = "alarm-raised"
+fld public final static java.lang.String ALARM_WITHOUT_DATA = "alarm-without-data"
+fld public final static java.lang.String BACKUP_STORED = "backup-stored"
+fld public final static java.lang.String BACKUP_UNUSABLE = "backup-unusable"
+fld public final static java.lang.String BLUE_GREEN_DONE = "blue-green-done"
+fld public final static java.lang.String BLUE_GREEN_ROLLED_BACK = "blue-green-rolled-back"
+fld public final static java.lang.String BLUE_GREEN_STARTED = "blue-green-started"
+fld public final static java.lang.String CACHE_FAILED_OVER = "cache-failed-over"
+fld public final static java.lang.String CACHE_PROMOTED = "cache-promoted"
+fld public final static java.lang.String CANDIDACY = "candidacy"
+fld public final static java.lang.String CLIENTS_REPOINTED = "clients-repointed"
+fld public final static java.lang.String CLUSTER_RESTORED = "cluster-restored"
+fld public final static java.lang.String CLUSTER_STATE = "cluster-state"
+fld public final static java.lang.String COMMITS_BLOCKED = "commits-blocked"
+fld public final static java.lang.String COMMITS_UNBLOCKED = "commits-unblocked"
+fld public final static java.lang.String DEAD_CONNECTION_CLOSED = "dead-connection-closed"
+fld public final static java.lang.String ELECTED = "elected"
+fld public final static java.lang.String ENDPOINT_HEALTHY = "endpoint-healthy"
+fld public final static java.lang.String ENDPOINT_PUT_BACK = "endpoint-put-back"
+fld public final static java.lang.String ENDPOINT_TAKEN_OUT = "endpoint-taken-out"
+fld public final static java.lang.String ENDPOINT_UNHEALTHY = "endpoint-unhealthy"
+fld public final static java.lang.String EVICTION_DECIDED = "eviction-decided"
+fld public final static java.lang.String EVICTION_LEARNED = "eviction-learned"
+fld public final static java.lang.String EVICTION_PROPOSED = "eviction-proposed"
+fld public final static java.lang.String FAILOVER_DONE = "failover-done"
+fld public final static java.lang.String FAILOVER_ORDERED = "failover-ordered"
+fld public final static java.lang.String FAILOVER_STARTED = "failover-started"
+fld public final static java.lang.String FAILURE_DETECTED = "failure-detected"
+fld public final static java.lang.String FAIL_OPEN = "fail-open"
+fld public final static java.lang.String FAULT_HEALED = "fault-healed"
+fld public final static java.lang.String FAULT_INJECTED = "fault-injected"
+fld public final static java.lang.String FENCED = "fenced"
+fld public final static java.lang.String GREEN_CAUGHT_UP = "green-caught-up"
+fld public final static java.lang.String HAND_OVER = "hand-over"
+fld public final static java.lang.String INSTANCE_CREATED = "instance-created"
+fld public final static java.lang.String INSTANCE_ORDERED = "instance-ordered"
+fld public final static java.lang.String LEADER_ELECTED = "leader-elected"
+fld public final static java.lang.String LEADER_LOST = "leader-lost"
+fld public final static java.lang.String LEADER_LOST_CRASH = "leader-lost-crash"
+fld public final static java.lang.String MARKER_REACHED = "marker-reached"
+fld public final static java.lang.String MISTAKE_NOTICED = "mistake-noticed"
+fld public final static java.lang.String OPERATION_REFUSED = "operation-refused"
+fld public final static java.lang.String OPERATOR_DECIDED = "operator-decided"
+fld public final static java.lang.String PROMISE_EXPIRED = "promise-expired"
+fld public final static java.lang.String READER_MISSED = "reader-missed"
+fld public final static java.lang.String READER_RESTARTED = "reader-restarted"
+fld public final static java.lang.String READMITTED = "readmitted"
+fld public final static java.lang.String READ_ONLY_CONNECTION_BYPASSED = "read-only-connection-bypassed"
+fld public final static java.lang.String READ_ONLY_CONNECTION_CLOSED = "read-only-connection-closed"
+fld public final static java.lang.String REBUILD_STARTED = "rebuild-started"
+fld public final static java.lang.String REBUILT = "rebuilt"
+fld public final static java.lang.String REGION_CAUGHT_UP = "region-caught-up"
+fld public final static java.lang.String REPAIR_ABANDONED = "repair-abandoned"
+fld public final static java.lang.String REPLICA_REPLACED = "replica-replaced"
+fld public final static java.lang.String REROUTED = "rerouted"
+fld public final static java.lang.String RESTARTED = "restarted"
+fld public final static java.lang.String RESTORED = "restored"
+fld public final static java.lang.String RESTORE_BEGUN = "restore-begun"
+fld public final static java.lang.String RESTORE_INTERRUPTED = "restore-interrupted"
+fld public final static java.lang.String RESTORE_ORDERED = "restore-ordered"
+fld public final static java.lang.String SNAPSHOT_KEPT = "snapshot-kept"
+fld public final static java.lang.String STANDBY_PROMOTED = "standby-promoted"
+fld public final static java.lang.String STANDBY_READY = "standby-ready"
+fld public final static java.lang.String STEPPED_DOWN = "stepped-down"
+fld public final static java.lang.String SWITCHOVER_ABANDONED = "switchover-abandoned"
+fld public final static java.lang.String SWITCHOVER_DONE = "switchover-done"
+fld public final static java.lang.String SWITCHOVER_ORDERED = "switchover-ordered"
+fld public final static java.lang.String UPGRADE_DONE = "upgrade-done"
+fld public final static java.lang.String UPGRADE_ROLLED_BACK = "upgrade-rolled-back"
+fld public final static java.lang.String UPGRADE_STARTED = "upgrade-started"
+fld public final static java.lang.String WATERMARK_RESUMED = "watermark-resumed"
+fld public final static java.lang.String WRITER_PROMOTED = "writer-promoted"
+fld public final static java.lang.String WRITER_STEPPED_DOWN = "writer-stepped-down"
+fld public final static java.lang.String WRITES_RESUMED = "writes-resumed"
+fld public final static java.lang.String WRITES_STOPPED = "writes-stopped"
+fld public final static java.util.List<java.lang.String> ALL
+supr java.lang.Object
+
+CLSS abstract interface dsqlsim.event.package-info
+
 CLSS public final dsqlsim.json.JsonArray
 cons public init()
 cons public init(java.util.Collection<?>)
@@ -46,6 +135,7 @@ CLSS abstract interface dsqlsim.json.package-info
 
 CLSS public final dsqlsim.report.Comparison
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>,java.util.List<dsqlsim.report.StatedObjective>,java.lang.Double,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static !enum PromiseVerdict
 innr public final static ComparedDesign
@@ -55,6 +145,7 @@ innr public final static PromiseResult
 meth public boolean isOutOfReach()
 meth public dsqlsim.report.Comparison reproducedBy(java.lang.String)
 meth public dsqlsim.report.Comparison with(java.util.List<dsqlsim.report.WorstCase>)
+meth public dsqlsim.report.Comparison withoutPrimary()
 meth public dsqlsim.report.RunResult hardest(dsqlsim.report.WorstCase)
 meth public dsqlsim.report.RunResult$ScenarioSource scenario()
 meth public final boolean equals(java.lang.Object)
@@ -62,7 +153,10 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int format()
 meth public int repeat()
+meth public java.lang.Double load()
+meth public java.lang.String primary()
 meth public java.lang.String reproduce()
+meth public java.lang.String statistic()
 meth public java.lang.String version()
 meth public java.lang.String workloadFingerprint()
 meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign> designs()
@@ -72,25 +166,30 @@ meth public java.util.List<dsqlsim.report.Comparison$PromiseResult> promises()
 meth public java.util.List<dsqlsim.report.MetricDifference> differences()
 meth public java.util.List<dsqlsim.report.RunResult> hardest()
 meth public java.util.List<dsqlsim.report.RunResult> results()
+meth public java.util.List<dsqlsim.report.StatedObjective> objectives()
+meth public java.util.List<dsqlsim.report.WorstCase> passing()
 meth public java.util.List<dsqlsim.report.WorstCase> worst()
+meth public java.util.List<java.lang.String> failedRegions()
 meth public java.util.List<java.lang.String> notes()
 meth public java.util.List<java.lang.String> warnings()
 meth public long seed()
 supr java.lang.Record
-hfds designs,differences,format,leftOut,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
+hfds designs,differences,format,leftOut,load,objectives,primary,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
 
 CLSS public final static dsqlsim.report.Comparison$ComparedDesign
  outer dsqlsim.report.Comparison
 cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless>)
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless>,java.lang.String)
 innr public final static Meaningless
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String architecture()
+meth public java.lang.String description()
 meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless> meaningless()
 meth public java.util.List<java.lang.String> adaptations()
 supr java.lang.Record
-hfds adaptations,architecture,meaningless
+hfds adaptations,architecture,description,meaningless
 
 CLSS public final static dsqlsim.report.Comparison$ComparedDesign$Meaningless
  outer dsqlsim.report.Comparison$ComparedDesign
@@ -173,21 +272,26 @@ meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Compar
 meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
 supr java.lang.Object
-hfds DIFFERENCES_SHOWN,comparison,designs,repeated
+hfds DIFFERENCES_SHOWN,REASONS_SHOWN,columns,comparison,designs,repeated,summary
+hcls DesignError
 
 CLSS public final dsqlsim.report.ComparisonSummary
 cons public init(dsqlsim.report.Comparison,boolean)
 innr public final static Row
+meth public boolean primaryMisses()
 meth public java.lang.String headline()
+meth public java.lang.String objectives()
 meth public java.lang.String sentence()
 meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.ComparisonSummary$Row> rows()
+meth public java.util.List<dsqlsim.report.ComparisonSummary$Row> rowsByFault()
 meth public java.util.List<java.lang.String> guesses()
+meth public java.util.List<java.lang.String> untested()
 meth public static boolean knowsOutages(dsqlsim.report.RunResult)
 meth public static double longestOutage(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds AWAY,COST,LOST,NOT_KNOWN,WORTH_MENTIONING,YEARLY,comparison,whole,worst
+hfds NOTABLE_ABORT_RATE,columns,comparison,whole,worst
 
 CLSS public final static dsqlsim.report.ComparisonSummary$Row
  outer dsqlsim.report.ComparisonSummary
@@ -222,7 +326,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
 supr java.lang.Record
-hfds head,sections
+hfds FAILURES_SHOWN,head,sections
 
 CLSS public final static dsqlsim.report.ComposedReport$CommandToRepeat
  outer dsqlsim.report.ComposedReport
@@ -248,15 +352,17 @@ supr java.lang.Enum<dsqlsim.report.ComposedReport$Importance>
 CLSS public final static dsqlsim.report.ComposedReport$KeyFigures
  outer dsqlsim.report.ComposedReport
 cons public init(java.util.List<dsqlsim.report.Headline>)
+cons public init(java.util.List<dsqlsim.report.Headline>,java.lang.String)
 intf dsqlsim.report.ComposedReport$ReportBlock
 meth public boolean isEmpty()
 meth public dsqlsim.report.ComposedReport$Importance importance()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String statistic()
 meth public java.util.List<dsqlsim.report.Headline> figures()
 supr java.lang.Record
-hfds figures
+hfds figures,statistic
 
 CLSS public final static dsqlsim.report.ComposedReport$Phrase
  outer dsqlsim.report.ComposedReport
@@ -306,6 +412,7 @@ meth public dsqlsim.report.ComposedReport$ReportBlock showing(java.util.Set<dsql
 CLSS public final static dsqlsim.report.ComposedReport$ReportHead
  outer dsqlsim.report.ComposedReport
 cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
 meth public dsqlsim.report.ComposedReport$Tone tone()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -315,8 +422,10 @@ meth public java.lang.String question()
 meth public java.lang.String subject()
 meth public java.lang.String summary()
 meth public java.lang.String verdict()
+meth public java.util.List<java.lang.String> failures()
+meth public java.util.List<java.lang.String> firstFailures()
 supr java.lang.Record
-hfds answer,question,subject,summary,tone,verdict
+hfds answer,failures,question,subject,summary,tone,verdict
 
 CLSS public final static dsqlsim.report.ComposedReport$ReportText
  outer dsqlsim.report.ComposedReport
@@ -333,7 +442,9 @@ hfds importance,phrases
 CLSS public final static dsqlsim.report.ComposedReport$Section
  outer dsqlsim.report.ComposedReport
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ComposedReport$ReportBlock>,int)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ComposedReport$ReportBlock>,int,boolean)
 intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean folded()
 meth public boolean isEmpty()
 meth public dsqlsim.report.ComposedReport$Importance titled()
 meth public dsqlsim.report.ComposedReport$Section showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
@@ -347,7 +458,7 @@ meth public java.lang.String lead()
 meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.ComposedReport$ReportBlock> blocks()
 supr java.lang.Record
-hfds blocks,id,lead,most,title,titled
+hfds blocks,folded,id,lead,most,title,titled
 
 CLSS public final static dsqlsim.report.ComposedReport$ShareLine
  outer dsqlsim.report.ComposedReport
@@ -399,6 +510,79 @@ meth public java.lang.String style()
 meth public static dsqlsim.report.ComposedReport$Tone valueOf(java.lang.String)
 meth public static dsqlsim.report.ComposedReport$Tone[] values()
 supr java.lang.Enum<dsqlsim.report.ComposedReport$Tone>
+
+CLSS public final dsqlsim.report.Contention
+cons public init(java.util.List<dsqlsim.report.Contention$TransactionAborts>,java.util.List<dsqlsim.report.Contention$TableAborts>,java.util.List<dsqlsim.report.Contention$RowAborts>,java.util.List<dsqlsim.report.Contention$PairAborts>,long)
+fld public final static java.lang.String UNKNOWN = "(unknown)"
+innr public final static PairAborts
+innr public final static RowAborts
+innr public final static TableAborts
+innr public final static TransactionAborts
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Contention$PairAborts> pairs()
+meth public java.util.List<dsqlsim.report.Contention$RowAborts> rows()
+meth public java.util.List<dsqlsim.report.Contention$TableAborts> tables()
+meth public java.util.List<dsqlsim.report.Contention$TransactionAborts> transactions()
+meth public long injected()
+meth public static java.util.Optional<java.lang.String> warning(dsqlsim.report.RunResult)
+supr java.lang.Record
+hfds HEAVY,injected,pairs,rows,tables,transactions
+
+CLSS public final static dsqlsim.report.Contention$PairAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,int,java.lang.String,java.lang.String,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int step()
+meth public java.lang.String loser()
+meth public java.lang.String table()
+meth public java.lang.String winner()
+meth public long aborts()
+supr java.lang.Record
+hfds aborts,loser,step,table,winner
+
+CLSS public final static dsqlsim.report.Contention$RowAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,java.util.List<java.lang.Long>,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String table()
+meth public java.util.List<java.lang.Long> key()
+meth public long aborts()
+supr java.lang.Record
+hfds aborts,key,table
+
+CLSS public final static dsqlsim.report.Contention$TableAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String table()
+meth public long aborts()
+meth public long writes()
+supr java.lang.Record
+hfds aborts,table,writes
+
+CLSS public final static dsqlsim.report.Contention$TransactionAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,java.lang.String,long,long,long,java.lang.Double,java.util.Map<java.lang.String,java.lang.Long>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double abortRate()
+meth public java.lang.String name()
+meth public java.lang.String workload()
+meth public java.util.Map<java.lang.String,java.lang.Long> aborted()
+meth public long attempts()
+meth public long committed()
+meth public long gaveUp()
+supr java.lang.Record
+hfds abortRate,aborted,attempts,committed,gaveUp,name,workload
 
 CLSS public final dsqlsim.report.CostEstimate
 cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>)
@@ -465,6 +649,7 @@ hfds a,at,b,number
 CLSS public final static dsqlsim.report.Diff$Side
  outer dsqlsim.report.Diff
 cons public init(java.lang.String,java.lang.String,java.lang.String,long,java.lang.String,java.lang.String,int)
+cons public init(java.lang.String,java.lang.String,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,int)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -472,11 +657,12 @@ meth public int replications()
 meth public java.lang.String architecture()
 meth public java.lang.String fingerprint()
 meth public java.lang.String label()
+meth public java.lang.String model()
 meth public java.lang.String scenario()
 meth public java.lang.String version()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,fingerprint,label,replications,scenario,seed,version
+hfds architecture,fingerprint,label,model,replications,scenario,seed,version
 
 CLSS public final static dsqlsim.report.Diff$TransactionChanges
  outer dsqlsim.report.Diff
@@ -533,6 +719,31 @@ CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
 hfds METRICS_SHOWN,TRANSACTIONS_SHOWN,diff
+
+CLSS public final dsqlsim.report.Downtime
+cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
+meth public boolean partial()
+meth public double failed()
+meth public double first()
+meth public double total()
+meth public double unserved()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int clients()
+meth public int count()
+meth public int hungClients()
+meth public java.lang.String transaction()
+meth public java.util.List<java.lang.String> sharedWith()
+meth public java.util.Map<java.lang.String,java.lang.String> timers()
+supr java.lang.Record
+hfds NEARLY_ALL,clients,count,failed,first,hungClients,sharedWith,timers,total,transaction,unserved
+
+CLSS public final dsqlsim.report.ErrorTable
+meth public static java.lang.String label(dsqlsim.report.WorkloadResult$ErrorCount)
+meth public static java.lang.String sqlState(dsqlsim.report.WorkloadResult$ErrorCount)
+meth public static java.util.List<dsqlsim.report.WorkloadResult$ErrorCount> errors(dsqlsim.report.RunResult)
+supr java.lang.Object
 
 CLSS public final dsqlsim.report.Exemplar
 cons public init(java.lang.String,java.lang.String,java.lang.String,double,java.util.List<dsqlsim.report.Exemplar$NodeLane>,java.util.List<dsqlsim.report.Exemplar$Arrow>,java.util.List<dsqlsim.report.Exemplar$Span>,java.util.List<dsqlsim.report.Exemplar$ClockReading>,java.util.List<dsqlsim.report.Exemplar$NodeMark>,dsqlsim.report.Exemplar$Span,java.util.List<dsqlsim.report.Exemplar$Step>)
@@ -663,6 +874,9 @@ hfds found,line,text,unit,value,verdict,worst
 
 CLSS public final dsqlsim.report.FaultResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.lang.String,java.lang.Double,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.lang.String,java.lang.Double,java.lang.String,dsqlsim.report.MistakeResult)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.lang.String,java.lang.Double,java.lang.String,dsqlsim.report.MistakeResult,java.lang.String)
 innr public final static FaultWindow
 innr public final static LostTransaction
 innr public final static ObjectiveResult
@@ -670,24 +884,35 @@ innr public final static RecoveryPoint
 innr public final static RecoveryRange
 innr public final static RecoveryTime
 innr public final static Slower
+meth public boolean leavesDamage()
 meth public double at()
 meth public dsqlsim.report.FaultResult judged(dsqlsim.report.FaultResult$ObjectiveResult)
+meth public dsqlsim.report.FaultResult notStarted(java.lang.String)
 meth public dsqlsim.report.FaultResult with(java.util.List<dsqlsim.report.FaultResult$RecoveryTime>)
+meth public dsqlsim.report.FaultResult withMistake(dsqlsim.report.MistakeResult)
+meth public dsqlsim.report.FaultResult withoutEffect(java.lang.String)
 meth public dsqlsim.report.FaultResult$ObjectiveResult objective()
 meth public dsqlsim.report.FaultResult$RecoveryPoint rpo()
+meth public dsqlsim.report.MistakeResult mistake()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double failingBefore()
 meth public java.lang.Double healed()
 meth public java.lang.String description()
 meth public java.lang.String disruption()
 meth public java.lang.String id()
 meth public java.lang.String kind()
+meth public java.lang.String noEffect()
+meth public java.lang.String rtoUnknown()
+meth public java.lang.String unjudged()
 meth public java.util.List<dsqlsim.report.FaultResult$FaultWindow> windows()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> degraded()
 meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> endpointRto()
 meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> rto()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> workloadRto()
 supr java.lang.Record
-hfds at,description,disruption,endpointRto,healed,id,kind,objective,rpo,rto,windows
+hfds at,degraded,description,disruption,endpointRto,failingBefore,healed,id,kind,mistake,noEffect,objective,rpo,rto,rtoUnknown,unjudged,windows,workloadRto
 
 CLSS public final static dsqlsim.report.FaultResult$FaultWindow
  outer dsqlsim.report.FaultResult
@@ -716,6 +941,7 @@ hfds acknowledged,id,keys,workload
 CLSS public final static dsqlsim.report.FaultResult$ObjectiveResult
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+cons public init(java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.Verdict,java.lang.Double)
 meth public dsqlsim.report.Verdict rpoVerdict()
 meth public dsqlsim.report.Verdict rtoVerdict()
 meth public dsqlsim.report.Verdict verdict()
@@ -724,24 +950,31 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double rpo()
 meth public java.lang.Double rto()
+meth public java.lang.Double served()
 meth public java.lang.Double within()
 meth public static dsqlsim.report.FaultResult$ObjectiveResult over(java.util.List<dsqlsim.report.FaultResult$ObjectiveResult>)
 supr java.lang.Record
-hfds rpo,rpoVerdict,rto,rtoVerdict,verdict,within
+hfds rpo,rpoVerdict,rto,rtoVerdict,served,verdict,within
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryPoint
  outer dsqlsim.report.FaultResult
 cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>)
+cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>,long,long,java.lang.Double)
+cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>,long,long,java.lang.Double,long)
 meth public boolean allUnavailable()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double lostSeconds()
 meth public java.lang.Double seconds()
 meth public java.util.List<dsqlsim.report.FaultResult$LostTransaction> transactions()
+meth public long diverged()
 meth public long lost()
+meth public long overwritten()
+meth public long stillUnavailable()
 meth public long unavailable()
 supr java.lang.Record
-hfds allUnavailable,lost,seconds,transactions,unavailable
+hfds allUnavailable,diverged,lost,lostSeconds,overwritten,seconds,stillUnavailable,transactions,unavailable
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
  outer dsqlsim.report.FaultResult
@@ -760,7 +993,9 @@ CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower)
 cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower,dsqlsim.report.FaultResult$RecoveryRange)
+cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower,dsqlsim.report.FaultResult$RecoveryRange,java.lang.Double,java.lang.String,dsqlsim.report.Downtime)
 meth public boolean recovered()
+meth public dsqlsim.report.Downtime downtime()
 meth public dsqlsim.report.FaultResult$RecoveryRange range()
 meth public dsqlsim.report.FaultResult$RecoveryTime ranging(dsqlsim.report.FaultResult$RecoveryRange)
 meth public dsqlsim.report.FaultResult$Slower slower()
@@ -768,12 +1003,14 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double from()
+meth public java.lang.Double goodWithin()
 meth public java.lang.Double seconds()
 meth public java.lang.String operation()
 meth public java.lang.String region()
+meth public java.lang.String workload()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 supr java.lang.Record
-hfds from,operation,parts,range,recovered,region,seconds,slower
+hfds downtime,from,goodWithin,operation,parts,range,recovered,region,seconds,slower,workload
 
 CLSS public final static dsqlsim.report.FaultResult$Slower
  outer dsqlsim.report.FaultResult
@@ -823,30 +1060,33 @@ CLSS public final dsqlsim.report.Gist
 meth public static java.lang.String of(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds SLOWER
-hcls Away
+hfds NOTABLE_ABORT_RATE,SLOWDOWN_MIN,SLOW_SECONDS
 
 CLSS public final dsqlsim.report.Headline
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,dsqlsim.report.PassStatus)
 meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public dsqlsim.report.PassStatus status()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String definition()
 meth public java.lang.String label()
 meth public java.lang.String note()
+meth public java.lang.String objective()
 meth public java.lang.String value()
 meth public static dsqlsim.report.ComposedReport$Tone tone(dsqlsim.report.RunResult)
 meth public static java.util.List<dsqlsim.report.Headline> of(dsqlsim.report.RunResult)
 supr java.lang.Record
-hfds SERVED,TONES,definition,label,note,tone,value
-hcls Candidate
+hfds TONES,definition,label,note,objective,status,tone,value
 
 CLSS public final dsqlsim.report.HtmlReport
 meth public boolean hasPlaces()
 meth public boolean hasTimeline()
+meth public dsqlsim.report.ComposedReport$ReportHead head()
 meth public dsqlsim.report.ReportTable timeTable()
 meth public dsqlsim.report.RunResult result()
+meth public java.lang.String availabilityTitle()
 meth public java.lang.String bucket()
 meth public java.lang.String contentPolicy()
 meth public java.lang.String data()
@@ -868,6 +1108,7 @@ hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,exemplars,library,link,moments,report,res
 
 CLSS public final dsqlsim.report.Impact
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static Bar
 innr public final static End
@@ -881,6 +1122,7 @@ meth public int format()
 meth public int repeat()
 meth public int runs()
 meth public java.lang.String architecture()
+meth public java.lang.String model()
 meth public java.lang.String reproduce()
 meth public java.lang.String version()
 meth public java.util.List<dsqlsim.report.Impact$Refused> refused()
@@ -888,7 +1130,7 @@ meth public java.util.List<dsqlsim.report.Impact$Tornado> metrics()
 meth public java.util.Map<java.lang.String,java.lang.Double> base()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,base,format,metrics,refused,repeat,reproduce,runs,scenario,seed,version
+hfds architecture,base,format,metrics,model,refused,repeat,reproduce,runs,scenario,seed,version
 
 CLSS public final static dsqlsim.report.Impact$Bar
  outer dsqlsim.report.Impact
@@ -978,9 +1220,71 @@ meth public java.lang.String unit()
 supr java.lang.Record
 hfds a,against,architecture,b,difference,interval,name,unit
 
+CLSS public final dsqlsim.report.MistakeResult
+cons public init(java.lang.String,dsqlsim.report.MistakeResult$RestoreResult,java.lang.String)
+fld public final static java.lang.String NOT_RESTORED = "not-restored"
+fld public final static java.lang.String RESTORING = "restoring"
+fld public final static java.lang.String SURVIVED = "survived"
+fld public final static java.lang.String UNDONE = "undone"
+innr public final static RestoreResult
+meth public boolean lasts()
+meth public dsqlsim.report.MistakeResult$RestoreResult restore()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String rejected()
+meth public java.lang.String state()
+supr java.lang.Record
+hfds rejected,restore,state
+
+CLSS public final static dsqlsim.report.MistakeResult$RestoreResult
+ outer dsqlsim.report.MistakeResult
+cons public init(java.lang.String,double,double,java.lang.Double,double,java.lang.Double,java.lang.String)
+meth public double dataBytes()
+meth public double ordered()
+meth public double point()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double backupEvery()
+meth public java.lang.Double repointed()
+meth public java.lang.String from()
+meth public java.lang.String pointInTimeSetting()
+supr java.lang.Record
+hfds backupEvery,dataBytes,from,ordered,point,pointInTimeSetting,repointed
+
 CLSS public final dsqlsim.report.OutageParts
+meth public static java.lang.String label(java.lang.String)
 meth public static java.lang.String sum(dsqlsim.report.FaultResult$RecoveryTime)
 supr java.lang.Object
+
+CLSS public final dsqlsim.report.OutageWithoutFault
+cons public init(double,double,boolean,double,java.lang.String)
+meth public boolean recovered()
+meth public double from()
+meth public double seconds()
+meth public double unserved()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String unjudged()
+supr java.lang.Record
+hfds from,recovered,seconds,unjudged,unserved
+
+CLSS public final !enum dsqlsim.report.PassStatus
+fld public final static dsqlsim.report.PassStatus FAIL
+fld public final static dsqlsim.report.PassStatus NO_OBJECTIVES
+fld public final static dsqlsim.report.PassStatus PASS
+fld public final static dsqlsim.report.PassStatus UNKNOWN
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public java.lang.String label()
+meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Comparison)
+meth public static dsqlsim.report.PassStatus of(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Verdict)
+meth public static dsqlsim.report.PassStatus valueOf(java.lang.String)
+meth public static dsqlsim.report.PassStatus[] values()
+supr java.lang.Enum<dsqlsim.report.PassStatus>
+hfds label,tone
 
 CLSS public final dsqlsim.report.Plot
 innr public final static LegendEntry
@@ -1009,19 +1313,22 @@ hfds name,style
 
 CLSS public final dsqlsim.report.Replications
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
+cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>)
 fld public final static dsqlsim.report.Replications ONE
 fld public final static int SAMPLES_MAX = 10000
 innr public final static Interval
 innr public final static Samples
 innr public final static Scalar
+innr public final static WorstRun
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int count()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
+meth public java.util.List<dsqlsim.report.Replications$WorstRun> worst()
 supr java.lang.Record
-hfds count,scalars
+hfds count,scalars,worst
 
 CLSS public final static dsqlsim.report.Replications$Interval
  outer dsqlsim.report.Replications
@@ -1068,6 +1375,18 @@ meth public java.util.List<java.lang.Double> values()
 supr java.lang.Record
 hfds count,interval,max,mean,min,name,never,p50,p90,p95,p99,sd,unit,values
 
+CLSS public final static dsqlsim.report.Replications$WorstRun
+ outer dsqlsim.report.Replications
+cons public init(java.lang.String,long,dsqlsim.report.FaultResult$RecoveryTime)
+meth public dsqlsim.report.FaultResult$RecoveryTime rto()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fault()
+meth public long seed()
+supr java.lang.Record
+hfds fault,rto,seed
+
 CLSS public final !enum dsqlsim.report.ReportFormat
 fld public final static dsqlsim.report.ReportFormat CSV
 fld public final static dsqlsim.report.ReportFormat HTML
@@ -1094,6 +1413,7 @@ meth public static java.lang.String render(dsqlsim.report.RunResult)
 supr java.lang.Object
 
 CLSS public final dsqlsim.report.ReportPage
+meth public boolean explainsItself()
 meth public dsqlsim.report.ComposedReport$ReportHead head()
 meth public java.lang.String contentPolicy()
 meth public java.lang.String link()
@@ -1109,11 +1429,13 @@ hcls Template
 
 CLSS public final dsqlsim.report.ReportTable
 cons public init(dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ReportTable$TableColumn>,java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>>,int,boolean)
+cons public init(dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ReportTable$TableColumn>,java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>>,int,boolean,boolean)
 innr public final static !enum CellKind
 innr public final static TableColumn
 intf dsqlsim.report.ComposedReport$ReportBlock
 meth public boolean alike()
 meth public boolean isEmpty()
+meth public boolean records()
 meth public dsqlsim.report.ComposedReport$Importance importance()
 meth public dsqlsim.report.ReportTable showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
 meth public final boolean equals(java.lang.Object)
@@ -1124,7 +1446,7 @@ meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.ReportTable$TableColumn> columns()
 meth public java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>> rows()
 supr java.lang.Record
-hfds alike,columns,importance,most,rows,title
+hfds alike,columns,importance,most,records,rows,title
 hcls TableOf
 
 CLSS public final static !enum dsqlsim.report.ReportTable$CellKind
@@ -1180,11 +1502,13 @@ supr java.lang.Exception
 hfds serialVersionUID
 
 CLSS public final dsqlsim.report.RiskPage
+meth public dsqlsim.report.ComposedReport$ReportHead head()
 meth public dsqlsim.report.RiskResult result()
 meth public java.lang.String causes()
 meth public java.lang.String colour(int)
 meth public java.lang.String contentPolicy()
 meth public java.lang.String curves()
+meth public java.lang.String losses()
 meth public java.lang.String minutes()
 meth public java.lang.String style()
 meth public java.lang.String title()
@@ -1199,14 +1523,16 @@ CLSS public final dsqlsim.report.RiskReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
 supr java.lang.Object
 hfds CAUSES_SHOWN,NOT_SEEN,SECONDS,longerThan,ran,result
-hcls CauseOfDesign,ChangeOfDesign
+hcls CauseOfDesign,ChangeOfDesign,ObjectiveOfDesign
 
 CLSS public final dsqlsim.report.RiskResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.util.List<dsqlsim.report.RiskResult$FailureSource>,java.util.List<dsqlsim.report.RiskResult$RiskOfDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<java.lang.String>,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static BoundedFigure
 innr public final static FailureSource
+innr public final static JudgedObjective
 innr public final static LongerAway
+innr public final static NotRun
 innr public final static OtherRate
 innr public final static RiskOfDesign
 innr public final static SavingChange
@@ -1224,7 +1550,7 @@ meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
 meth public java.util.List<java.lang.String> warnings()
 meth public long seed()
 supr java.lang.Record
-hfds designs,failures,format,leftOut,reproduce,scenario,seed,version,warnings
+hfds YEAR_MINUTES,designs,failures,format,leftOut,reproduce,scenario,seed,version,warnings
 
 CLSS public final static dsqlsim.report.RiskResult$BoundedFigure
  outer dsqlsim.report.RiskResult
@@ -1252,6 +1578,21 @@ meth public java.lang.String what()
 supr java.lang.Record
 hfds assumed,lasts,mean,perYear,what
 
+CLSS public final static dsqlsim.report.RiskResult$JudgedObjective
+ outer dsqlsim.report.RiskResult
+cons public init(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+meth public dsqlsim.report.StatedObjective objective()
+meth public dsqlsim.report.Verdict rpoVerdict()
+meth public dsqlsim.report.Verdict rtoVerdict()
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+supr java.lang.Record
+hfds objective,rpo,rpoVerdict,rto,rtoVerdict
+
 CLSS public final static dsqlsim.report.RiskResult$LongerAway
  outer dsqlsim.report.RiskResult
 cons public init(double,double,double,double)
@@ -1264,6 +1605,17 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 supr java.lang.Record
 hfds high,low,mean,than
+
+CLSS public final static dsqlsim.report.RiskResult$NotRun
+ outer dsqlsim.report.RiskResult
+cons public init(java.util.List<java.lang.String>,double)
+meth public double perYear()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> what()
+supr java.lang.Record
+hfds perYear,what
 
 CLSS public final static dsqlsim.report.RiskResult$OtherRate
  outer dsqlsim.report.RiskResult
@@ -1281,23 +1633,29 @@ hfds anyLost,commitsLost,factor,minutesAway
 CLSS public final static dsqlsim.report.RiskResult$RiskOfDesign
  outer dsqlsim.report.RiskResult
 cons public init(java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$LongerAway>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$SavingChange>,java.util.List<dsqlsim.report.RiskResult$OtherRate>,int,java.lang.String)
+cons public init(java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$LongerAway>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$SavingChange>,java.util.List<dsqlsim.report.RiskResult$OtherRate>,int,java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$JudgedObjective>,java.util.List<dsqlsim.report.RiskResult$NotRun>,boolean)
+meth public boolean overwrites()
 meth public dsqlsim.report.RiskResult$BoundedFigure anyLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure availability()
 meth public dsqlsim.report.RiskResult$BoundedFigure commitsLost()
 meth public dsqlsim.report.RiskResult$BoundedFigure minutesAway()
+meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int runs()
 meth public java.lang.String architecture()
 meth public java.lang.String error()
+meth public java.util.List<dsqlsim.report.RiskResult$JudgedObjective> objectives()
 meth public java.util.List<dsqlsim.report.RiskResult$LongerAway> longer()
+meth public java.util.List<dsqlsim.report.RiskResult$NotRun> notRun()
 meth public java.util.List<dsqlsim.report.RiskResult$OtherRate> rates()
 meth public java.util.List<dsqlsim.report.RiskResult$SavingChange> changes()
 meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> causes()
 meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> parts()
 meth public static dsqlsim.report.RiskResult$RiskOfDesign failed(java.lang.String,java.lang.String)
 supr java.lang.Record
-hfds anyLost,architecture,causes,changes,commitsLost,error,longer,minutesAway,parts,rates,runs
+hfds anyLost,architecture,availability,causes,changes,commitsLost,error,longer,minutesAway,notRun,objectives,overwrites,parts,rates,runs
 
 CLSS public final static dsqlsim.report.RiskResult$SavingChange
  outer dsqlsim.report.RiskResult
@@ -1326,10 +1684,11 @@ hfds minutes,what
 CLSS public final dsqlsim.report.RunReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
+hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_NAMED,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>,dsqlsim.report.Contention)
 fld public final static int FORMAT = 1
 innr public final static !enum RunVerdict
 innr public final static AssumptionUse
@@ -1340,6 +1699,8 @@ innr public final static RegionResult
 innr public final static RunSummary
 innr public final static ScenarioSource
 innr public final static SystemEvent
+meth public boolean hasUnjudgedOutage()
+meth public dsqlsim.report.Contention contention()
 meth public dsqlsim.report.CostEstimate cost()
 meth public dsqlsim.report.Diff twin()
 meth public dsqlsim.report.Replications replications()
@@ -1373,7 +1734,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> metrics()
 meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
 meth public long overwritten()
 supr java.lang.Record
-hfds assumptions,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scenario,timeline,twin,verdict,waits,warnings,workloads
+hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scenario,timeline,twin,verdict,waits,warnings,workloads
 
 CLSS public final static dsqlsim.report.RunResult$AssumptionUse
  outer dsqlsim.report.RunResult
@@ -1449,6 +1810,7 @@ hfds abortRate,availability,availabilityTime,latency,name,throughput,waits
 CLSS public final static dsqlsim.report.RunResult$RunSummary
  outer dsqlsim.report.RunResult
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 meth public boolean selfOperated()
 meth public double simulated()
 meth public double warmup()
@@ -1459,6 +1821,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String architecture()
 meth public java.lang.String fingerprint()
+meth public java.lang.String model()
 meth public java.lang.String reproduce()
 meth public java.lang.String struck()
 meth public java.lang.String version()
@@ -1467,7 +1830,7 @@ meth public long events()
 meth public long messages()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,events,fingerprint,messages,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+hfds architecture,events,fingerprint,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
 
 CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
  outer dsqlsim.report.RunResult
@@ -1509,6 +1872,16 @@ meth public java.lang.String type()
 supr java.lang.Record
 hfds at,detail,epoch,fault,node,shard,subject,type
 
+CLSS public final !enum dsqlsim.report.RunStatus
+fld public final static dsqlsim.report.RunStatus FAIL
+fld public final static dsqlsim.report.RunStatus NOTHING_EXPECTED
+fld public final static dsqlsim.report.RunStatus PASS
+fld public final static dsqlsim.report.RunStatus UNKNOWN
+meth public static dsqlsim.report.RunStatus of(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.RunStatus valueOf(java.lang.String)
+meth public static dsqlsim.report.RunStatus[] values()
+supr java.lang.Enum<dsqlsim.report.RunStatus>
+
 CLSS public final dsqlsim.report.SafetyResult
 cons public init(java.lang.String,dsqlsim.report.SafetyResult$SafetyVerdict,java.lang.String,java.lang.String,long,boolean,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<java.lang.String>)
 innr public final static !enum SafetyVerdict
@@ -1539,8 +1912,21 @@ meth public static dsqlsim.report.SafetyResult$SafetyVerdict valueOf(java.lang.S
 meth public static dsqlsim.report.SafetyResult$SafetyVerdict[] values()
 supr java.lang.Enum<dsqlsim.report.SafetyResult$SafetyVerdict>
 
+CLSS public final dsqlsim.report.StatedObjective
+cons public init(java.lang.String,java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.String disruption()
+supr java.lang.Record
+hfds disruption,rpo,rto
+
 CLSS public final dsqlsim.report.Story
 meth public static boolean isFailure(dsqlsim.report.SafetyResult)
+meth public static boolean isMaintenance(dsqlsim.report.FaultResult)
+meth public static boolean wasRejected(dsqlsim.report.FaultResult)
 meth public static java.lang.String found(dsqlsim.report.RunResult,dsqlsim.report.ExpectationResult)
 meth public static java.lang.String happened(dsqlsim.report.RunResult$SystemEvent)
 meth public static java.lang.String loss(dsqlsim.report.FaultResult)
@@ -1550,15 +1936,18 @@ meth public static java.lang.String slower(dsqlsim.report.FaultResult$RecoveryTi
 meth public static java.lang.String verdict(dsqlsim.report.RunResult)
 meth public static java.lang.String what(dsqlsim.report.FaultResult)
 meth public static java.util.List<dsqlsim.report.SafetyResult> violations(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.String> failures(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> recovery(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
+meth public static java.util.List<java.lang.String> restores(dsqlsim.report.RunResult)
 meth public static java.util.Optional<java.lang.String> certainty(dsqlsim.report.RunResult)
 meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.RunResult)
 meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
 meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
 supr java.lang.Object
-hfds LATER_SECONDS
+hfds LATER_SECONDS,MAINTENANCE,OPERATIONS
 
 CLSS public final dsqlsim.report.StudyPlan
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
 fld public final static int FORMAT = 1
 intf java.io.Serializable
@@ -1571,6 +1960,7 @@ meth public int batch()
 meth public int format()
 meth public int least()
 meth public int repeat()
+meth public java.lang.String model()
 meth public java.lang.String path()
 meth public java.lang.String scenario()
 meth public java.lang.String version()
@@ -1579,7 +1969,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> precision()
 meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
 meth public long seed()
 supr java.lang.Record
-hfds batch,checks,design,format,least,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
+hfds batch,checks,design,format,least,model,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
 
 CLSS public final dsqlsim.report.SweepReport
 fld public final static java.util.List<java.lang.String> USUAL
@@ -1589,6 +1979,7 @@ supr java.lang.Object
 hfds DRAWN_SHOWN,FLAT,POINTS_SHOWN,metrics,pictures,sweep,units
 
 CLSS public final dsqlsim.report.SweepResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static PairedDifference
@@ -1603,6 +1994,7 @@ meth public final java.lang.String toString()
 meth public int format()
 meth public int repeat()
 meth public java.lang.String architecture()
+meth public java.lang.String model()
 meth public java.lang.String reproduce()
 meth public java.lang.String version()
 meth public java.util.List<dsqlsim.report.SweepResult$PathEffect> effects()
@@ -1612,7 +2004,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> precision()
 meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,design,effects,format,points,precision,repeat,reproduce,scenario,seed,vary,version,warnings
+hfds architecture,design,effects,format,model,points,precision,repeat,reproduce,scenario,seed,vary,version,warnings
 
 CLSS public final static dsqlsim.report.SweepResult$PairedDifference
  outer dsqlsim.report.SweepResult
@@ -1717,6 +2109,7 @@ cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.St
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.Double>)
 fld public final static java.lang.String ABORTED = "aborted"
 fld public final static java.lang.String AVAILABILITY = "availability"
+fld public final static java.lang.String AVAILABILITY_TIME = "availability-time"
 fld public final static java.lang.String CLOCK_BOUND = "clock-bound"
 fld public final static java.lang.String COMMITTED = "committed"
 fld public final static java.lang.String FAILED = "failed"
@@ -1872,11 +2265,15 @@ hfds DEFINITIONS
 
 CLSS public final dsqlsim.report.WorkloadResult
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault)
 innr public final static Aborts
 innr public final static Attempts
+innr public final static ErrorCount
 innr public final static Failures
 innr public final static LatencyStats
 innr public final static Transactions
+meth public dsqlsim.report.OutageWithoutFault outageWithoutFault()
 meth public dsqlsim.report.WorkloadResult$Attempts attempts()
 meth public dsqlsim.report.WorkloadResult$Transactions transactions()
 meth public final boolean equals(java.lang.Object)
@@ -1889,9 +2286,10 @@ meth public java.lang.Double retryAmplification()
 meth public java.lang.Double throughput()
 meth public java.lang.String name()
 meth public java.lang.String region()
+meth public java.util.List<dsqlsim.report.WorkloadResult$ErrorCount> errors()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
 supr java.lang.Record
-hfds abortRate,attempts,availability,availabilityTime,latency,name,region,retryAmplification,throughput,transactions
+hfds abortRate,attempts,availability,availabilityTime,errors,latency,name,outageWithoutFault,region,retryAmplification,throughput,transactions
 
 CLSS public final static dsqlsim.report.WorkloadResult$Aborts
  outer dsqlsim.report.WorkloadResult
@@ -1923,9 +2321,24 @@ meth public long unknown()
 supr java.lang.Record
 hfds abandoned,aborted,committed,failed,total,unknown
 
+CLSS public final static dsqlsim.report.WorkloadResult$ErrorCount
+ outer dsqlsim.report.WorkloadResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String cause()
+meth public java.lang.String code()
+meth public java.lang.String sqlstate()
+meth public long attempts()
+meth public long transactions()
+supr java.lang.Record
+hfds attempts,cause,code,sqlstate,transactions
+
 CLSS public final static dsqlsim.report.WorkloadResult$Failures
  outer dsqlsim.report.WorkloadResult
 cons public init(long,long,long)
+cons public init(long,long,long,long)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -1933,8 +2346,9 @@ meth public long connection()
 meth public long timeout()
 meth public long total()
 meth public long unavailable()
+meth public long undefinedTable()
 supr java.lang.Record
-hfds connection,timeout,unavailable
+hfds connection,timeout,unavailable,undefinedTable
 
 CLSS public final static dsqlsim.report.WorkloadResult$LatencyStats
  outer dsqlsim.report.WorkloadResult
@@ -1971,12 +2385,16 @@ hfds duplicates,gaveUp,offered,open,succeeded
 
 CLSS public final dsqlsim.report.WorstCase
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String,dsqlsim.report.WorstCase$CaseDetail)
+innr public final static CaseDetail
+meth public boolean leavesDamage()
 meth public boolean ran()
 meth public dsqlsim.report.FaultResult$RecoveryRange range()
 meth public dsqlsim.report.Verdict verdict()
 meth public dsqlsim.report.WorstCase costing(java.lang.Double)
 meth public dsqlsim.report.WorstCase orWorse(dsqlsim.report.WorstCase)
 meth public dsqlsim.report.WorstCase ranging(dsqlsim.report.FaultResult$RecoveryRange)
+meth public dsqlsim.report.WorstCase$CaseDetail detail()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -1992,12 +2410,31 @@ meth public java.lang.Long unavailable()
 meth public java.lang.String architecture()
 meth public java.lang.String error()
 meth public java.lang.String struck()
+meth public java.util.List<java.lang.String> failedObjectives()
 meth public java.util.Map<java.lang.String,java.lang.Double> commitP50()
 meth public java.util.Map<java.lang.String,java.lang.Double> commitP50Struck()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 meth public static dsqlsim.report.WorstCase failed(java.lang.String,java.lang.String)
 supr java.lang.Record
-hfds allUnavailable,architecture,commitP50,commitP50Struck,costMonth,error,lost,minutesAway,overwritten,parts,range,recovered,rpo,rto,struck,unavailable,verdict
+hfds allUnavailable,architecture,commitP50,commitP50Struck,costMonth,detail,error,lost,minutesAway,overwritten,parts,range,recovered,rpo,rto,struck,unavailable,verdict
+
+CLSS public final static dsqlsim.report.WorstCase$CaseDetail
+ outer dsqlsim.report.WorstCase
+cons public init(dsqlsim.report.Verdict,dsqlsim.report.Verdict,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,boolean,boolean,java.lang.Double)
+cons public init(dsqlsim.report.Verdict,dsqlsim.report.Verdict,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,boolean,boolean,java.lang.Double,boolean)
+meth public boolean damaged()
+meth public boolean extended()
+meth public boolean restoredFromBackup()
+meth public dsqlsim.report.Verdict rpoVerdict()
+meth public dsqlsim.report.Verdict rtoVerdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double availabilityTime()
+meth public java.lang.Double loadReducedAt()
+meth public java.util.Map<java.lang.String,java.lang.Double> rtoByRegion()
+supr java.lang.Record
+hfds availabilityTime,damaged,extended,loadReducedAt,restoredFromBackup,rpoVerdict,rtoByRegion,rtoVerdict
 
 CLSS abstract interface dsqlsim.report.package-info
 

@@ -37,7 +37,9 @@ meth public abstract java.lang.String roleWithDisk()
 meth public abstract java.util.List<java.lang.String> roles()
 meth public abstract java.util.Set<java.lang.String> settings()
 meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public boolean runsSteps()
 meth public boolean selfOperated()
+meth public double trivialQueryNanos(dsqlsim.ledger.Settings)
 
 CLSS public final static !enum dsqlsim.architecture.Architecture$Family
  outer dsqlsim.architecture.Architecture
@@ -54,6 +56,7 @@ CLSS public final static dsqlsim.architecture.Architecture$RegionSpan
  outer dsqlsim.architecture.Architecture
 cons public init(int,int,boolean)
 fld public final static dsqlsim.architecture.Architecture$RegionSpan ONE
+meth public boolean needsWitness(int)
 meth public boolean several()
 meth public boolean witness()
 meth public final boolean equals(java.lang.Object)
@@ -112,6 +115,7 @@ supr java.lang.Object
 CLSS public abstract static dsqlsim.architecture.ClientMessages$Answer<%0 extends dsqlsim.world.Node, %1 extends dsqlsim.architecture.ClientMessages$ServerEnd>
  outer dsqlsim.architecture.ClientMessages
 cons protected init()
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons protected init({dsqlsim.architecture.ClientMessages$Answer%1},dsqlsim.txn.Attempt,int,int)
 fld protected int what
 fld public dsqlsim.txn.Outcome outcome
@@ -124,6 +128,7 @@ fld public int journal
 fld public long commit
 fld public long sequence
 fld public long start
+meth protected final boolean implicit()
 meth protected final long identity()
 meth protected final void describe(dsqlsim.world.Subject)
 meth protected final void set({dsqlsim.architecture.ClientMessages$Answer%1},dsqlsim.txn.Attempt,int,int)
@@ -171,8 +176,10 @@ hfds kind
 CLSS public abstract static dsqlsim.architecture.ClientMessages$Question<%0 extends dsqlsim.world.Node, %1 extends dsqlsim.architecture.ClientMessages$ServerEnd>
  outer dsqlsim.architecture.ClientMessages
 cons protected init()
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons protected init({dsqlsim.architecture.ClientMessages$Question%1},dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
 fld protected dsqlsim.architecture.ClientMessages$ClientRequest what
+meth protected final boolean implicit()
 meth protected final long identity()
 meth protected final void describe(dsqlsim.world.Subject)
 meth protected final void set({dsqlsim.architecture.ClientMessages$Question%1},dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
@@ -204,6 +211,9 @@ supr dsqlsim.world.Node
 CLSS public final dsqlsim.architecture.Connection
 cons public init(long,int,int,int,int,boolean,dsqlsim.architecture.Client)
 cons public init(long,int,int,int,int,dsqlsim.architecture.Client)
+fld public boolean keptWhenReadOnly
+fld public boolean refusedWrite
+fld public boolean silent
 fld public dsqlsim.txn.Attempt attempt
 fld public final boolean readers
 fld public final dsqlsim.architecture.Client client
@@ -214,8 +224,19 @@ fld public final int workload
 fld public final long id
 fld public java.lang.Object front
 fld public java.lang.Object server
+fld public long deadAfterNanos
 fld public long openedAt
+meth public long silenceLimit(long)
 supr java.lang.Object
+
+CLSS public final dsqlsim.architecture.DeadConnection
+meth protected int kind()
+meth protected int node()
+meth protected void fire()
+meth public static void afterPartition(dsqlsim.world.World,dsqlsim.world.Node,dsqlsim.world.Node,long,dsqlsim.kernel.Event)
+meth public static void afterPowerLoss(dsqlsim.world.World,dsqlsim.world.Node,dsqlsim.world.Node,long,dsqlsim.kernel.Event)
+supr dsqlsim.kernel.Event
+hfds FIRST_INTERVAL_NANOS,KIND,LONGEST_INTERVAL_NANOS,broken,client,host,intervalNanos,remainingNanos,world
 
 CLSS public abstract interface dsqlsim.architecture.Deployment
 innr public final static Belief
@@ -229,8 +250,12 @@ meth public abstract void dropConnections(boolean[],double,long)
 meth public abstract void loseDisk(dsqlsim.world.Node)
 meth public boolean plays(dsqlsim.world.Node,java.lang.String)
 meth public dsqlsim.architecture.Deployment$Waiting waiting()
+meth public dsqlsim.architecture.Outlook outlook(long)
 meth public java.util.List<dsqlsim.architecture.Deployment$Belief> beliefs()
+meth public java.util.List<java.lang.Long> backupTimes()
 meth public java.util.List<java.lang.String> stoppedForGood()
+meth public java.util.Optional<dsqlsim.architecture.Maintenance> maintenance()
+meth public java.util.Optional<dsqlsim.architecture.Outlook$BackupAge> restoredBackupAge()
 meth public java.util.Optional<java.lang.String> operate(java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
 meth public java.util.Optional<java.lang.String> waitsUntil(dsqlsim.world.Node,dsqlsim.txn.Attempt)
 meth public void audit()
@@ -326,13 +351,17 @@ CLSS public final dsqlsim.architecture.Injections
 cons public init()
 innr public final static Conflicts
 innr public final static Refusals
+meth public boolean invalidatesCatalog(long,int,int)
 meth public boolean refuses(long,int)
 meth public dsqlsim.txn.Outcome conflict(long)
+meth public int catalogVersion()
 meth public void add(dsqlsim.architecture.Injections$Conflicts)
 meth public void add(dsqlsim.architecture.Injections$Refusals)
+meth public void changeCatalog(double,long)
 meth public void remove(java.lang.Object)
 supr java.lang.Object
-hfds conflicts,refusals
+hfds catalogChanges,conflicts,refusals
+hcls CatalogChange
 
 CLSS public final static dsqlsim.architecture.Injections$Conflicts
  outer dsqlsim.architecture.Injections
@@ -357,6 +386,45 @@ meth public final java.lang.String toString()
 meth public long key()
 supr java.lang.Record
 hfds endpoints,key,share
+
+CLSS public abstract interface dsqlsim.architecture.Maintenance
+fld public final static long DEFAULT_NANOS = -1
+innr public abstract interface static Listener
+meth public abstract boolean schemaChanged()
+meth public abstract java.util.Optional<java.lang.String> switchToGreen(long,long,dsqlsim.architecture.Maintenance$Listener)
+meth public abstract java.util.Optional<java.lang.String> upgrade(boolean,long,dsqlsim.architecture.Maintenance$Listener)
+meth public abstract void createGreen()
+
+CLSS public abstract interface static dsqlsim.architecture.Maintenance$Listener
+ outer dsqlsim.architecture.Maintenance
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract void ended(java.util.Optional<java.lang.String>)
+
+CLSS public final dsqlsim.architecture.Outlook
+cons public init(boolean,boolean,long)
+fld public final static dsqlsim.architecture.Outlook UNKNOWN
+fld public final static long NONE = 9223372036854775807
+innr public final static BackupAge
+meth public !varargs static long whileRunning(long,long,long[])
+meth public boolean busy()
+meth public boolean down()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long deadlineNanos()
+supr java.lang.Record
+hfds MARGIN_NANOS,busy,deadlineNanos,down
+
+CLSS public final static dsqlsim.architecture.Outlook$BackupAge
+ outer dsqlsim.architecture.Outlook
+cons public init(double,double)
+meth public double maxSeconds()
+meth public double meanSeconds()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds maxSeconds,meanSeconds
 
 CLSS public abstract dsqlsim.architecture.SessionGateway
 cons protected init(dsqlsim.world.World,dsqlsim.architecture.ClientSites)
@@ -390,6 +458,8 @@ hfds design,partitions,places,shards
 CLSS public final dsqlsim.architecture.aurora.Aurora
 intf dsqlsim.architecture.Architecture
 meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public boolean runsSteps()
+meth public double trivialQueryNanos(dsqlsim.ledger.Settings)
 meth public dsqlsim.architecture.Architecture$Family family()
 meth public dsqlsim.architecture.Architecture$RegionSpan span()
 meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
@@ -408,6 +478,8 @@ CLSS abstract interface dsqlsim.architecture.aurora.package-info
 CLSS public final dsqlsim.architecture.dsql.Dsql
 intf dsqlsim.architecture.Architecture
 meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public boolean runsSteps()
+meth public double trivialQueryNanos(dsqlsim.ledger.Settings)
 meth public dsqlsim.architecture.Architecture$Family family()
 meth public dsqlsim.architecture.Architecture$RegionSpan span()
 meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
@@ -427,6 +499,8 @@ CLSS public final dsqlsim.architecture.lww.Lww
 cons public init()
 intf dsqlsim.architecture.Architecture
 meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public boolean runsSteps()
+meth public double trivialQueryNanos(dsqlsim.ledger.Settings)
 meth public dsqlsim.architecture.Architecture$Family family()
 meth public dsqlsim.architecture.Architecture$RegionSpan span()
 meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
@@ -446,7 +520,9 @@ CLSS public final dsqlsim.architecture.selfmanaged.SelfManaged
 cons public init()
 intf dsqlsim.architecture.Architecture
 meth public boolean canHave(dsqlsim.ledger.PlantedBug)
+meth public boolean runsSteps()
 meth public boolean selfOperated()
+meth public double trivialQueryNanos(dsqlsim.ledger.Settings)
 meth public dsqlsim.architecture.Architecture$Family family()
 meth public dsqlsim.architecture.Architecture$RegionSpan span()
 meth public dsqlsim.architecture.Deployment deploy(dsqlsim.world.World,dsqlsim.architecture.Architecture$Setup)
@@ -464,19 +540,21 @@ CLSS public final dsqlsim.check.Checkers
 cons public init(dsqlsim.measure.DurabilityAudit,dsqlsim.check.Checkers$Limits,boolean)
 innr public final static Limits
 intf dsqlsim.txn.Observer
-meth public void connecting(int,int,int,long,long)
 meth public java.util.List<dsqlsim.report.SafetyResult> results(java.util.function.Predicate<java.lang.String>)
 meth public static java.util.List<java.lang.String> ids()
 meth public void appended(int,long,long,long,long,int[],long)
 meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
 meth public void broke(java.lang.String,java.lang.String,long,long,long)
+meth public void catalogChanged(long)
 meth public void clockLied(int,long,long)
+meth public void connecting(int,int,int,long,long)
 meth public void delivered(int,int,long,long,long,int[],long)
 meth public void ended(dsqlsim.txn.Attempt)
 meth public void finish(long)
 meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
 meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
 meth public void forgetOldRows(java.util.List<dsqlsim.txn.Survivors$Copy>,long)
+meth public void held(java.lang.String,long)
 meth public void inherited(int,long,long,long,long,int[],long)
 meth public void journal(int,int,int)
 meth public void leads(int,int,long,long)
@@ -490,7 +568,7 @@ meth public void restored(int,int,long,long)
 meth public void started(dsqlsim.txn.Attempt)
 meth public void stored(int,int,long,long,long)
 supr java.lang.Object
-hfds all,clocks,decisions,deliveries,ends,entries,leaders,promises,refusals,releases,rows,states,storage,transactions,writers
+hfds all,catalog,clocks,decisions,deliveries,ends,entries,leaders,promises,refusals,releases,rows,states,storage,transactions,writers
 
 CLSS public final static dsqlsim.check.Checkers$Limits
  outer dsqlsim.check.Checkers
@@ -507,6 +585,23 @@ meth public long conflictWindow()
 meth public long retention()
 supr java.lang.Record
 hfds age,bytes,conflictWindow,retention,rowSize,rows
+
+CLSS public final dsqlsim.check.DurableCommits
+cons public init(dsqlsim.check.DurableCommits$DurableListener)
+innr public abstract interface static DurableListener
+intf dsqlsim.txn.Observer
+meth public void appended(int,long,long,long,long,int[],long)
+meth public void inherited(int,long,long,long,long,int[],long)
+meth public void journal(int,int,int)
+meth public void leads(int,int,long,long)
+meth public void stored(int,int,long,long,long)
+supr java.lang.Object
+hfds entries
+
+CLSS public abstract interface static dsqlsim.check.DurableCommits$DurableListener
+ outer dsqlsim.check.DurableCommits
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract void durable(long,long)
 
 CLSS abstract interface dsqlsim.check.package-info
 
@@ -531,7 +626,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds MISSED,REPEAT_MAX,VIOLATED,architectures,argument,asWritten,files,options,repeat,spec
+hfds MISSED,REPEAT_MAX,VIOLATED,architectures,argument,asWritten,files,full,options,repeat,spec
 
 CLSS public final dsqlsim.cli.CompletionCommand
 cons public init()
@@ -545,14 +640,14 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds MISSED,files,load,options,regions,rpo,rto,save,spec
+hfds MISSED,client,files,force,full,load,options,regions,rowSize,rpo,rto,save,spec,workload
 
 CLSS public final dsqlsim.cli.DiffCommand
 cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds REPEAT_MAX,arguments,files,options,repeat,spec,without
+hfds REPEAT_MAX,arguments,files,options,repeat,spec,texts,without
 hcls Running
 
 CLSS public final dsqlsim.cli.ExploreCommand
@@ -575,7 +670,7 @@ hcls DocumentedFault,FaultList
 CLSS public final dsqlsim.cli.HistoryCommand
 cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
-meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario
 supr java.lang.Object
 hfds BAD_USAGE,OK,UNKNOWN,VIOLATED,file,json,model,quiet,spec
 hcls HistoryVerdicts,Judged
@@ -639,14 +734,14 @@ intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 meth public void by(dsqlsim.run.Workers)
 supr java.lang.Object
-hfds RUNS_MAX,architectures,argument,html,json,longerThan,markdown,options,runs,spec,workers
+hfds RUNS_MAX,architectures,argument,folder,full,html,json,longerThan,markdown,options,runs,spec,workers
 
 CLSS public final dsqlsim.cli.RunCommand
 cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,files,governing,history,link,noChecks,quiet,ranges,spec,standard,studies,traces,transactions,verbose,verify,without
+hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,files,governing,history,link,noChecks,quiet,ranges,spec,standard,studies,threads,traces,transactions,verbose,verify,without
 
 CLSS public final dsqlsim.cli.SampleCommand
 cons public init()
@@ -675,18 +770,19 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds RUNS_MAX,VIOLATED,argument,csv,files,latinHypercube,metrics,options,out,repeat,sobol,spec,studies,vary
+hfds DIGIT_GROUP,FOLDER_REPORTS,RUNS_MAX,VIOLATED,argument,csv,files,latinHypercube,metrics,options,out,repeat,sobol,spec,state,studies,vary
 
 CLSS public final dsqlsim.cli.ValidateCommand
 cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
-meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,java.lang.InterruptedException
+meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
 hfds full,html,ids,json,markdown,merged,quiet,seeds,spec
 hcls Processor
 
 CLSS public final dsqlsim.compare.DecisionFile
 cons public init(java.util.List<java.lang.String>,double,java.lang.String,java.lang.String)
+cons public init(java.util.List<java.lang.String>,double,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
 fld public final static java.lang.String PATH = "decision.yaml"
 meth public double perSecond()
 meth public final boolean equals(java.lang.Object)
@@ -695,9 +791,12 @@ meth public final java.lang.String toString()
 meth public java.lang.String rpo()
 meth public java.lang.String rto()
 meth public java.lang.String text()
+meth public java.lang.String text(dsqlsim.compare.OwnWorkload)
+meth public java.lang.String text(dsqlsim.compare.OwnWorkload,java.lang.String)
+meth public java.util.List<java.lang.String> client()
 meth public java.util.List<java.lang.String> regions()
 supr java.lang.Record
-hfds perSecond,regions,rpo,rto
+hfds ALL_POOLS,TRANSACTION_SECONDS,client,perSecond,regions,rpo,rto
 
 CLSS public final dsqlsim.compare.Decisions
 cons public init(dsqlsim.scenario.Scenario,java.util.List<java.lang.String>)
@@ -713,13 +812,25 @@ hfds OUTCOME_NANOS,notes,scenario
 
 CLSS public final dsqlsim.compare.DesignComparison
 cons public init(dsqlsim.scenario.Scenario,java.util.List<dsqlsim.compare.Fit>,long,int,boolean,dsqlsim.run.Options)
+innr public final static !enum Depth
+meth public dsqlsim.compare.DesignComparison at(dsqlsim.compare.DesignComparison$Depth)
+meth public dsqlsim.compare.DesignComparison followingLongRecoveries()
 meth public dsqlsim.report.Comparison ranged(dsqlsim.report.Comparison,int) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison run(dsqlsim.run.Tasks,java.util.function.DoubleConsumer,java.util.function.Consumer<dsqlsim.report.Comparison>) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison run(int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison run(int,java.util.function.DoubleConsumer,java.util.function.Consumer<dsqlsim.report.Comparison>) throws java.lang.InterruptedException
 supr java.lang.Object
-hfds asWritten,fits,longest,options,repeat,scenario,seed
+hfds asWritten,depth,extend,fits,longest,options,repeat,scenario,seed
 hcls Guess
+
+CLSS public final static !enum dsqlsim.compare.DesignComparison$Depth
+ outer dsqlsim.compare.DesignComparison
+fld public final static dsqlsim.compare.DesignComparison$Depth FULL
+fld public final static dsqlsim.compare.DesignComparison$Depth HEADLINE
+fld public final static dsqlsim.compare.DesignComparison$Depth WORST_IN_FULL
+meth public static dsqlsim.compare.DesignComparison$Depth valueOf(java.lang.String)
+meth public static dsqlsim.compare.DesignComparison$Depth[] values()
+supr java.lang.Enum<dsqlsim.compare.DesignComparison$Depth>
 
 CLSS public final dsqlsim.compare.Fit
 cons public init(dsqlsim.architecture.Architecture,dsqlsim.scenario.Scenario,java.util.List<java.lang.String>,java.lang.String)
@@ -750,11 +861,21 @@ meth public static java.util.Map<java.lang.String,java.lang.String> units(dsqlsi
 meth public static java.util.Optional<java.lang.String> problem(java.lang.String)
 supr java.lang.Object
 
+CLSS public final dsqlsim.compare.Objectives
+meth public static java.util.List<dsqlsim.report.StatedObjective> stated(dsqlsim.scenario.Scenario)
+supr java.lang.Object
+
+CLSS public final dsqlsim.compare.OwnWorkload
+cons public init(dsqlsim.scenario.Scenario,java.lang.Double)
+meth public double perSecond()
+supr java.lang.Object
+hfds POOL_MAX,POOL_MIN,ROUND_TRIP_NANOS,STATEMENTS_COVERED,TIMEOUT_NANOS,load,source
+
 CLSS public final dsqlsim.compare.RecoveryRanges
 meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,int) throws java.lang.InterruptedException
 supr java.lang.Object
-hfds WORTH_A_RUN
+hfds COUPLED,WORTH_A_RUN
 hcls Extreme
 
 CLSS public final dsqlsim.compare.Regressions
@@ -773,6 +894,7 @@ meth public dsqlsim.report.RunResult twin(java.util.List<java.lang.String>)
 meth public static dsqlsim.compare.RunDiff of(dsqlsim.compare.RunDiff$SeededScenario,dsqlsim.compare.RunDiff$SeededScenario,int,dsqlsim.run.Options,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 meth public static dsqlsim.compare.RunDiff ofFiles(java.lang.String,dsqlsim.report.RunResult,java.lang.String,dsqlsim.report.RunResult)
 meth public static dsqlsim.compare.RunDiff ofTwin(dsqlsim.compare.RunDiff$SeededScenario,java.util.List<java.lang.String>,int,dsqlsim.run.Options,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public static java.util.Optional<java.lang.String> modelWarning(java.lang.String,dsqlsim.report.RunResult,java.lang.String,dsqlsim.report.RunResult)
 supr java.lang.Object
 hfds diff,first,second
 hcls ComparedSide,Matching
@@ -806,7 +928,7 @@ fld public final long retention
 innr public final static !enum SqlIsolation
 meth public static int servers(double)
 supr java.lang.Object
-hfds ENDLESS
+hfds ENDLESS,bug,bulkThreshold,locksReads,oneSnapshot,rowTime,tracksReads
 
 CLSS public final static !enum dsqlsim.engine.EngineConfig$SqlIsolation
  outer dsqlsim.engine.EngineConfig
@@ -830,6 +952,7 @@ meth protected abstract long snapshot(dsqlsim.engine.SqlSession)
 meth protected abstract void append(dsqlsim.engine.Redo)
 meth protected boolean divert(dsqlsim.engine.SqlSession,dsqlsim.txn.Attempt,dsqlsim.architecture.ClientMessages$ClientRequest,int)
 meth protected boolean readable(dsqlsim.engine.SqlSession)
+meth protected boolean writesFor(dsqlsim.engine.SqlSession)
 meth protected dsqlsim.kernel.TimerLane keepAlive(dsqlsim.engine.SqlSession)
 meth protected dsqlsim.txn.Outcome refusal(dsqlsim.txn.Attempt)
 meth protected final <%0 extends dsqlsim.world.Node> void send({%%0},dsqlsim.world.Message<{%%0}>)
@@ -841,6 +964,7 @@ meth protected final long draw(long,long)
 meth protected final void drop(dsqlsim.engine.SqlSession)
 meth protected final void dropAll()
 meth protected final void install(dsqlsim.engine.Redo)
+meth protected final void refuseWrite(dsqlsim.engine.SqlSession,boolean)
 meth protected final void send(dsqlsim.engine.SqlMessages$SqlReply,dsqlsim.world.Node,long)
 meth protected final void write(dsqlsim.engine.Redo)
 meth protected long nextTimestamp()
@@ -854,7 +978,7 @@ meth protected void turnAway(dsqlsim.engine.SqlSession)
 meth public final long now()
 meth public final void drop(double,long,boolean[])
 supr dsqlsim.world.Node
-hfds RETRANSMITTED_AFTER,deadlockLane,forgotten,keepAliveLane,lockLane,locks,processors,sessions
+hfds RETRANSMITTED_AFTER,deadlockLane,dependencies,forgotten,keepAliveLane,lockLane,locks,processors,sessions
 
 CLSS public final dsqlsim.engine.Redo
 fld public dsqlsim.txn.Version[] versions
@@ -866,7 +990,7 @@ fld public final long timestamp
 fld public long durableAt
 meth public void orphan()
 supr java.lang.Object
-hfds NOTHING,session
+hfds NOTHING,exclusiveFrom,newFrom,session
 
 CLSS public final dsqlsim.engine.RowLocks
 cons public init()
@@ -887,7 +1011,7 @@ meth protected abstract void granted()
 meth public final boolean waitsForLock()
 meth public final int locksHeld()
 supr java.lang.Object
-hfds ahead,behind,count,held,searched,waitingFor,wantsExclusive
+hfds ahead,behind,count,held,searched,waitingFor,wants
 
 CLSS public final dsqlsim.engine.SqlGateway
 cons public init(dsqlsim.world.World,dsqlsim.engine.SqlGateway$Directory,dsqlsim.architecture.Injections)
@@ -939,10 +1063,99 @@ meth public void brokeOff()
 meth public void goOn(int)
 meth public void reject(dsqlsim.txn.Outcome)
 supr dsqlsim.engine.RowLocks$Locker
-hfds REFUSED_AFTER,attempt,committing,config,dead,execute,holds,index,keepAlive,lockWait,plan,snapshot,start,statement,turn
+hfds REFUSED_AFTER,access,attempt,committing,config,dead,execute,hasSnapshot,holds,keepAlive,lockWait,plan,readOnly,repeatableRead,rules,snapshot,start,statement,tracked,turn
 hcls Execute,IdleCheck,SessionEvent
 
 CLSS abstract interface dsqlsim.engine.package-info
+
+CLSS public final dsqlsim.event.EventSubjects
+fld public final static java.lang.String ALL_REGIONS = "all regions"
+fld public final static java.lang.String MAJOR_VERSION = "major version"
+fld public final static java.lang.String MINOR_VERSION = "minor version"
+fld public final static java.lang.String ONE_REGION = "one region"
+supr java.lang.Object
+
+CLSS public final dsqlsim.event.EventTypes
+fld public final static java.lang.String ALARM_CLEARED = "alarm-cleared"
+fld public final static java.lang.String ALARM_RAISED = "alarm-raised"
+fld public final static java.lang.String ALARM_WITHOUT_DATA = "alarm-without-data"
+fld public final static java.lang.String BACKUP_STORED = "backup-stored"
+fld public final static java.lang.String BACKUP_UNUSABLE = "backup-unusable"
+fld public final static java.lang.String BLUE_GREEN_DONE = "blue-green-done"
+fld public final static java.lang.String BLUE_GREEN_ROLLED_BACK = "blue-green-rolled-back"
+fld public final static java.lang.String BLUE_GREEN_STARTED = "blue-green-started"
+fld public final static java.lang.String CACHE_FAILED_OVER = "cache-failed-over"
+fld public final static java.lang.String CACHE_PROMOTED = "cache-promoted"
+fld public final static java.lang.String CANDIDACY = "candidacy"
+fld public final static java.lang.String CLIENTS_REPOINTED = "clients-repointed"
+fld public final static java.lang.String CLUSTER_RESTORED = "cluster-restored"
+fld public final static java.lang.String CLUSTER_STATE = "cluster-state"
+fld public final static java.lang.String COMMITS_BLOCKED = "commits-blocked"
+fld public final static java.lang.String COMMITS_UNBLOCKED = "commits-unblocked"
+fld public final static java.lang.String DEAD_CONNECTION_CLOSED = "dead-connection-closed"
+fld public final static java.lang.String ELECTED = "elected"
+fld public final static java.lang.String ENDPOINT_HEALTHY = "endpoint-healthy"
+fld public final static java.lang.String ENDPOINT_PUT_BACK = "endpoint-put-back"
+fld public final static java.lang.String ENDPOINT_TAKEN_OUT = "endpoint-taken-out"
+fld public final static java.lang.String ENDPOINT_UNHEALTHY = "endpoint-unhealthy"
+fld public final static java.lang.String EVICTION_DECIDED = "eviction-decided"
+fld public final static java.lang.String EVICTION_LEARNED = "eviction-learned"
+fld public final static java.lang.String EVICTION_PROPOSED = "eviction-proposed"
+fld public final static java.lang.String FAILOVER_DONE = "failover-done"
+fld public final static java.lang.String FAILOVER_ORDERED = "failover-ordered"
+fld public final static java.lang.String FAILOVER_STARTED = "failover-started"
+fld public final static java.lang.String FAILURE_DETECTED = "failure-detected"
+fld public final static java.lang.String FAIL_OPEN = "fail-open"
+fld public final static java.lang.String FAULT_HEALED = "fault-healed"
+fld public final static java.lang.String FAULT_INJECTED = "fault-injected"
+fld public final static java.lang.String FENCED = "fenced"
+fld public final static java.lang.String GREEN_CAUGHT_UP = "green-caught-up"
+fld public final static java.lang.String HAND_OVER = "hand-over"
+fld public final static java.lang.String INSTANCE_CREATED = "instance-created"
+fld public final static java.lang.String INSTANCE_ORDERED = "instance-ordered"
+fld public final static java.lang.String LEADER_ELECTED = "leader-elected"
+fld public final static java.lang.String LEADER_LOST = "leader-lost"
+fld public final static java.lang.String LEADER_LOST_CRASH = "leader-lost-crash"
+fld public final static java.lang.String MARKER_REACHED = "marker-reached"
+fld public final static java.lang.String MISTAKE_NOTICED = "mistake-noticed"
+fld public final static java.lang.String OPERATION_REFUSED = "operation-refused"
+fld public final static java.lang.String OPERATOR_DECIDED = "operator-decided"
+fld public final static java.lang.String PROMISE_EXPIRED = "promise-expired"
+fld public final static java.lang.String READER_MISSED = "reader-missed"
+fld public final static java.lang.String READER_RESTARTED = "reader-restarted"
+fld public final static java.lang.String READMITTED = "readmitted"
+fld public final static java.lang.String READ_ONLY_CONNECTION_BYPASSED = "read-only-connection-bypassed"
+fld public final static java.lang.String READ_ONLY_CONNECTION_CLOSED = "read-only-connection-closed"
+fld public final static java.lang.String REBUILD_STARTED = "rebuild-started"
+fld public final static java.lang.String REBUILT = "rebuilt"
+fld public final static java.lang.String REGION_CAUGHT_UP = "region-caught-up"
+fld public final static java.lang.String REPAIR_ABANDONED = "repair-abandoned"
+fld public final static java.lang.String REPLICA_REPLACED = "replica-replaced"
+fld public final static java.lang.String REROUTED = "rerouted"
+fld public final static java.lang.String RESTARTED = "restarted"
+fld public final static java.lang.String RESTORED = "restored"
+fld public final static java.lang.String RESTORE_BEGUN = "restore-begun"
+fld public final static java.lang.String RESTORE_INTERRUPTED = "restore-interrupted"
+fld public final static java.lang.String RESTORE_ORDERED = "restore-ordered"
+fld public final static java.lang.String SNAPSHOT_KEPT = "snapshot-kept"
+fld public final static java.lang.String STANDBY_PROMOTED = "standby-promoted"
+fld public final static java.lang.String STANDBY_READY = "standby-ready"
+fld public final static java.lang.String STEPPED_DOWN = "stepped-down"
+fld public final static java.lang.String SWITCHOVER_ABANDONED = "switchover-abandoned"
+fld public final static java.lang.String SWITCHOVER_DONE = "switchover-done"
+fld public final static java.lang.String SWITCHOVER_ORDERED = "switchover-ordered"
+fld public final static java.lang.String UPGRADE_DONE = "upgrade-done"
+fld public final static java.lang.String UPGRADE_ROLLED_BACK = "upgrade-rolled-back"
+fld public final static java.lang.String UPGRADE_STARTED = "upgrade-started"
+fld public final static java.lang.String WATERMARK_RESUMED = "watermark-resumed"
+fld public final static java.lang.String WRITER_PROMOTED = "writer-promoted"
+fld public final static java.lang.String WRITER_STEPPED_DOWN = "writer-stepped-down"
+fld public final static java.lang.String WRITES_RESUMED = "writes-resumed"
+fld public final static java.lang.String WRITES_STOPPED = "writes-stopped"
+fld public final static java.util.List<java.lang.String> ALL
+supr java.lang.Object
+
+CLSS abstract interface dsqlsim.event.package-info
 
 CLSS public final !enum dsqlsim.explore.Budget
 fld public final static dsqlsim.explore.Budget ANY
@@ -967,14 +1180,14 @@ cons public init(dsqlsim.explore.Request,dsqlsim.explore.Totals)
 meth public java.util.List<java.lang.String> lines()
 meth public java.util.Map<java.lang.String,java.util.Map<java.lang.String,java.lang.Long>> coverage()
 supr java.lang.Object
-hfds INTERESTING,request,rows,totals
+hfds INTERESTING,STATE_NAMES,request,rows,totals
 hcls PossibleRows
 
 CLSS public final dsqlsim.explore.KillTable
 cons public init(java.nio.file.Path,java.nio.file.Path,long,int,int,int)
 meth public void write(java.util.function.Consumer<java.lang.String>) throws java.io.IOException,java.lang.InterruptedException
 supr java.lang.Object
-hfds HEAD,file,firstSeed,runs,scenarios,seeds,threads
+hfds INTRODUCTION,file,firstSeed,runs,scenarios,seeds,threads
 hcls Example
 
 CLSS public final dsqlsim.explore.Request
@@ -1034,6 +1247,8 @@ supr java.lang.Record
 hfds anomaly,check,evidence,number,text
 
 CLSS public final dsqlsim.explore.ViolationFile
+meth public static java.lang.String budgetOption(dsqlsim.explore.Request)
+meth public static java.nio.file.Path writeNumbered(java.nio.file.Path,dsqlsim.explore.Totals$Finding,dsqlsim.explore.Request,boolean) throws dsqlsim.report.FileOutput$UnwritableOutputException
 meth public static void write(java.nio.file.Path,dsqlsim.explore.Totals$Finding,dsqlsim.explore.Request,boolean) throws dsqlsim.report.FileOutput$UnwritableOutputException
 supr java.lang.Object
 
@@ -1050,6 +1265,158 @@ hcls SpaceTime,StoryRecorder
 
 CLSS abstract interface dsqlsim.explore.package-info
 
+CLSS public final !enum dsqlsim.expression.Builtin
+fld public final static dsqlsim.expression.Builtin ABS
+fld public final static dsqlsim.expression.Builtin ADD
+fld public final static dsqlsim.expression.Builtin AND
+fld public final static dsqlsim.expression.Builtin AT_LEAST
+fld public final static dsqlsim.expression.Builtin AT_MOST
+fld public final static dsqlsim.expression.Builtin DIVIDE
+fld public final static dsqlsim.expression.Builtin EQUAL
+fld public final static dsqlsim.expression.Builtin GREATER
+fld public final static dsqlsim.expression.Builtin GREATEST
+fld public final static dsqlsim.expression.Builtin LEAST
+fld public final static dsqlsim.expression.Builtin LESS
+fld public final static dsqlsim.expression.Builtin MULTIPLY
+fld public final static dsqlsim.expression.Builtin NEGATE
+fld public final static dsqlsim.expression.Builtin NOT
+fld public final static dsqlsim.expression.Builtin NOT_EQUAL
+fld public final static dsqlsim.expression.Builtin OR
+fld public final static dsqlsim.expression.Builtin RANDOM
+fld public final static dsqlsim.expression.Builtin RANDOM_EXPONENTIAL
+fld public final static dsqlsim.expression.Builtin RANDOM_GAUSSIAN
+fld public final static dsqlsim.expression.Builtin RANDOM_ZIPFIAN
+fld public final static dsqlsim.expression.Builtin REMAINDER
+fld public final static dsqlsim.expression.Builtin SUBTRACT
+meth public boolean isRandom()
+meth public java.lang.String symbol()
+meth public static dsqlsim.expression.Builtin valueOf(java.lang.String)
+meth public static dsqlsim.expression.Builtin[] values()
+supr java.lang.Enum<dsqlsim.expression.Builtin>
+hfds PRIMARY,fewestArguments,mostArguments,precedence,symbol
+
+CLSS public final dsqlsim.expression.Evaluator
+cons public init()
+innr public abstract interface static Formula
+meth public dsqlsim.expression.Evaluator$Formula assignment(java.lang.String,dsqlsim.expression.Expression)
+meth public dsqlsim.expression.Evaluator$Formula compile(dsqlsim.expression.Expression)
+meth public long failures()
+meth public long[] input(java.lang.String,long,long)
+supr java.lang.Object
+hfds ZIPF_TABLE_MAX,cells,failures,names,randomCalls,ranges
+hcls Sampler
+
+CLSS public abstract interface static dsqlsim.expression.Evaluator$Formula
+ outer dsqlsim.expression.Evaluator
+ anno 0 java.lang.FunctionalInterface()
+meth public abstract long value(long)
+
+CLSS public abstract interface dsqlsim.expression.Expression
+innr public final static Call
+innr public final static DecimalLiteral
+innr public final static Literal
+innr public final static Variable
+meth public abstract int offset()
+meth public dsqlsim.expression.Expression substitute(java.util.function.Function<dsqlsim.expression.Expression$Variable,dsqlsim.expression.Expression>)
+meth public java.util.List<java.lang.String> variables()
+
+CLSS public final static dsqlsim.expression.Expression$Call
+ outer dsqlsim.expression.Expression
+cons public init(dsqlsim.expression.Builtin,java.util.List<dsqlsim.expression.Expression>,int)
+intf dsqlsim.expression.Expression
+meth public dsqlsim.expression.Builtin builtin()
+meth public dsqlsim.expression.Expression argument(int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int offset()
+meth public java.lang.String toString()
+meth public java.util.List<dsqlsim.expression.Expression> arguments()
+supr java.lang.Record
+hfds arguments,builtin,offset
+
+CLSS public final static dsqlsim.expression.Expression$DecimalLiteral
+ outer dsqlsim.expression.Expression
+cons public init(java.lang.String,int)
+intf dsqlsim.expression.Expression
+meth public double value()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int offset()
+meth public java.lang.String text()
+meth public java.lang.String toString()
+supr java.lang.Record
+hfds offset,text
+
+CLSS public final static dsqlsim.expression.Expression$Literal
+ outer dsqlsim.expression.Expression
+cons public init(long,int)
+intf dsqlsim.expression.Expression
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int offset()
+meth public java.lang.String toString()
+meth public long value()
+supr java.lang.Record
+hfds offset,value
+
+CLSS public final static dsqlsim.expression.Expression$Variable
+ outer dsqlsim.expression.Expression
+cons public init(java.lang.String,int)
+intf dsqlsim.expression.Expression
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public int offset()
+meth public java.lang.String name()
+meth public java.lang.String toString()
+supr java.lang.Record
+hfds name,offset
+
+CLSS public final dsqlsim.expression.ExpressionParser
+cons public init(java.lang.String)
+meth public boolean accept(java.lang.String)
+meth public boolean atEnd()
+meth public dsqlsim.expression.Expression expression()
+meth public dsqlsim.expression.InvalidExpression unexpected(java.lang.String)
+meth public int offset()
+meth public java.lang.String name(java.lang.String)
+meth public static boolean isVariableName(java.lang.String)
+meth public static dsqlsim.expression.Expression parse(java.lang.String)
+meth public static dsqlsim.expression.Expression parsePgbench(java.lang.String)
+supr java.lang.Object
+hfds NESTING_MAX,OPERATORS_MAX,QUOTED_MAX,at,colons,nesting,operators,text
+
+CLSS public final dsqlsim.expression.InvalidExpression
+cons public init(java.lang.String,int)
+meth public int offset()
+supr java.lang.IllegalArgumentException
+hfds offset,serialVersionUID
+
+CLSS public final dsqlsim.expression.ValueRanges
+cons public init()
+innr public final static Bounds
+meth public boolean isDefined(java.lang.String)
+meth public dsqlsim.expression.ValueRanges$Bounds define(java.lang.String,dsqlsim.expression.Expression)
+meth public dsqlsim.expression.ValueRanges$Bounds of(dsqlsim.expression.Expression)
+meth public long countMax(dsqlsim.expression.Expression,dsqlsim.expression.Expression)
+meth public void define(java.lang.String,long,long)
+supr java.lang.Object
+hfds GAUSSIAN_MIN,SKEW_MAX,calls,unknowns,variables
+hcls LinearValue
+
+CLSS public final static dsqlsim.expression.ValueRanges$Bounds
+ outer dsqlsim.expression.ValueRanges
+cons public init(long,long)
+meth public boolean isConstant()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long max()
+meth public long min()
+supr java.lang.Record
+hfds max,min
+
+CLSS abstract interface dsqlsim.expression.package-info
+
 CLSS public abstract interface dsqlsim.fault.Action
 innr public abstract interface static Healing
 innr public final static InjectionStep
@@ -1060,6 +1427,7 @@ meth public java.lang.String describe()
 meth public java.lang.String workload()
 meth public java.util.List<dsqlsim.fault.Action$InjectionStep> steps(dsqlsim.architecture.Topology,dsqlsim.ledger.Settings,long,long)
 meth public java.util.List<dsqlsim.fault.Target> targets()
+meth public java.util.Optional<java.lang.String> withoutDuration()
 
 CLSS public abstract interface static dsqlsim.fault.Action$Healing
  outer dsqlsim.fault.Action
@@ -1078,6 +1446,20 @@ meth public long afterNanos()
 meth public long lastsNanos()
 supr java.lang.Record
 hfds action,afterNanos,lastsNanos
+
+CLSS public final dsqlsim.fault.BlueGreen
+cons public init(long,long)
+intf dsqlsim.fault.MaintenanceAction
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.Optional<java.lang.String> start(dsqlsim.architecture.Maintenance,long,dsqlsim.architecture.Maintenance$Listener)
+meth public long leadNanos()
+meth public long timeoutNanos()
+meth public void prepare(dsqlsim.architecture.Maintenance)
+supr java.lang.Record
+hfds KIND,TIMEOUT_MAX_NANOS,TIMEOUT_MIN_NANOS,leadNanos,timeoutNanos
 
 CLSS public final dsqlsim.fault.ClockFault
 cons public init(java.util.List<dsqlsim.fault.Target>,dsqlsim.fault.ClockFault$ClockTrouble)
@@ -1329,6 +1711,7 @@ hfds ALL
 
 CLSS public final dsqlsim.fault.HotKeys
 cons public init(java.lang.String,double,int)
+cons public init(java.lang.String,double,int,java.lang.String)
 intf dsqlsim.fault.Action
 meth public double share()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
@@ -1338,9 +1721,10 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int keys()
 meth public java.lang.String describe()
+meth public java.lang.String table()
 meth public java.lang.String workload()
 supr java.lang.Record
-hfds KIND,keys,share,workload
+hfds KIND,keys,share,table,workload
 
 CLSS public final dsqlsim.fault.Impair
 cons public init(java.util.List<dsqlsim.fault.Target>,java.util.List<dsqlsim.fault.Target>,dsqlsim.fault.Impair$Impairment)
@@ -1389,6 +1773,29 @@ meth public java.lang.String describe()
 meth public java.lang.String workload()
 supr java.lang.Record
 hfds KIND,factor,workload
+
+CLSS public abstract interface dsqlsim.fault.MaintenanceAction
+intf dsqlsim.fault.Action
+meth public abstract java.util.Optional<java.lang.String> start(dsqlsim.architecture.Maintenance,long,dsqlsim.architecture.Maintenance$Listener)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public long leadNanos()
+meth public void prepare(dsqlsim.architecture.Maintenance)
+
+CLSS public final dsqlsim.fault.Mistake
+cons public init(boolean,java.lang.String)
+intf dsqlsim.fault.Action
+meth public boolean dropsTable()
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.lang.String table()
+meth public java.util.Optional<java.lang.String> withoutDuration()
+supr java.lang.Record
+hfds BAD_WRITE,DROP_TABLE,dropsTable,table
 
 CLSS public final dsqlsim.fault.Operate
 cons public init(java.lang.String,dsqlsim.fault.Target,long)
@@ -1483,6 +1890,30 @@ supr java.lang.Record
 hfds COUNT_MAX,KIND,SECOND,kinds,mtbfNanos,mttrNanos,settleNanos,survivable,units
 hcls RandomKinds
 
+CLSS public final dsqlsim.fault.Restore
+cons public init(java.util.Map<java.lang.String,java.lang.String>,long)
+fld public final static java.lang.String BACKUP = "backup"
+fld public final static java.lang.String FROM = "from"
+fld public final static java.lang.String LATEST = "latest"
+fld public final static java.lang.String NAME = "restore"
+fld public final static java.lang.String POINT = "point"
+fld public final static java.lang.String POINT_IN_TIME = "point-in-time"
+fld public final static java.lang.String TO = "to"
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.Map<java.lang.String,java.lang.String> parameters()
+meth public java.util.Optional<java.lang.String> withoutDuration()
+meth public long decisionNanos()
+meth public static java.util.Map<java.lang.String,java.lang.String> parseOperation(dsqlsim.yaml.Cursor,dsqlsim.architecture.Topology)
+meth public static java.util.Optional<java.lang.Long> pointNanos(java.util.Map<java.lang.String,java.lang.String>)
+supr java.lang.Record
+hfds KIND,LATEST_NANOS,SOURCE,decisionNanos,parameters
+
 CLSS public final dsqlsim.fault.Roles
 fld public final static java.lang.String ADJUDICATOR = "adjudicator"
 fld public final static java.lang.String ADJUDICATOR_LEADER = "adjudicator-leader"
@@ -1514,17 +1945,37 @@ hfds KIND,downNanos,gapNanos,nodes,target
 
 CLSS public final dsqlsim.fault.RunningSystem
 cons public init(dsqlsim.world.World,dsqlsim.architecture.Deployment,dsqlsim.workload.Clients,dsqlsim.fault.RunningSystem$Orders,java.util.function.BiFunction<java.lang.String,java.util.List<dsqlsim.fault.Target>,java.lang.Runnable>)
+innr public abstract interface static DataRecovery
 innr public abstract interface static Orders
 meth public boolean aimed()
 meth public boolean hit()
 meth public void beginOf(java.lang.String,long,long)
+meth public void recoverWith(dsqlsim.fault.RunningSystem$DataRecovery)
 supr java.lang.Object
-hfds aimed,clients,deployment,draws,endsAt,hit,key,names,orders,power,world
+hfds aimed,clients,deployment,draws,endsAt,faultId,hit,key,names,orders,power,recovery,world
+
+CLSS public abstract interface static dsqlsim.fault.RunningSystem$DataRecovery
+ outer dsqlsim.fault.RunningSystem
+meth public abstract void damage(java.lang.String,dsqlsim.fault.Mistake)
+meth public abstract void noticed(java.lang.String,dsqlsim.fault.Restore)
 
 CLSS public abstract interface static dsqlsim.fault.RunningSystem$Orders
  outer dsqlsim.fault.RunningSystem
  anno 0 java.lang.FunctionalInterface()
 meth public abstract void give(long,java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
+
+CLSS public final dsqlsim.fault.SchemaChange
+cons public init(double)
+intf dsqlsim.fault.Action
+meth public double share()
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+supr java.lang.Record
+hfds KIND,share
 
 CLSS public final dsqlsim.fault.Slow
 cons public init(java.util.List<dsqlsim.fault.Target>,double)
@@ -1573,20 +2024,35 @@ hcls Nodes,Workloads
 CLSS public final static dsqlsim.fault.Targets$FaultScope
  outer dsqlsim.fault.Targets
 cons public init(dsqlsim.architecture.Topology,java.util.List<java.lang.String>)
+cons public init(dsqlsim.architecture.Topology,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
 meth public dsqlsim.architecture.Topology topology()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> tables()
 meth public java.util.List<java.lang.String> workloads()
 supr java.lang.Record
-hfds topology,workloads
+hfds tables,topology,workloads
+
+CLSS public final dsqlsim.fault.Upgrade
+cons public init(boolean)
+intf dsqlsim.fault.MaintenanceAction
+meth public boolean major()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.Optional<java.lang.String> start(dsqlsim.architecture.Maintenance,long,dsqlsim.architecture.Maintenance$Listener)
+supr java.lang.Record
+hfds KIND,VERSION,major
 
 CLSS abstract interface dsqlsim.fault.package-info
 
 CLSS public final dsqlsim.history.Histories
 meth public static java.util.List<dsqlsim.history.History> read(java.lang.String,java.lang.String) throws dsqlsim.history.History$MalformedHistoryException
+meth public static java.util.List<dsqlsim.history.History> read(java.lang.String,java.lang.String,java.util.function.Consumer<java.lang.String>) throws dsqlsim.history.History$MalformedHistoryException
 supr java.lang.Object
-hcls JsonHistories
+hfds FENCE,JSON_START
 
 CLSS public final dsqlsim.history.History
 cons public init(java.lang.String,java.util.Map<java.lang.String,java.lang.String>,java.util.List<dsqlsim.history.History$Txn>)
@@ -1838,7 +2304,7 @@ meth public long get(long)
 meth public long size()
 meth public void put(long,long,long)
 supr java.lang.Object
-hfds LATEST,SEARCHES,SERIES,SERIES_BIT,earlier,generationFrom,generationSince,highest,latest,latestFrom,pairs,searched,sortedInBefore,span
+hfds LATEST,SEARCHES,SERIES,SERIES_BIT,earlier,generationFrom,generationSince,highest,highestPut,latest,latestFrom,pairs,searched,sortedInBefore,span
 
 CLSS public final dsqlsim.kernel.Invariant
 meth public static void check(boolean,java.lang.String)
@@ -1881,6 +2347,21 @@ meth public void dropLast(int)
 supr java.lang.Object
 hfds PAGE,PAGE_BITS,end,first,pages,spare
 
+CLSS public final dsqlsim.kernel.Numeral
+cons public init(java.lang.String,int)
+meth public double value()
+meth public dsqlsim.kernel.Numeral timesTenTo(int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int end()
+meth public java.lang.String decimal()
+meth public java.math.BigDecimal exact()
+meth public static dsqlsim.kernel.Numeral at(java.lang.String,int,boolean)
+meth public static java.lang.String ascii(java.lang.String)
+supr java.lang.Record
+hfds EXPONENT_DIGITS_MAX,FULL_WIDTH_SHIFT,GROUP,LENGTH_MAX,decimal,end
+
 CLSS public final dsqlsim.kernel.Randomness
 meth public static double uniform(long)
 meth public static long below(long,long)
@@ -1920,8 +2401,11 @@ fld public final static long LAST_NANOS = 4611686018427387904
 innr public abstract interface static EventListener
 innr public final static SimulationFailure
 meth public boolean mayRunAhead(long)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public long ahead(long,dsqlsim.kernel.Event)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public long aheadUntil()
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public long fired()
 meth public long idleUntil()
 meth public long now()
@@ -1931,12 +2415,14 @@ meth public void after(long,dsqlsim.kernel.Event)
 meth public void at(long,dsqlsim.kernel.Event)
 meth public void cancel(dsqlsim.kernel.Event)
 meth public void inTurnOf(long,long,dsqlsim.kernel.Event)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public void onEvent(dsqlsim.kernel.Simulation$EventListener)
+meth public void poll(java.lang.Runnable)
 meth public void resume()
 meth public void runUntil(long)
 meth public void stop()
 supr java.lang.Object
-hfds AHEAD_MAX,FEW,aheadRank,aheadUntil,far,fired,horizon,listener,listensAfter,near,now,pending,seed,sequence,stopped,turn
+hfds AHEAD_MAX,FEW,POLL_EVERY_EVENTS,aheadRank,aheadUntil,far,farNotBefore,fired,horizon,listener,listensAfter,near,nextPollEvent,now,pending,poll,seed,sequence,stopped,turn
 
 CLSS public abstract interface static dsqlsim.kernel.Simulation$EventListener
  outer dsqlsim.kernel.Simulation
@@ -1998,10 +2484,19 @@ meth public void clear()
 supr java.lang.Object
 hfds high,low
 
+CLSS public final dsqlsim.kernel.WrittenDuration
+meth public int end()
+meth public java.math.BigDecimal exactNanos()
+meth public static dsqlsim.kernel.WrittenDuration at(java.lang.String,int)
+meth public static int afterRangeMark(java.lang.String,int)
+supr java.lang.Object
+hfds CLOCK_TAIL,RANGE_MARKS,SEPARATORS,end,numbers,units
+
 CLSS public abstract dsqlsim.kernel.Zipf
 innr public final static AliasTable
 meth public abstract long rank(long)
 meth public static dsqlsim.kernel.Zipf of(long,double)
+meth public static dsqlsim.kernel.Zipf withoutTable(long,double)
 supr java.lang.Object
 hcls Flat,RejectionInversion,ZipfTable
 
@@ -2034,8 +2529,17 @@ meth public static dsqlsim.kit.Dsqlsim drawn(long,int)
 meth public static dsqlsim.kit.Dsqlsim scenario(java.lang.String)
 meth public static dsqlsim.kit.Dsqlsim yaml(java.lang.String)
 supr java.lang.Object
-hfds overrides,text
-hcls FaultText
+hfds additions,overrides,stored,text
+
+CLSS public abstract dsqlsim.kit.Outcome
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+meth public abstract dsqlsim.kit.Outcome hasCommitted(java.lang.String,long)
+meth public abstract dsqlsim.kit.Outcome hasNoViolation()
+meth public abstract dsqlsim.kit.Outcome meetsExpectations()
+meth public abstract dsqlsim.kit.Outcome violates(java.lang.String)
+meth public abstract dsqlsim.report.RunResult result()
+supr java.lang.Object
+hcls OutcomeSource
 
 CLSS public final dsqlsim.kit.RunOutcome
 meth public dsqlsim.kit.RunOutcome hasCommitted(java.lang.String,long)
@@ -2044,7 +2548,7 @@ meth public dsqlsim.kit.RunOutcome meetsExpectations()
 meth public dsqlsim.kit.RunOutcome meetsObjectives()
 meth public dsqlsim.kit.RunOutcome violates(java.lang.String)
 meth public dsqlsim.report.RunResult result()
-supr java.lang.Object
+supr dsqlsim.kit.Outcome
 hfds result
 
 CLSS abstract interface dsqlsim.kit.package-info
@@ -2054,6 +2558,7 @@ meth public static java.lang.String breakpoints()
 meth public static java.lang.String check(java.lang.String,java.lang.String,java.util.List<java.lang.String>)
 meth public static java.lang.String compare(java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 meth public static java.lang.String gallery()
+meth public static java.lang.String model()
 meth public static java.lang.String pull(java.lang.String,java.lang.String,double)
 meth public static java.lang.String ranges(java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 meth public static java.lang.String regions()
@@ -2092,6 +2597,7 @@ meth public java.lang.String part()
 meth public java.lang.String source()
 meth public java.lang.String standard(dsqlsim.ledger.Preset,boolean)
 meth public java.lang.String unit()
+meth public java.lang.String usualSpelling(java.lang.String)
 meth public java.util.List<java.lang.String> words()
 meth public java.util.Optional<java.lang.String> problem(java.lang.String)
 supr java.lang.Record
@@ -2118,6 +2624,7 @@ meth public final java.lang.String toString()
 meth public java.lang.String city()
 meth public java.lang.String name()
 meth public static java.util.List<dsqlsim.ledger.AwsRegion> all()
+meth public static java.util.Optional<dsqlsim.ledger.AwsRegion> at(java.lang.String)
 meth public static java.util.Optional<dsqlsim.ledger.AwsRegion> find(java.lang.String)
 meth public static java.util.Optional<java.lang.String> meant(java.lang.String)
 supr java.lang.Record
@@ -2158,12 +2665,20 @@ fld public final static dsqlsim.ledger.PlantedBug ALREADY_COMMITTED_TOO_SOON
 fld public final static dsqlsim.ledger.PlantedBug ANSWER_THE_UNAWARE
 fld public final static dsqlsim.ledger.PlantedBug BELIEVES_A_DISRUPTED_CLOCK
 fld public final static dsqlsim.ledger.PlantedBug BELIEVE_OLD_ABORT
+fld public final static dsqlsim.ledger.PlantedBug BLUE_GREEN_SKIPS_CATCH_UP
 fld public final static dsqlsim.ledger.PlantedBug BOUND_IGNORES_DRIFT
 fld public final static dsqlsim.ledger.PlantedBug CONFLICTS_OF_NEIGHBOURS
 fld public final static dsqlsim.ledger.PlantedBug COUNTS_VOID_GRANTS
 fld public final static dsqlsim.ledger.PlantedBug CROSSBAR_RESTARTS_BY_THE_CLOCK
 fld public final static dsqlsim.ledger.PlantedBug CROSSBAR_SKIPS_JOURNAL
 fld public final static dsqlsim.ledger.PlantedBug CROSSBAR_TRUSTS_ONE_REPLICA
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_REFERENCE_BLOCKS_UPDATE
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_REFERENCE_IGNORES_DELETE
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_REFERENCE_TAKES_NO_LOCK
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_SNAPSHOT_AT_BEGIN
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_SSI_IGNORES_COMMITTED_READS
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_SSI_SKIPS_COMMIT_CHECK
+fld public final static dsqlsim.ledger.PlantedBug ENGINE_WAITS_FOR_CHANGED_ROW
 fld public final static dsqlsim.ledger.PlantedBug ENTRYWISE_ADOPTION
 fld public final static dsqlsim.ledger.PlantedBug EPOCH_GRANTED_TWICE
 fld public final static dsqlsim.ledger.PlantedBug FLOOR_IGNORES_LEASE
@@ -2192,6 +2707,8 @@ fld public final static dsqlsim.ledger.PlantedBug TWO_WRITERS
 fld public final static dsqlsim.ledger.PlantedBug VECTOR_CLOCK_TOTAL_ORDER
 fld public final static dsqlsim.ledger.PlantedBug VOLATILE_GRANTS
 fld public final static dsqlsim.ledger.PlantedBug VOTE_PAST_LEASE
+meth public boolean ofLockingEngine()
+meth public boolean ofReadDependencies()
 meth public java.lang.String label()
 meth public static dsqlsim.ledger.PlantedBug of(java.lang.String)
 meth public static dsqlsim.ledger.PlantedBug valueOf(java.lang.String)
@@ -2237,11 +2754,21 @@ meth public java.lang.String source()
 meth public java.util.List<java.lang.String> assumed()
 meth public java.util.List<java.lang.String> documented()
 meth public java.util.List<java.lang.String> members()
+meth public static boolean canPeer(java.lang.String)
+meth public static boolean hasDsql(java.lang.String)
 meth public static boolean isDocumented(java.util.Collection<java.lang.String>)
 meth public static java.util.List<dsqlsim.ledger.RegionSet> all()
 meth public static java.util.Optional<java.lang.String> witnessOf(java.util.Collection<java.lang.String>)
 supr java.lang.Record
-hfds ALL,assumed,documented,name,source
+hfds ALL,ENTRIES,SINGLE_REGION,assumed,documented,name,source
+
+CLSS public final dsqlsim.ledger.SettingBounds
+fld public final static long PERIOD_MIN_NANOS = 100000
+meth public static java.util.Map<java.lang.String,java.lang.String> all()
+meth public static long periodNanos(dsqlsim.ledger.Settings$Setting)
+supr java.lang.Object
+hfds BOUNDS
+hcls ValidRange
 
 CLSS public final dsqlsim.ledger.Settings
 innr public final static Setting
@@ -2253,6 +2780,7 @@ meth public dsqlsim.kernel.Distribution distribution(java.lang.String)
 meth public dsqlsim.ledger.Settings remembering()
 meth public dsqlsim.ledger.Settings under(dsqlsim.ledger.Preset,boolean)
 meth public dsqlsim.ledger.Settings with(java.lang.String,java.lang.String)
+meth public dsqlsim.ledger.Settings withDefault(java.lang.String,java.lang.String)
 meth public java.lang.String text(java.lang.String)
 meth public java.util.List<dsqlsim.ledger.Settings$Setting> all()
 meth public long nanos(java.lang.String)
@@ -2276,18 +2804,31 @@ hfds assumption,overridden,text
 
 CLSS public final dsqlsim.ledger.Shapes
 fld public final static dsqlsim.yaml.Shape<dsqlsim.kernel.Distribution> DISTRIBUTION
+meth public static dsqlsim.yaml.Shape<java.lang.String> region(java.util.List<java.lang.String>)
 supr java.lang.Object
 
 CLSS abstract interface dsqlsim.ledger.package-info
+
+CLSS public abstract interface dsqlsim.measure.ContentionSubjects
+meth public abstract boolean hasMixOfSteps(int)
+meth public abstract int kindOf(long)
+meth public abstract int ownerOf(int)
+meth public abstract int tableOf(int)
+meth public abstract int workloadOf(long)
+meth public abstract java.util.List<java.lang.Long> keyOf(int)
+meth public abstract java.util.List<java.lang.String> tables()
+meth public abstract java.util.List<java.lang.String> transactions(int)
 
 CLSS public final dsqlsim.measure.DurabilityAudit
 innr public final static AuditAlone
 meth public java.lang.String evidence()
 meth public long examined()
 meth public long lost()
+meth public long stillUnavailable()
 meth public void tell(java.util.function.LongConsumer)
+meth public void watch(dsqlsim.txn.RestoredCluster)
 supr java.lang.Object
-hfds STEPS,acknowledged,byFault,charged,current,examined,journals,lasts,listener,survivors,unexplained
+hfds STEPS,acknowledged,blockedSince,byFault,charged,current,examined,journals,lasts,listener,previous,previousInjection,recovering,rollbacks,survivors,unexplained
 hcls AcknowledgedCommits,Audited
 
 CLSS public final static dsqlsim.measure.DurabilityAudit$AuditAlone
@@ -2328,11 +2869,14 @@ hfds arguments,bound,equal,line,metric,phase,text,verdict
 
 CLSS public final dsqlsim.measure.MeasurePlan
 cons public init(long,long,long,java.util.List<java.lang.String>,java.util.List<dsqlsim.measure.MeasurePlan$MeasuredWorkload>,java.util.List<dsqlsim.measure.MeasurePlan$FaultEntry>)
+cons public init(long,long,long,java.util.List<java.lang.String>,java.util.List<dsqlsim.measure.MeasurePlan$MeasuredWorkload>,java.util.List<dsqlsim.measure.MeasurePlan$FaultEntry>,dsqlsim.measure.MeasurePlan$Engine)
 fld public final static long NONE = 9223372036854775807
+innr public final static !enum Engine
 innr public final static FaultEntry
 innr public final static MeasuredWorkload
 innr public final static ObjectiveTarget
 meth public boolean timed()
+meth public dsqlsim.measure.MeasurePlan$Engine engine()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -2343,11 +2887,25 @@ meth public long durationNanos()
 meth public long stopAttempts()
 meth public long warmupNanos()
 supr java.lang.Record
-hfds durationNanos,faults,regions,stopAttempts,warmupNanos,workloads
+hfds durationNanos,engine,faults,regions,stopAttempts,warmupNanos,workloads
+
+CLSS public final static !enum dsqlsim.measure.MeasurePlan$Engine
+ outer dsqlsim.measure.MeasurePlan
+fld public final static dsqlsim.measure.MeasurePlan$Engine AURORA
+fld public final static dsqlsim.measure.MeasurePlan$Engine DSQL
+fld public final static dsqlsim.measure.MeasurePlan$Engine DSQL_LEASE_ELECTIONS
+fld public final static dsqlsim.measure.MeasurePlan$Engine OTHER
+fld public final static dsqlsim.measure.MeasurePlan$Engine SELF_MANAGED
+meth public static dsqlsim.measure.MeasurePlan$Engine valueOf(java.lang.String)
+meth public static dsqlsim.measure.MeasurePlan$Engine[] values()
+supr java.lang.Enum<dsqlsim.measure.MeasurePlan$Engine>
 
 CLSS public final static dsqlsim.measure.MeasurePlan$FaultEntry
  outer dsqlsim.measure.MeasurePlan
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,long)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,long,boolean,double,long,java.lang.String)
+meth public boolean slowIsServed()
+meth public double servedShare()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -2355,23 +2913,29 @@ meth public java.lang.String description()
 meth public java.lang.String disruption()
 meth public java.lang.String id()
 meth public java.lang.String kind()
+meth public java.lang.String order()
+meth public long rtoNanos()
 meth public long withinNanos()
 supr java.lang.Record
-hfds description,disruption,id,kind,withinNanos
+hfds DEFAULT_SERVED_SHARE,description,disruption,id,kind,order,rtoNanos,servedShare,slowIsServed,withinNanos
 
 CLSS public final static dsqlsim.measure.MeasurePlan$MeasuredWorkload
  outer dsqlsim.measure.MeasurePlan
 cons public init(java.lang.String,int,long,int,boolean)
+cons public init(java.lang.String,int,long,int,boolean,long,int,java.util.List<java.lang.String>)
 meth public boolean byName()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public int clients()
 meth public int kinds()
 meth public int region()
 meth public java.lang.String name()
+meth public java.util.List<java.lang.String> transactions()
 meth public long deadlineNanos()
+meth public long timeoutNanos()
 supr java.lang.Record
-hfds byName,deadlineNanos,kinds,name,region
+hfds byName,clients,deadlineNanos,kinds,name,region,timeoutNanos,transactions
 
 CLSS public final static dsqlsim.measure.MeasurePlan$ObjectiveTarget
  outer dsqlsim.measure.MeasurePlan
@@ -2420,6 +2984,7 @@ fld public final static dsqlsim.measure.Metric$Argument EVENT
 fld public final static dsqlsim.measure.Metric$Argument OPERATION
 fld public final static dsqlsim.measure.Metric$Argument REGION
 fld public final static dsqlsim.measure.Metric$Argument REGION_OR_WORKLOAD
+fld public final static dsqlsim.measure.Metric$Argument TABLE
 meth public static dsqlsim.measure.Metric$Argument valueOf(java.lang.String)
 meth public static dsqlsim.measure.Metric$Argument[] values()
 supr java.lang.Enum<dsqlsim.measure.Metric$Argument>
@@ -2495,6 +3060,7 @@ meth public dsqlsim.measure.DurabilityAudit audit()
 meth public void abandoned(long,int,long)
 meth public void acknowledged(int,long,long)
 meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
+meth public void blameOn(dsqlsim.measure.ContentionSubjects)
 meth public void cacheRead(int,boolean,long)
 meth public void clocks(java.util.function.IntToDoubleFunction)
 meth public void commitWaited(int,long,long,long)
@@ -2520,7 +3086,7 @@ meth public void replicated(int,long,long)
 meth public void sent(dsqlsim.txn.Attempt)
 meth public void started(dsqlsim.txn.Attempt)
 supr java.lang.Object
-hfds audit,cacheReads,clients,endNanos,hotKeys,incidents,leaders,marks,phases,plan,poolWaits,recoveries,timeline,unserved,waits,windows
+hfds actions,audit,cacheReads,clients,contention,endNanos,hotKeys,incidents,leaders,marks,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,timeline,unserved,waits,windows
 hcls CacheReads,Incidents,Unserved
 
 CLSS public final dsqlsim.measure.ReplicationScalars
@@ -2539,6 +3105,7 @@ cons public init(dsqlsim.measure.Recorder,dsqlsim.measure.ResultBuilder$Names)
 innr public abstract interface static Names
 meth public double waitForConnection(int)
 meth public dsqlsim.measure.Usage usage()
+meth public dsqlsim.report.Contention contention()
 meth public dsqlsim.report.Timeline timeline()
 meth public java.util.List<dsqlsim.measure.UsersAway> away()
 meth public java.util.List<dsqlsim.report.FaultResult> faults(java.util.List<dsqlsim.measure.MeasurePlan$ObjectiveTarget>)
@@ -2548,6 +3115,7 @@ meth public java.util.List<dsqlsim.report.RunResult$PhaseResult> phases()
 meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
 meth public java.util.List<dsqlsim.report.RunResult$SystemEvent> events()
 meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
+meth public java.util.List<dsqlsim.report.WorkloadResult> workloads(java.util.List<dsqlsim.measure.MeasurePlan$ObjectiveTarget>)
 meth public java.util.List<java.lang.String> unserved(java.util.function.DoubleSupplier)
 meth public java.util.List<java.lang.String> warnings()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
@@ -2568,11 +3136,14 @@ hfds WHOLE,measures,plan,values
 
 CLSS public final dsqlsim.measure.Usage
 cons public init(java.lang.String,double,long,long,long,long,long)
+cons public init(java.lang.String,double,long,long,long,long,long,java.util.List<dsqlsim.measure.Usage$SizeCount>)
+innr public final static SizeCount
 meth public double seconds()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String phase()
+meth public java.util.List<dsqlsim.measure.Usage$SizeCount> sizes()
 meth public long commits()
 meth public long fruitless()
 meth public long reading()
@@ -2580,17 +3151,32 @@ meth public long rowsWritten()
 meth public long statements()
 meth public long writing()
 supr java.lang.Record
-hfds fruitless,phase,reading,rowsWritten,seconds,statements,writing
+hfds fruitless,phase,reading,rowsWritten,seconds,sizes,statements,writing
+
+CLSS public final static dsqlsim.measure.Usage$SizeCount
+ outer dsqlsim.measure.Usage
+cons public init(int,int,int,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int indexEntries()
+meth public int rowsRead()
+meth public int rowsWritten()
+meth public long attempts()
+supr java.lang.Record
+hfds attempts,indexEntries,rowsRead,rowsWritten
 
 CLSS public final dsqlsim.measure.UsersAway
 cons public init(double,double)
+cons public init(double,double,double)
 meth public double from()
 meth public double to()
+meth public double unserved()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 supr java.lang.Record
-hfds from,to
+hfds from,to,unserved
 
 CLSS abstract interface dsqlsim.measure.package-info
 
@@ -2626,8 +3212,73 @@ hcls PackedNumbers
 
 CLSS abstract interface dsqlsim.parquet.package-info
 
+CLSS public final dsqlsim.pgbench.ImportItem
+cons public init(java.lang.String,int,java.lang.String,dsqlsim.pgbench.ImportItem$ImportFate,java.lang.String)
+innr public final static !enum ImportFate
+meth public dsqlsim.pgbench.ImportItem$ImportFate fate()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.String file()
+meth public java.lang.String located()
+meth public java.lang.String reason()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds fate,file,line,reason,text
+
+CLSS public final static !enum dsqlsim.pgbench.ImportItem$ImportFate
+ outer dsqlsim.pgbench.ImportItem
+fld public final static dsqlsim.pgbench.ImportItem$ImportFate APPROXIMATED
+fld public final static dsqlsim.pgbench.ImportItem$ImportFate EXACT
+fld public final static dsqlsim.pgbench.ImportItem$ImportFate IRRELEVANT
+fld public final static dsqlsim.pgbench.ImportItem$ImportFate UNSUPPORTED
+meth public static dsqlsim.pgbench.ImportItem$ImportFate valueOf(java.lang.String)
+meth public static dsqlsim.pgbench.ImportItem$ImportFate[] values()
+supr java.lang.Enum<dsqlsim.pgbench.ImportItem$ImportFate>
+
+CLSS public final dsqlsim.pgbench.ImportOptions
+cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int)
+meth public double rate()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int clients()
+meth public int maxTries()
+meth public java.util.Map<java.lang.String,java.lang.String> defines()
+meth public long scale()
+meth public long seconds()
+supr java.lang.Record
+hfds clients,defines,maxTries,rate,scale,seconds
+
+CLSS public final dsqlsim.pgbench.PgbenchImport
+cons public init(java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,dsqlsim.pgbench.ImportOptions)
+fld public final static java.util.List<java.lang.String> BUILTIN_SCRIPTS
+innr public final static SqlFile
+meth public boolean isEmpty()
+meth public java.lang.String scenario(java.lang.String,java.lang.String) throws dsqlsim.scenario.InvalidScenario
+meth public java.util.List<dsqlsim.pgbench.ImportItem> items()
+supr java.lang.Object
+hfds DEFAULT_SECONDS,isolation,items,options,writer
+
+CLSS public final static dsqlsim.pgbench.PgbenchImport$SqlFile
+ outer dsqlsim.pgbench.PgbenchImport
+cons public init(java.lang.String,java.lang.String,int)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int weight()
+meth public java.lang.String name()
+meth public java.lang.String text()
+meth public static dsqlsim.pgbench.PgbenchImport$SqlFile builtin(java.lang.String,int)
+supr java.lang.Record
+hfds name,text,weight
+
+CLSS abstract interface dsqlsim.pgbench.package-info
+
 CLSS public final dsqlsim.report.Comparison
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>,java.util.List<dsqlsim.report.StatedObjective>,java.lang.Double,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static !enum PromiseVerdict
 innr public final static ComparedDesign
@@ -2637,6 +3288,7 @@ innr public final static PromiseResult
 meth public boolean isOutOfReach()
 meth public dsqlsim.report.Comparison reproducedBy(java.lang.String)
 meth public dsqlsim.report.Comparison with(java.util.List<dsqlsim.report.WorstCase>)
+meth public dsqlsim.report.Comparison withoutPrimary()
 meth public dsqlsim.report.RunResult hardest(dsqlsim.report.WorstCase)
 meth public dsqlsim.report.RunResult$ScenarioSource scenario()
 meth public final boolean equals(java.lang.Object)
@@ -2644,7 +3296,10 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int format()
 meth public int repeat()
+meth public java.lang.Double load()
+meth public java.lang.String primary()
 meth public java.lang.String reproduce()
+meth public java.lang.String statistic()
 meth public java.lang.String version()
 meth public java.lang.String workloadFingerprint()
 meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign> designs()
@@ -2654,25 +3309,30 @@ meth public java.util.List<dsqlsim.report.Comparison$PromiseResult> promises()
 meth public java.util.List<dsqlsim.report.MetricDifference> differences()
 meth public java.util.List<dsqlsim.report.RunResult> hardest()
 meth public java.util.List<dsqlsim.report.RunResult> results()
+meth public java.util.List<dsqlsim.report.StatedObjective> objectives()
+meth public java.util.List<dsqlsim.report.WorstCase> passing()
 meth public java.util.List<dsqlsim.report.WorstCase> worst()
+meth public java.util.List<java.lang.String> failedRegions()
 meth public java.util.List<java.lang.String> notes()
 meth public java.util.List<java.lang.String> warnings()
 meth public long seed()
 supr java.lang.Record
-hfds designs,differences,format,leftOut,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
+hfds designs,differences,format,leftOut,load,objectives,primary,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
 
 CLSS public final static dsqlsim.report.Comparison$ComparedDesign
  outer dsqlsim.report.Comparison
 cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless>)
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless>,java.lang.String)
 innr public final static Meaningless
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String architecture()
+meth public java.lang.String description()
 meth public java.util.List<dsqlsim.report.Comparison$ComparedDesign$Meaningless> meaningless()
 meth public java.util.List<java.lang.String> adaptations()
 supr java.lang.Record
-hfds adaptations,architecture,meaningless
+hfds adaptations,architecture,description,meaningless
 
 CLSS public final static dsqlsim.report.Comparison$ComparedDesign$Meaningless
  outer dsqlsim.report.Comparison$ComparedDesign
@@ -2755,21 +3415,26 @@ meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Compar
 meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
 supr java.lang.Object
-hfds DIFFERENCES_SHOWN,comparison,designs,repeated
+hfds DIFFERENCES_SHOWN,REASONS_SHOWN,columns,comparison,designs,repeated,summary
+hcls DesignError
 
 CLSS public final dsqlsim.report.ComparisonSummary
 cons public init(dsqlsim.report.Comparison,boolean)
 innr public final static Row
+meth public boolean primaryMisses()
 meth public java.lang.String headline()
+meth public java.lang.String objectives()
 meth public java.lang.String sentence()
 meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.ComparisonSummary$Row> rows()
+meth public java.util.List<dsqlsim.report.ComparisonSummary$Row> rowsByFault()
 meth public java.util.List<java.lang.String> guesses()
+meth public java.util.List<java.lang.String> untested()
 meth public static boolean knowsOutages(dsqlsim.report.RunResult)
 meth public static double longestOutage(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds AWAY,COST,LOST,NOT_KNOWN,WORTH_MENTIONING,YEARLY,comparison,whole,worst
+hfds NOTABLE_ABORT_RATE,columns,comparison,whole,worst
 
 CLSS public final static dsqlsim.report.ComparisonSummary$Row
  outer dsqlsim.report.ComparisonSummary
@@ -2804,7 +3469,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
 supr java.lang.Record
-hfds head,sections
+hfds FAILURES_SHOWN,head,sections
 
 CLSS public final static dsqlsim.report.ComposedReport$CommandToRepeat
  outer dsqlsim.report.ComposedReport
@@ -2830,15 +3495,17 @@ supr java.lang.Enum<dsqlsim.report.ComposedReport$Importance>
 CLSS public final static dsqlsim.report.ComposedReport$KeyFigures
  outer dsqlsim.report.ComposedReport
 cons public init(java.util.List<dsqlsim.report.Headline>)
+cons public init(java.util.List<dsqlsim.report.Headline>,java.lang.String)
 intf dsqlsim.report.ComposedReport$ReportBlock
 meth public boolean isEmpty()
 meth public dsqlsim.report.ComposedReport$Importance importance()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String statistic()
 meth public java.util.List<dsqlsim.report.Headline> figures()
 supr java.lang.Record
-hfds figures
+hfds figures,statistic
 
 CLSS public final static dsqlsim.report.ComposedReport$Phrase
  outer dsqlsim.report.ComposedReport
@@ -2888,6 +3555,7 @@ meth public dsqlsim.report.ComposedReport$ReportBlock showing(java.util.Set<dsql
 CLSS public final static dsqlsim.report.ComposedReport$ReportHead
  outer dsqlsim.report.ComposedReport
 cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+cons public init(java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
 meth public dsqlsim.report.ComposedReport$Tone tone()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -2897,8 +3565,10 @@ meth public java.lang.String question()
 meth public java.lang.String subject()
 meth public java.lang.String summary()
 meth public java.lang.String verdict()
+meth public java.util.List<java.lang.String> failures()
+meth public java.util.List<java.lang.String> firstFailures()
 supr java.lang.Record
-hfds answer,question,subject,summary,tone,verdict
+hfds answer,failures,question,subject,summary,tone,verdict
 
 CLSS public final static dsqlsim.report.ComposedReport$ReportText
  outer dsqlsim.report.ComposedReport
@@ -2915,7 +3585,9 @@ hfds importance,phrases
 CLSS public final static dsqlsim.report.ComposedReport$Section
  outer dsqlsim.report.ComposedReport
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ComposedReport$ReportBlock>,int)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ComposedReport$ReportBlock>,int,boolean)
 intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean folded()
 meth public boolean isEmpty()
 meth public dsqlsim.report.ComposedReport$Importance titled()
 meth public dsqlsim.report.ComposedReport$Section showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
@@ -2929,7 +3601,7 @@ meth public java.lang.String lead()
 meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.ComposedReport$ReportBlock> blocks()
 supr java.lang.Record
-hfds blocks,id,lead,most,title,titled
+hfds blocks,folded,id,lead,most,title,titled
 
 CLSS public final static dsqlsim.report.ComposedReport$ShareLine
  outer dsqlsim.report.ComposedReport
@@ -2981,6 +3653,79 @@ meth public java.lang.String style()
 meth public static dsqlsim.report.ComposedReport$Tone valueOf(java.lang.String)
 meth public static dsqlsim.report.ComposedReport$Tone[] values()
 supr java.lang.Enum<dsqlsim.report.ComposedReport$Tone>
+
+CLSS public final dsqlsim.report.Contention
+cons public init(java.util.List<dsqlsim.report.Contention$TransactionAborts>,java.util.List<dsqlsim.report.Contention$TableAborts>,java.util.List<dsqlsim.report.Contention$RowAborts>,java.util.List<dsqlsim.report.Contention$PairAborts>,long)
+fld public final static java.lang.String UNKNOWN = "(unknown)"
+innr public final static PairAborts
+innr public final static RowAborts
+innr public final static TableAborts
+innr public final static TransactionAborts
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.Contention$PairAborts> pairs()
+meth public java.util.List<dsqlsim.report.Contention$RowAborts> rows()
+meth public java.util.List<dsqlsim.report.Contention$TableAborts> tables()
+meth public java.util.List<dsqlsim.report.Contention$TransactionAborts> transactions()
+meth public long injected()
+meth public static java.util.Optional<java.lang.String> warning(dsqlsim.report.RunResult)
+supr java.lang.Record
+hfds HEAVY,injected,pairs,rows,tables,transactions
+
+CLSS public final static dsqlsim.report.Contention$PairAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,int,java.lang.String,java.lang.String,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int step()
+meth public java.lang.String loser()
+meth public java.lang.String table()
+meth public java.lang.String winner()
+meth public long aborts()
+supr java.lang.Record
+hfds aborts,loser,step,table,winner
+
+CLSS public final static dsqlsim.report.Contention$RowAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,java.util.List<java.lang.Long>,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String table()
+meth public java.util.List<java.lang.Long> key()
+meth public long aborts()
+supr java.lang.Record
+hfds aborts,key,table
+
+CLSS public final static dsqlsim.report.Contention$TableAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String table()
+meth public long aborts()
+meth public long writes()
+supr java.lang.Record
+hfds aborts,table,writes
+
+CLSS public final static dsqlsim.report.Contention$TransactionAborts
+ outer dsqlsim.report.Contention
+cons public init(java.lang.String,java.lang.String,long,long,long,java.lang.Double,java.util.Map<java.lang.String,java.lang.Long>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double abortRate()
+meth public java.lang.String name()
+meth public java.lang.String workload()
+meth public java.util.Map<java.lang.String,java.lang.Long> aborted()
+meth public long attempts()
+meth public long committed()
+meth public long gaveUp()
+supr java.lang.Record
+hfds abortRate,aborted,attempts,committed,gaveUp,name,workload
 
 CLSS public final dsqlsim.report.CostEstimate
 cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>)
@@ -3047,6 +3792,7 @@ hfds a,at,b,number
 CLSS public final static dsqlsim.report.Diff$Side
  outer dsqlsim.report.Diff
 cons public init(java.lang.String,java.lang.String,java.lang.String,long,java.lang.String,java.lang.String,int)
+cons public init(java.lang.String,java.lang.String,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,int)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3054,11 +3800,12 @@ meth public int replications()
 meth public java.lang.String architecture()
 meth public java.lang.String fingerprint()
 meth public java.lang.String label()
+meth public java.lang.String model()
 meth public java.lang.String scenario()
 meth public java.lang.String version()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,fingerprint,label,replications,scenario,seed,version
+hfds architecture,fingerprint,label,model,replications,scenario,seed,version
 
 CLSS public final static dsqlsim.report.Diff$TransactionChanges
  outer dsqlsim.report.Diff
@@ -3115,6 +3862,31 @@ CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
 hfds METRICS_SHOWN,TRANSACTIONS_SHOWN,diff
+
+CLSS public final dsqlsim.report.Downtime
+cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
+meth public boolean partial()
+meth public double failed()
+meth public double first()
+meth public double total()
+meth public double unserved()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int clients()
+meth public int count()
+meth public int hungClients()
+meth public java.lang.String transaction()
+meth public java.util.List<java.lang.String> sharedWith()
+meth public java.util.Map<java.lang.String,java.lang.String> timers()
+supr java.lang.Record
+hfds NEARLY_ALL,clients,count,failed,first,hungClients,sharedWith,timers,total,transaction,unserved
+
+CLSS public final dsqlsim.report.ErrorTable
+meth public static java.lang.String label(dsqlsim.report.WorkloadResult$ErrorCount)
+meth public static java.lang.String sqlState(dsqlsim.report.WorkloadResult$ErrorCount)
+meth public static java.util.List<dsqlsim.report.WorkloadResult$ErrorCount> errors(dsqlsim.report.RunResult)
+supr java.lang.Object
 
 CLSS public final dsqlsim.report.Exemplar
 cons public init(java.lang.String,java.lang.String,java.lang.String,double,java.util.List<dsqlsim.report.Exemplar$NodeLane>,java.util.List<dsqlsim.report.Exemplar$Arrow>,java.util.List<dsqlsim.report.Exemplar$Span>,java.util.List<dsqlsim.report.Exemplar$ClockReading>,java.util.List<dsqlsim.report.Exemplar$NodeMark>,dsqlsim.report.Exemplar$Span,java.util.List<dsqlsim.report.Exemplar$Step>)
@@ -3245,6 +4017,9 @@ hfds found,line,text,unit,value,verdict,worst
 
 CLSS public final dsqlsim.report.FaultResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.lang.String,java.lang.Double,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.lang.String,java.lang.Double,java.lang.String,dsqlsim.report.MistakeResult)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.lang.String,java.lang.Double,java.lang.String,dsqlsim.report.MistakeResult,java.lang.String)
 innr public final static FaultWindow
 innr public final static LostTransaction
 innr public final static ObjectiveResult
@@ -3252,24 +4027,35 @@ innr public final static RecoveryPoint
 innr public final static RecoveryRange
 innr public final static RecoveryTime
 innr public final static Slower
+meth public boolean leavesDamage()
 meth public double at()
 meth public dsqlsim.report.FaultResult judged(dsqlsim.report.FaultResult$ObjectiveResult)
+meth public dsqlsim.report.FaultResult notStarted(java.lang.String)
 meth public dsqlsim.report.FaultResult with(java.util.List<dsqlsim.report.FaultResult$RecoveryTime>)
+meth public dsqlsim.report.FaultResult withMistake(dsqlsim.report.MistakeResult)
+meth public dsqlsim.report.FaultResult withoutEffect(java.lang.String)
 meth public dsqlsim.report.FaultResult$ObjectiveResult objective()
 meth public dsqlsim.report.FaultResult$RecoveryPoint rpo()
+meth public dsqlsim.report.MistakeResult mistake()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double failingBefore()
 meth public java.lang.Double healed()
 meth public java.lang.String description()
 meth public java.lang.String disruption()
 meth public java.lang.String id()
 meth public java.lang.String kind()
+meth public java.lang.String noEffect()
+meth public java.lang.String rtoUnknown()
+meth public java.lang.String unjudged()
 meth public java.util.List<dsqlsim.report.FaultResult$FaultWindow> windows()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> degraded()
 meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> endpointRto()
 meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> rto()
+meth public java.util.List<dsqlsim.report.FaultResult$RecoveryTime> workloadRto()
 supr java.lang.Record
-hfds at,description,disruption,endpointRto,healed,id,kind,objective,rpo,rto,windows
+hfds at,degraded,description,disruption,endpointRto,failingBefore,healed,id,kind,mistake,noEffect,objective,rpo,rto,rtoUnknown,unjudged,windows,workloadRto
 
 CLSS public final static dsqlsim.report.FaultResult$FaultWindow
  outer dsqlsim.report.FaultResult
@@ -3298,6 +4084,7 @@ hfds acknowledged,id,keys,workload
 CLSS public final static dsqlsim.report.FaultResult$ObjectiveResult
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+cons public init(java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.Verdict,java.lang.Double)
 meth public dsqlsim.report.Verdict rpoVerdict()
 meth public dsqlsim.report.Verdict rtoVerdict()
 meth public dsqlsim.report.Verdict verdict()
@@ -3306,24 +4093,31 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double rpo()
 meth public java.lang.Double rto()
+meth public java.lang.Double served()
 meth public java.lang.Double within()
 meth public static dsqlsim.report.FaultResult$ObjectiveResult over(java.util.List<dsqlsim.report.FaultResult$ObjectiveResult>)
 supr java.lang.Record
-hfds rpo,rpoVerdict,rto,rtoVerdict,verdict,within
+hfds rpo,rpoVerdict,rto,rtoVerdict,served,verdict,within
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryPoint
  outer dsqlsim.report.FaultResult
 cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>)
+cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>,long,long,java.lang.Double)
+cons public init(long,long,java.lang.Double,boolean,java.util.List<dsqlsim.report.FaultResult$LostTransaction>,long,long,java.lang.Double,long)
 meth public boolean allUnavailable()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double lostSeconds()
 meth public java.lang.Double seconds()
 meth public java.util.List<dsqlsim.report.FaultResult$LostTransaction> transactions()
+meth public long diverged()
 meth public long lost()
+meth public long overwritten()
+meth public long stillUnavailable()
 meth public long unavailable()
 supr java.lang.Record
-hfds allUnavailable,lost,seconds,transactions,unavailable
+hfds allUnavailable,diverged,lost,lostSeconds,overwritten,seconds,stillUnavailable,transactions,unavailable
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
  outer dsqlsim.report.FaultResult
@@ -3342,7 +4136,9 @@ CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower)
 cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower,dsqlsim.report.FaultResult$RecoveryRange)
+cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,boolean,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.FaultResult$Slower,dsqlsim.report.FaultResult$RecoveryRange,java.lang.Double,java.lang.String,dsqlsim.report.Downtime)
 meth public boolean recovered()
+meth public dsqlsim.report.Downtime downtime()
 meth public dsqlsim.report.FaultResult$RecoveryRange range()
 meth public dsqlsim.report.FaultResult$RecoveryTime ranging(dsqlsim.report.FaultResult$RecoveryRange)
 meth public dsqlsim.report.FaultResult$Slower slower()
@@ -3350,12 +4146,14 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double from()
+meth public java.lang.Double goodWithin()
 meth public java.lang.Double seconds()
 meth public java.lang.String operation()
 meth public java.lang.String region()
+meth public java.lang.String workload()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 supr java.lang.Record
-hfds from,operation,parts,range,recovered,region,seconds,slower
+hfds downtime,from,goodWithin,operation,parts,range,recovered,region,seconds,slower,workload
 
 CLSS public final static dsqlsim.report.FaultResult$Slower
  outer dsqlsim.report.FaultResult
@@ -3405,30 +4203,33 @@ CLSS public final dsqlsim.report.Gist
 meth public static java.lang.String of(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds SLOWER
-hcls Away
+hfds NOTABLE_ABORT_RATE,SLOWDOWN_MIN,SLOW_SECONDS
 
 CLSS public final dsqlsim.report.Headline
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone,java.lang.String,dsqlsim.report.PassStatus)
 meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public dsqlsim.report.PassStatus status()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String definition()
 meth public java.lang.String label()
 meth public java.lang.String note()
+meth public java.lang.String objective()
 meth public java.lang.String value()
 meth public static dsqlsim.report.ComposedReport$Tone tone(dsqlsim.report.RunResult)
 meth public static java.util.List<dsqlsim.report.Headline> of(dsqlsim.report.RunResult)
 supr java.lang.Record
-hfds SERVED,TONES,definition,label,note,tone,value
-hcls Candidate
+hfds TONES,definition,label,note,objective,status,tone,value
 
 CLSS public final dsqlsim.report.HtmlReport
 meth public boolean hasPlaces()
 meth public boolean hasTimeline()
+meth public dsqlsim.report.ComposedReport$ReportHead head()
 meth public dsqlsim.report.ReportTable timeTable()
 meth public dsqlsim.report.RunResult result()
+meth public java.lang.String availabilityTitle()
 meth public java.lang.String bucket()
 meth public java.lang.String contentPolicy()
 meth public java.lang.String data()
@@ -3450,6 +4251,7 @@ hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,exemplars,library,link,moments,report,res
 
 CLSS public final dsqlsim.report.Impact
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static Bar
 innr public final static End
@@ -3463,6 +4265,7 @@ meth public int format()
 meth public int repeat()
 meth public int runs()
 meth public java.lang.String architecture()
+meth public java.lang.String model()
 meth public java.lang.String reproduce()
 meth public java.lang.String version()
 meth public java.util.List<dsqlsim.report.Impact$Refused> refused()
@@ -3470,7 +4273,7 @@ meth public java.util.List<dsqlsim.report.Impact$Tornado> metrics()
 meth public java.util.Map<java.lang.String,java.lang.Double> base()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,base,format,metrics,refused,repeat,reproduce,runs,scenario,seed,version
+hfds architecture,base,format,metrics,model,refused,repeat,reproduce,runs,scenario,seed,version
 
 CLSS public final static dsqlsim.report.Impact$Bar
  outer dsqlsim.report.Impact
@@ -3560,9 +4363,71 @@ meth public java.lang.String unit()
 supr java.lang.Record
 hfds a,against,architecture,b,difference,interval,name,unit
 
+CLSS public final dsqlsim.report.MistakeResult
+cons public init(java.lang.String,dsqlsim.report.MistakeResult$RestoreResult,java.lang.String)
+fld public final static java.lang.String NOT_RESTORED = "not-restored"
+fld public final static java.lang.String RESTORING = "restoring"
+fld public final static java.lang.String SURVIVED = "survived"
+fld public final static java.lang.String UNDONE = "undone"
+innr public final static RestoreResult
+meth public boolean lasts()
+meth public dsqlsim.report.MistakeResult$RestoreResult restore()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String rejected()
+meth public java.lang.String state()
+supr java.lang.Record
+hfds rejected,restore,state
+
+CLSS public final static dsqlsim.report.MistakeResult$RestoreResult
+ outer dsqlsim.report.MistakeResult
+cons public init(java.lang.String,double,double,java.lang.Double,double,java.lang.Double,java.lang.String)
+meth public double dataBytes()
+meth public double ordered()
+meth public double point()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double backupEvery()
+meth public java.lang.Double repointed()
+meth public java.lang.String from()
+meth public java.lang.String pointInTimeSetting()
+supr java.lang.Record
+hfds backupEvery,dataBytes,from,ordered,point,pointInTimeSetting,repointed
+
 CLSS public final dsqlsim.report.OutageParts
+meth public static java.lang.String label(java.lang.String)
 meth public static java.lang.String sum(dsqlsim.report.FaultResult$RecoveryTime)
 supr java.lang.Object
+
+CLSS public final dsqlsim.report.OutageWithoutFault
+cons public init(double,double,boolean,double,java.lang.String)
+meth public boolean recovered()
+meth public double from()
+meth public double seconds()
+meth public double unserved()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String unjudged()
+supr java.lang.Record
+hfds from,recovered,seconds,unjudged,unserved
+
+CLSS public final !enum dsqlsim.report.PassStatus
+fld public final static dsqlsim.report.PassStatus FAIL
+fld public final static dsqlsim.report.PassStatus NO_OBJECTIVES
+fld public final static dsqlsim.report.PassStatus PASS
+fld public final static dsqlsim.report.PassStatus UNKNOWN
+meth public dsqlsim.report.ComposedReport$Tone tone()
+meth public java.lang.String label()
+meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Comparison)
+meth public static dsqlsim.report.PassStatus of(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Verdict)
+meth public static dsqlsim.report.PassStatus valueOf(java.lang.String)
+meth public static dsqlsim.report.PassStatus[] values()
+supr java.lang.Enum<dsqlsim.report.PassStatus>
+hfds label,tone
 
 CLSS public final dsqlsim.report.Plot
 innr public final static LegendEntry
@@ -3591,19 +4456,22 @@ hfds name,style
 
 CLSS public final dsqlsim.report.Replications
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
+cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>)
 fld public final static dsqlsim.report.Replications ONE
 fld public final static int SAMPLES_MAX = 10000
 innr public final static Interval
 innr public final static Samples
 innr public final static Scalar
+innr public final static WorstRun
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int count()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
+meth public java.util.List<dsqlsim.report.Replications$WorstRun> worst()
 supr java.lang.Record
-hfds count,scalars
+hfds count,scalars,worst
 
 CLSS public final static dsqlsim.report.Replications$Interval
  outer dsqlsim.report.Replications
@@ -3650,6 +4518,18 @@ meth public java.util.List<java.lang.Double> values()
 supr java.lang.Record
 hfds count,interval,max,mean,min,name,never,p50,p90,p95,p99,sd,unit,values
 
+CLSS public final static dsqlsim.report.Replications$WorstRun
+ outer dsqlsim.report.Replications
+cons public init(java.lang.String,long,dsqlsim.report.FaultResult$RecoveryTime)
+meth public dsqlsim.report.FaultResult$RecoveryTime rto()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String fault()
+meth public long seed()
+supr java.lang.Record
+hfds fault,rto,seed
+
 CLSS public final !enum dsqlsim.report.ReportFormat
 fld public final static dsqlsim.report.ReportFormat CSV
 fld public final static dsqlsim.report.ReportFormat HTML
@@ -3676,6 +4556,7 @@ meth public static java.lang.String render(dsqlsim.report.RunResult)
 supr java.lang.Object
 
 CLSS public final dsqlsim.report.ReportPage
+meth public boolean explainsItself()
 meth public dsqlsim.report.ComposedReport$ReportHead head()
 meth public java.lang.String contentPolicy()
 meth public java.lang.String link()
@@ -3691,11 +4572,13 @@ hcls Template
 
 CLSS public final dsqlsim.report.ReportTable
 cons public init(dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ReportTable$TableColumn>,java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>>,int,boolean)
+cons public init(dsqlsim.report.ComposedReport$Importance,java.lang.String,java.util.List<dsqlsim.report.ReportTable$TableColumn>,java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>>,int,boolean,boolean)
 innr public final static !enum CellKind
 innr public final static TableColumn
 intf dsqlsim.report.ComposedReport$ReportBlock
 meth public boolean alike()
 meth public boolean isEmpty()
+meth public boolean records()
 meth public dsqlsim.report.ComposedReport$Importance importance()
 meth public dsqlsim.report.ReportTable showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
 meth public final boolean equals(java.lang.Object)
@@ -3706,7 +4589,7 @@ meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.ReportTable$TableColumn> columns()
 meth public java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>> rows()
 supr java.lang.Record
-hfds alike,columns,importance,most,rows,title
+hfds alike,columns,importance,most,records,rows,title
 hcls TableOf
 
 CLSS public final static !enum dsqlsim.report.ReportTable$CellKind
@@ -3762,11 +4645,13 @@ supr java.lang.Exception
 hfds serialVersionUID
 
 CLSS public final dsqlsim.report.RiskPage
+meth public dsqlsim.report.ComposedReport$ReportHead head()
 meth public dsqlsim.report.RiskResult result()
 meth public java.lang.String causes()
 meth public java.lang.String colour(int)
 meth public java.lang.String contentPolicy()
 meth public java.lang.String curves()
+meth public java.lang.String losses()
 meth public java.lang.String minutes()
 meth public java.lang.String style()
 meth public java.lang.String title()
@@ -3781,14 +4666,16 @@ CLSS public final dsqlsim.report.RiskReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
 supr java.lang.Object
 hfds CAUSES_SHOWN,NOT_SEEN,SECONDS,longerThan,ran,result
-hcls CauseOfDesign,ChangeOfDesign
+hcls CauseOfDesign,ChangeOfDesign,ObjectiveOfDesign
 
 CLSS public final dsqlsim.report.RiskResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.util.List<dsqlsim.report.RiskResult$FailureSource>,java.util.List<dsqlsim.report.RiskResult$RiskOfDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<java.lang.String>,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static BoundedFigure
 innr public final static FailureSource
+innr public final static JudgedObjective
 innr public final static LongerAway
+innr public final static NotRun
 innr public final static OtherRate
 innr public final static RiskOfDesign
 innr public final static SavingChange
@@ -3806,7 +4693,7 @@ meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
 meth public java.util.List<java.lang.String> warnings()
 meth public long seed()
 supr java.lang.Record
-hfds designs,failures,format,leftOut,reproduce,scenario,seed,version,warnings
+hfds YEAR_MINUTES,designs,failures,format,leftOut,reproduce,scenario,seed,version,warnings
 
 CLSS public final static dsqlsim.report.RiskResult$BoundedFigure
  outer dsqlsim.report.RiskResult
@@ -3834,6 +4721,21 @@ meth public java.lang.String what()
 supr java.lang.Record
 hfds assumed,lasts,mean,perYear,what
 
+CLSS public final static dsqlsim.report.RiskResult$JudgedObjective
+ outer dsqlsim.report.RiskResult
+cons public init(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+meth public dsqlsim.report.StatedObjective objective()
+meth public dsqlsim.report.Verdict rpoVerdict()
+meth public dsqlsim.report.Verdict rtoVerdict()
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+supr java.lang.Record
+hfds objective,rpo,rpoVerdict,rto,rtoVerdict
+
 CLSS public final static dsqlsim.report.RiskResult$LongerAway
  outer dsqlsim.report.RiskResult
 cons public init(double,double,double,double)
@@ -3846,6 +4748,17 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 supr java.lang.Record
 hfds high,low,mean,than
+
+CLSS public final static dsqlsim.report.RiskResult$NotRun
+ outer dsqlsim.report.RiskResult
+cons public init(java.util.List<java.lang.String>,double)
+meth public double perYear()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> what()
+supr java.lang.Record
+hfds perYear,what
 
 CLSS public final static dsqlsim.report.RiskResult$OtherRate
  outer dsqlsim.report.RiskResult
@@ -3863,23 +4776,29 @@ hfds anyLost,commitsLost,factor,minutesAway
 CLSS public final static dsqlsim.report.RiskResult$RiskOfDesign
  outer dsqlsim.report.RiskResult
 cons public init(java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$LongerAway>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$SavingChange>,java.util.List<dsqlsim.report.RiskResult$OtherRate>,int,java.lang.String)
+cons public init(java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$LongerAway>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes>,java.util.List<dsqlsim.report.RiskResult$SavingChange>,java.util.List<dsqlsim.report.RiskResult$OtherRate>,int,java.lang.String,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.RiskResult$JudgedObjective>,java.util.List<dsqlsim.report.RiskResult$NotRun>,boolean)
+meth public boolean overwrites()
 meth public dsqlsim.report.RiskResult$BoundedFigure anyLost()
+meth public dsqlsim.report.RiskResult$BoundedFigure availability()
 meth public dsqlsim.report.RiskResult$BoundedFigure commitsLost()
 meth public dsqlsim.report.RiskResult$BoundedFigure minutesAway()
+meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int runs()
 meth public java.lang.String architecture()
 meth public java.lang.String error()
+meth public java.util.List<dsqlsim.report.RiskResult$JudgedObjective> objectives()
 meth public java.util.List<dsqlsim.report.RiskResult$LongerAway> longer()
+meth public java.util.List<dsqlsim.report.RiskResult$NotRun> notRun()
 meth public java.util.List<dsqlsim.report.RiskResult$OtherRate> rates()
 meth public java.util.List<dsqlsim.report.RiskResult$SavingChange> changes()
 meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> causes()
 meth public java.util.List<dsqlsim.report.RiskResult$ShareOfMinutes> parts()
 meth public static dsqlsim.report.RiskResult$RiskOfDesign failed(java.lang.String,java.lang.String)
 supr java.lang.Record
-hfds anyLost,architecture,causes,changes,commitsLost,error,longer,minutesAway,parts,rates,runs
+hfds anyLost,architecture,availability,causes,changes,commitsLost,error,longer,minutesAway,notRun,objectives,overwrites,parts,rates,runs
 
 CLSS public final static dsqlsim.report.RiskResult$SavingChange
  outer dsqlsim.report.RiskResult
@@ -3908,10 +4827,11 @@ hfds minutes,what
 CLSS public final dsqlsim.report.RunReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
+hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_NAMED,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>,dsqlsim.report.Contention)
 fld public final static int FORMAT = 1
 innr public final static !enum RunVerdict
 innr public final static AssumptionUse
@@ -3922,6 +4842,8 @@ innr public final static RegionResult
 innr public final static RunSummary
 innr public final static ScenarioSource
 innr public final static SystemEvent
+meth public boolean hasUnjudgedOutage()
+meth public dsqlsim.report.Contention contention()
 meth public dsqlsim.report.CostEstimate cost()
 meth public dsqlsim.report.Diff twin()
 meth public dsqlsim.report.Replications replications()
@@ -3955,7 +4877,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> metrics()
 meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
 meth public long overwritten()
 supr java.lang.Record
-hfds assumptions,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scenario,timeline,twin,verdict,waits,warnings,workloads
+hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scenario,timeline,twin,verdict,waits,warnings,workloads
 
 CLSS public final static dsqlsim.report.RunResult$AssumptionUse
  outer dsqlsim.report.RunResult
@@ -4031,6 +4953,7 @@ hfds abortRate,availability,availabilityTime,latency,name,throughput,waits
 CLSS public final static dsqlsim.report.RunResult$RunSummary
  outer dsqlsim.report.RunResult
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 meth public boolean selfOperated()
 meth public double simulated()
 meth public double warmup()
@@ -4041,6 +4964,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String architecture()
 meth public java.lang.String fingerprint()
+meth public java.lang.String model()
 meth public java.lang.String reproduce()
 meth public java.lang.String struck()
 meth public java.lang.String version()
@@ -4049,7 +4973,7 @@ meth public long events()
 meth public long messages()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,events,fingerprint,messages,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+hfds architecture,events,fingerprint,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
 
 CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
  outer dsqlsim.report.RunResult
@@ -4091,6 +5015,16 @@ meth public java.lang.String type()
 supr java.lang.Record
 hfds at,detail,epoch,fault,node,shard,subject,type
 
+CLSS public final !enum dsqlsim.report.RunStatus
+fld public final static dsqlsim.report.RunStatus FAIL
+fld public final static dsqlsim.report.RunStatus NOTHING_EXPECTED
+fld public final static dsqlsim.report.RunStatus PASS
+fld public final static dsqlsim.report.RunStatus UNKNOWN
+meth public static dsqlsim.report.RunStatus of(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.RunStatus valueOf(java.lang.String)
+meth public static dsqlsim.report.RunStatus[] values()
+supr java.lang.Enum<dsqlsim.report.RunStatus>
+
 CLSS public final dsqlsim.report.SafetyResult
 cons public init(java.lang.String,dsqlsim.report.SafetyResult$SafetyVerdict,java.lang.String,java.lang.String,long,boolean,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<java.lang.String>)
 innr public final static !enum SafetyVerdict
@@ -4121,8 +5055,21 @@ meth public static dsqlsim.report.SafetyResult$SafetyVerdict valueOf(java.lang.S
 meth public static dsqlsim.report.SafetyResult$SafetyVerdict[] values()
 supr java.lang.Enum<dsqlsim.report.SafetyResult$SafetyVerdict>
 
+CLSS public final dsqlsim.report.StatedObjective
+cons public init(java.lang.String,java.lang.Double,java.lang.Double)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.String disruption()
+supr java.lang.Record
+hfds disruption,rpo,rto
+
 CLSS public final dsqlsim.report.Story
 meth public static boolean isFailure(dsqlsim.report.SafetyResult)
+meth public static boolean isMaintenance(dsqlsim.report.FaultResult)
+meth public static boolean wasRejected(dsqlsim.report.FaultResult)
 meth public static java.lang.String found(dsqlsim.report.RunResult,dsqlsim.report.ExpectationResult)
 meth public static java.lang.String happened(dsqlsim.report.RunResult$SystemEvent)
 meth public static java.lang.String loss(dsqlsim.report.FaultResult)
@@ -4132,15 +5079,18 @@ meth public static java.lang.String slower(dsqlsim.report.FaultResult$RecoveryTi
 meth public static java.lang.String verdict(dsqlsim.report.RunResult)
 meth public static java.lang.String what(dsqlsim.report.FaultResult)
 meth public static java.util.List<dsqlsim.report.SafetyResult> violations(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.String> failures(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> recovery(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
+meth public static java.util.List<java.lang.String> restores(dsqlsim.report.RunResult)
 meth public static java.util.Optional<java.lang.String> certainty(dsqlsim.report.RunResult)
 meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.RunResult)
 meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
 meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
 supr java.lang.Object
-hfds LATER_SECONDS
+hfds LATER_SECONDS,MAINTENANCE,OPERATIONS
 
 CLSS public final dsqlsim.report.StudyPlan
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
 fld public final static int FORMAT = 1
 intf java.io.Serializable
@@ -4153,6 +5103,7 @@ meth public int batch()
 meth public int format()
 meth public int least()
 meth public int repeat()
+meth public java.lang.String model()
 meth public java.lang.String path()
 meth public java.lang.String scenario()
 meth public java.lang.String version()
@@ -4161,7 +5112,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> precision()
 meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
 meth public long seed()
 supr java.lang.Record
-hfds batch,checks,design,format,least,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
+hfds batch,checks,design,format,least,model,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
 
 CLSS public final dsqlsim.report.SweepReport
 fld public final static java.util.List<java.lang.String> USUAL
@@ -4171,6 +5122,7 @@ supr java.lang.Object
 hfds DRAWN_SHOWN,FLAT,POINTS_SHOWN,metrics,pictures,sweep,units
 
 CLSS public final dsqlsim.report.SweepResult
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
 fld public final static int FORMAT = 1
 innr public final static PairedDifference
@@ -4185,6 +5137,7 @@ meth public final java.lang.String toString()
 meth public int format()
 meth public int repeat()
 meth public java.lang.String architecture()
+meth public java.lang.String model()
 meth public java.lang.String reproduce()
 meth public java.lang.String version()
 meth public java.util.List<dsqlsim.report.SweepResult$PathEffect> effects()
@@ -4194,7 +5147,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> precision()
 meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,design,effects,format,points,precision,repeat,reproduce,scenario,seed,vary,version,warnings
+hfds architecture,design,effects,format,model,points,precision,repeat,reproduce,scenario,seed,vary,version,warnings
 
 CLSS public final static dsqlsim.report.SweepResult$PairedDifference
  outer dsqlsim.report.SweepResult
@@ -4299,6 +5252,7 @@ cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.St
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.Double>)
 fld public final static java.lang.String ABORTED = "aborted"
 fld public final static java.lang.String AVAILABILITY = "availability"
+fld public final static java.lang.String AVAILABILITY_TIME = "availability-time"
 fld public final static java.lang.String CLOCK_BOUND = "clock-bound"
 fld public final static java.lang.String COMMITTED = "committed"
 fld public final static java.lang.String FAILED = "failed"
@@ -4454,11 +5408,15 @@ hfds DEFINITIONS
 
 CLSS public final dsqlsim.report.WorkloadResult
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault)
 innr public final static Aborts
 innr public final static Attempts
+innr public final static ErrorCount
 innr public final static Failures
 innr public final static LatencyStats
 innr public final static Transactions
+meth public dsqlsim.report.OutageWithoutFault outageWithoutFault()
 meth public dsqlsim.report.WorkloadResult$Attempts attempts()
 meth public dsqlsim.report.WorkloadResult$Transactions transactions()
 meth public final boolean equals(java.lang.Object)
@@ -4471,9 +5429,10 @@ meth public java.lang.Double retryAmplification()
 meth public java.lang.Double throughput()
 meth public java.lang.String name()
 meth public java.lang.String region()
+meth public java.util.List<dsqlsim.report.WorkloadResult$ErrorCount> errors()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
 supr java.lang.Record
-hfds abortRate,attempts,availability,availabilityTime,latency,name,region,retryAmplification,throughput,transactions
+hfds abortRate,attempts,availability,availabilityTime,errors,latency,name,outageWithoutFault,region,retryAmplification,throughput,transactions
 
 CLSS public final static dsqlsim.report.WorkloadResult$Aborts
  outer dsqlsim.report.WorkloadResult
@@ -4505,9 +5464,24 @@ meth public long unknown()
 supr java.lang.Record
 hfds abandoned,aborted,committed,failed,total,unknown
 
+CLSS public final static dsqlsim.report.WorkloadResult$ErrorCount
+ outer dsqlsim.report.WorkloadResult
+cons public init(java.lang.String,java.lang.String,java.lang.String,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String cause()
+meth public java.lang.String code()
+meth public java.lang.String sqlstate()
+meth public long attempts()
+meth public long transactions()
+supr java.lang.Record
+hfds attempts,cause,code,sqlstate,transactions
+
 CLSS public final static dsqlsim.report.WorkloadResult$Failures
  outer dsqlsim.report.WorkloadResult
 cons public init(long,long,long)
+cons public init(long,long,long,long)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -4515,8 +5489,9 @@ meth public long connection()
 meth public long timeout()
 meth public long total()
 meth public long unavailable()
+meth public long undefinedTable()
 supr java.lang.Record
-hfds connection,timeout,unavailable
+hfds connection,timeout,unavailable,undefinedTable
 
 CLSS public final static dsqlsim.report.WorkloadResult$LatencyStats
  outer dsqlsim.report.WorkloadResult
@@ -4553,12 +5528,16 @@ hfds duplicates,gaveUp,offered,open,succeeded
 
 CLSS public final dsqlsim.report.WorstCase
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String,dsqlsim.report.WorstCase$CaseDetail)
+innr public final static CaseDetail
+meth public boolean leavesDamage()
 meth public boolean ran()
 meth public dsqlsim.report.FaultResult$RecoveryRange range()
 meth public dsqlsim.report.Verdict verdict()
 meth public dsqlsim.report.WorstCase costing(java.lang.Double)
 meth public dsqlsim.report.WorstCase orWorse(dsqlsim.report.WorstCase)
 meth public dsqlsim.report.WorstCase ranging(dsqlsim.report.FaultResult$RecoveryRange)
+meth public dsqlsim.report.WorstCase$CaseDetail detail()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -4574,14 +5553,54 @@ meth public java.lang.Long unavailable()
 meth public java.lang.String architecture()
 meth public java.lang.String error()
 meth public java.lang.String struck()
+meth public java.util.List<java.lang.String> failedObjectives()
 meth public java.util.Map<java.lang.String,java.lang.Double> commitP50()
 meth public java.util.Map<java.lang.String,java.lang.Double> commitP50Struck()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 meth public static dsqlsim.report.WorstCase failed(java.lang.String,java.lang.String)
 supr java.lang.Record
-hfds allUnavailable,architecture,commitP50,commitP50Struck,costMonth,error,lost,minutesAway,overwritten,parts,range,recovered,rpo,rto,struck,unavailable,verdict
+hfds allUnavailable,architecture,commitP50,commitP50Struck,costMonth,detail,error,lost,minutesAway,overwritten,parts,range,recovered,rpo,rto,struck,unavailable,verdict
+
+CLSS public final static dsqlsim.report.WorstCase$CaseDetail
+ outer dsqlsim.report.WorstCase
+cons public init(dsqlsim.report.Verdict,dsqlsim.report.Verdict,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,boolean,boolean,java.lang.Double)
+cons public init(dsqlsim.report.Verdict,dsqlsim.report.Verdict,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,boolean,boolean,java.lang.Double,boolean)
+meth public boolean damaged()
+meth public boolean extended()
+meth public boolean restoredFromBackup()
+meth public dsqlsim.report.Verdict rpoVerdict()
+meth public dsqlsim.report.Verdict rtoVerdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double availabilityTime()
+meth public java.lang.Double loadReducedAt()
+meth public java.util.Map<java.lang.String,java.lang.Double> rtoByRegion()
+supr java.lang.Record
+hfds availabilityTime,damaged,extended,loadReducedAt,restoredFromBackup,rpoVerdict,rtoByRegion,rtoVerdict
 
 CLSS abstract interface dsqlsim.report.package-info
+
+CLSS public final dsqlsim.restore.Restores
+cons public init(dsqlsim.world.World,dsqlsim.ledger.Settings,dsqlsim.architecture.Architecture,dsqlsim.architecture.Deployment,dsqlsim.architecture.Gateway,dsqlsim.workload.Keyspace,java.util.List<dsqlsim.fault.Fault>)
+intf dsqlsim.fault.RunningSystem$DataRecovery
+intf dsqlsim.txn.RestoredCluster
+meth public boolean holds(int,long)
+meth public boolean isDamaged()
+meth public dsqlsim.architecture.Gateway gateway()
+meth public dsqlsim.report.MistakeResult result(java.lang.String)
+meth public dsqlsim.txn.RestoredCluster$Damage damage(int)
+meth public java.util.List<dsqlsim.txn.RestoredCluster$Rollback> rollbacks()
+meth public java.util.Optional<java.lang.String> order(java.util.Map<java.lang.String,java.lang.String>)
+meth public long deadlineNanos()
+meth public static boolean namesData(java.util.Map<java.lang.String,java.lang.String>)
+meth public void damage(java.lang.String,dsqlsim.fault.Mistake)
+meth public void faultsChanged()
+meth public void noticed(java.lang.String,dsqlsim.fault.Restore)
+supr java.lang.Object
+hfds MIN_ERROR_NANOS,faultIds,gate,jobs,lastRejection,lastRejectionNanos,openRestores,policy,regions,tables,world
+
+CLSS abstract interface dsqlsim.restore.package-info
 
 CLSS public final dsqlsim.risk.DesignRisk
 cons public init(java.util.List<dsqlsim.risk.Episodes$Hazard>,dsqlsim.risk.DesignRisk$FailingSystem,long,dsqlsim.risk.DesignRisk$Effort)
@@ -4614,6 +5633,7 @@ CLSS public abstract interface static dsqlsim.risk.DesignRisk$FailingSystem
  outer dsqlsim.risk.DesignRisk
  anno 0 java.lang.FunctionalInterface()
 meth public abstract dsqlsim.risk.EpisodeOutcome suffer(dsqlsim.risk.Episode,double,long)
+meth public dsqlsim.risk.EpisodeOutcome sufferAtFullLoad(dsqlsim.risk.Episode,double,long)
 
 CLSS public final static dsqlsim.risk.DesignRisk$Year
  outer dsqlsim.risk.DesignRisk
@@ -4655,31 +5675,37 @@ hfds from,hazard,to
 
 CLSS public final dsqlsim.risk.EpisodeOutcome
 cons public init(dsqlsim.risk.Episode,java.util.List<dsqlsim.risk.EpisodeOutcome$AwayTime>,long,long,java.util.Map<java.lang.String,java.lang.Double>)
+cons public init(dsqlsim.risk.Episode,java.util.List<dsqlsim.risk.EpisodeOutcome$AwayTime>,long,long,java.util.Map<java.lang.String,java.lang.Double>,double,boolean,java.util.List<java.lang.Integer>)
 innr public final static AwayTime
 intf java.io.Serializable
+meth public boolean overwrites()
+meth public double rpo()
 meth public dsqlsim.risk.Episode run()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.util.List<dsqlsim.risk.EpisodeOutcome$AwayTime> away()
+meth public java.util.List<java.lang.Integer> interrupted()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 meth public long acknowledged()
 meth public long lost()
 supr java.lang.Record
-hfds AT_ONCE,CLOSE,FAULT,acknowledged,away,lost,parts,run
+hfds AT_ONCE,CLOSE,FAULT,acknowledged,away,interrupted,lost,overwrites,parts,rpo,run
 hcls TimesAway
 
 CLSS public final static dsqlsim.risk.EpisodeOutcome$AwayTime
  outer dsqlsim.risk.EpisodeOutcome
 cons public init(double,double)
+cons public init(double,double,double)
 intf java.io.Serializable
 meth public double from()
 meth public double to()
+meth public double unserved()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 supr java.lang.Record
-hfds from,to
+hfds from,to,unserved
 
 CLSS public final dsqlsim.risk.Estimate
 cons public init(double,double,double)
@@ -4698,12 +5724,40 @@ supr java.lang.Object
 hfds KIND
 hcls RegionLoss
 
+CLSS public final dsqlsim.risk.RiskFolder
+innr public final static RiskPlan
+meth public long storedRuns() throws java.io.IOException
+meth public static dsqlsim.risk.RiskFolder open(java.nio.file.Path,dsqlsim.risk.RiskFolder$RiskPlan) throws java.io.IOException
+meth public static java.util.Optional<java.lang.String> refusal(java.nio.file.Path,dsqlsim.risk.RiskFolder$RiskPlan)
+supr java.lang.Object
+hfds JSON,PLAN,RUNS,STUDY_PLAN,runs
+
+CLSS public final static dsqlsim.risk.RiskFolder$RiskPlan
+ outer dsqlsim.risk.RiskFolder
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,int,java.util.List<java.lang.String>,boolean)
+meth public boolean full()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int runs()
+meth public java.lang.String model()
+meth public java.lang.String scenario()
+meth public java.lang.String version()
+meth public java.util.List<java.lang.String> architectures()
+meth public java.util.List<java.lang.String> set()
+meth public long seed()
+supr java.lang.Record
+hfds architectures,full,model,runs,scenario,seed,set,version
+
 CLSS public final dsqlsim.risk.RiskStudy
 cons public init(dsqlsim.scenario.Scenario,long,int,java.util.List<java.lang.Double>)
 meth public dsqlsim.report.RiskResult run(java.util.List<dsqlsim.compare.Fit>,java.lang.String,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
+meth public dsqlsim.risk.RiskFolder$RiskPlan plan(java.util.List<dsqlsim.compare.Fit>)
 meth public dsqlsim.risk.RiskStudy by(dsqlsim.run.Workers)
+meth public dsqlsim.risk.RiskStudy inFull()
+meth public dsqlsim.risk.RiskStudy storedIn(dsqlsim.risk.RiskFolder)
 supr java.lang.Object
-hfds CURVE,DECISION,OTHER_RATES,WORTH_A_RUN,failures,hazards,longerThan,runs,scenario,seed,workers
+hfds CURVE,DECISION,OTHER_RATES,WORTH_A_RUN,failures,folder,hazards,longerThan,runs,scenario,seed,shorten,workers
 
 CLSS abstract interface dsqlsim.risk.package-info
 
@@ -4722,8 +5776,7 @@ meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scena
 meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
 meth public static long seedOf(long,int)
 supr java.lang.Object
-hfds AUDIT_EVERY,FORGET_EVERY,SLICES,SLICE_MAX,STORAGE_READS,architecture,clients,deployment,faults,keyspace,listeners,operators,options,places,plan,scenario,setup,simulation,stopped,surroundings,world
-hcls NodeClocks
+hfds MAX_SLICE_NANOS,SLICES,architecture,clients,deployment,faults,keyspace,listeners,operators,options,places,plan,restores,scenario,setup,simulation,stopped,surroundings,world
 
 CLSS public abstract interface static dsqlsim.run.Experiment$EarlyEnd
  outer dsqlsim.run.Experiment
@@ -4763,6 +5816,26 @@ meth public {dsqlsim.run.Latest%1} of({dsqlsim.run.Latest%0},java.util.function.
 supr java.lang.Object
 hfds key,value
 
+CLSS public final dsqlsim.run.LiveRun
+cons public init(dsqlsim.scenario.Scenario,dsqlsim.txn.Observer)
+meth public dsqlsim.architecture.Gateway gateway()
+meth public dsqlsim.kernel.Event after(long,java.lang.Runnable)
+meth public dsqlsim.world.World world()
+meth public long unavailableCommits()
+meth public static boolean supports(dsqlsim.fault.Fault)
+meth public void finish()
+meth public void healAll()
+meth public void inject(dsqlsim.fault.Fault,long,java.lang.Runnable)
+meth public void keepAwake()
+supr java.lang.Object
+hfds AWAKE_NANOS,EVENT_KIND,active,healings,injections,run,system
+
+CLSS public final dsqlsim.run.ModelId
+meth public static java.lang.String current()
+meth public static java.lang.String describe(java.lang.String)
+supr java.lang.Object
+hfds CURRENT,REFERENCE_RUNS
+
 CLSS public final dsqlsim.run.Observers
 cons public init(dsqlsim.txn.Observer,dsqlsim.txn.Observer)
 intf dsqlsim.txn.Observer
@@ -4773,6 +5846,7 @@ meth public void appended(int,long,long,long,long,int[],long)
 meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
 meth public void broke(java.lang.String,java.lang.String,long,long,long)
 meth public void cacheRead(int,boolean,long)
+meth public void catalogChanged(long)
 meth public void clockLied(int,long,long)
 meth public void commitWaited(int,long,long,long)
 meth public void connected(int,int,int,long,long,long,boolean)
@@ -4784,6 +5858,7 @@ meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
 meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
 meth public void happened(java.lang.String,int,int,long,long)
 meth public void healed(int,long)
+meth public void held(java.lang.String,long)
 meth public void inherited(int,long,long,long,long,int[],long)
 meth public void injected(int,long)
 meth public void journal(int,int,int)
@@ -4845,7 +5920,7 @@ supr java.lang.Record
 hfds fault,label,what
 
 CLSS public final dsqlsim.run.ProgramVersion
-fld public final static java.lang.String NUMBER = "0.1.0"
+fld public final static java.lang.String NUMBER
 supr java.lang.Object
 
 CLSS public final dsqlsim.run.Repetition
@@ -4868,42 +5943,81 @@ meth public abstract java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> 
 meth public abstract java.util.List<dsqlsim.report.RunResult$RunVerdict> verdicts()
 meth public abstract java.util.List<dsqlsim.report.SafetyResult> check(int)
 meth public abstract long seed(int)
+meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages(int)
 
 CLSS public final static dsqlsim.run.Repetition$Kept
  outer dsqlsim.run.Repetition
 cons public init(dsqlsim.run.Trial,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.run.Trial$Judgements,long)
+cons public init(dsqlsim.run.Trial,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.run.Trial$Judgements,long,java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime>)
 meth public dsqlsim.report.RunResult$RunVerdict verdict()
 meth public dsqlsim.run.Trial first()
 meth public dsqlsim.run.Trial$Judgements judged()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages()
 meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 meth public static dsqlsim.run.Repetition$Kept of(int,dsqlsim.run.Trial)
 supr java.lang.Record
-hfds first,judged,scalars,seed
+hfds first,judged,longestOutages,scalars,seed
 
 CLSS public final dsqlsim.run.Reproduction
+meth public static dsqlsim.report.RunResult withCommand(dsqlsim.report.RunResult,java.lang.String)
 meth public static java.lang.String here(java.lang.String,java.lang.String,dsqlsim.scenario.Scenario)
 meth public static java.lang.String line(dsqlsim.scenario.Scenario,long,boolean)
 meth public static java.lang.String line(java.lang.String,dsqlsim.scenario.Scenario,long,boolean)
 meth public static java.lang.String of(java.lang.String,dsqlsim.scenario.Scenario,long)
 meth public static java.lang.String path(dsqlsim.scenario.Scenario)
+meth public static java.lang.String piped(dsqlsim.scenario.Scenario,long)
 meth public static java.lang.String quoted(java.lang.String)
+meth public static java.lang.String repeated(java.lang.String,java.util.List<java.lang.String>)
 meth public static java.util.Optional<java.lang.String> bundledName(dsqlsim.scenario.Scenario)
 supr java.lang.Object
-hfds AGAIN,PLAIN
+hfds AGAIN,PLAIN,PROGRAM,STANDARD_INPUT
 
 CLSS public final dsqlsim.run.RunSize
 meth public static double steps(dsqlsim.scenario.Scenario)
 supr java.lang.Object
 hfds ANSWER_NANOS,IDLE_STEPS
 
+CLSS public final dsqlsim.run.ShortRun
+cons public init(dsqlsim.run.Trial,boolean,double,boolean,boolean,java.util.List<java.lang.Double>,java.lang.String,double,double,java.util.Optional<dsqlsim.architecture.Outlook$BackupAge>)
+meth public boolean down()
+meth public boolean recovering()
+meth public boolean settled()
+meth public boolean shortened()
+meth public double commitsPerSecond()
+meth public double reducedFromSeconds()
+meth public double writesPerSecond()
+meth public dsqlsim.run.Trial trial()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String loadBeforeFault()
+meth public java.util.List<java.lang.Double> interruptedAtSeconds()
+meth public java.util.Optional<dsqlsim.architecture.Outlook$BackupAge> backupAge()
+meth public static boolean canExtend(dsqlsim.scenario.Scenario)
+meth public static boolean cannotAffect(dsqlsim.fault.Fault,dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
+meth public static dsqlsim.run.ShortRun of(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options,dsqlsim.run.Shortening)
+meth public static dsqlsim.run.ShortRun untilRecovered(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long)
+supr java.lang.Record
+hfds LONG_QUIET_NANOS,MAX_RECOVERY_NANOS,QUIET_NANOS,backupAge,commitsPerSecond,down,interruptedAtSeconds,loadBeforeFault,recovering,reducedFromSeconds,settled,trial,writesPerSecond
+
+CLSS public final !enum dsqlsim.run.Shortening
+fld public final static dsqlsim.run.Shortening NONE
+fld public final static dsqlsim.run.Shortening SETTLED
+fld public final static dsqlsim.run.Shortening UNTIL_RECOVERED
+fld public final static dsqlsim.run.Shortening WAITS
+meth public static dsqlsim.run.Shortening valueOf(java.lang.String)
+meth public static dsqlsim.run.Shortening[] values()
+supr java.lang.Enum<dsqlsim.run.Shortening>
+
 CLSS public final dsqlsim.run.SteppedRun
 innr public final static EventView
 innr public final static PlacedNode
 innr public final static Stop
+meth public java.lang.String outcome()
 meth public java.lang.String title()
 meth public java.util.List<dsqlsim.run.SteppedRun$EventView> views()
 meth public java.util.List<dsqlsim.run.SteppedRun$PlacedNode> nodes()
@@ -4911,7 +6025,7 @@ meth public static dsqlsim.run.SteppedRun along(dsqlsim.scenario.Scenario,dsqlsi
 meth public static dsqlsim.run.SteppedRun around(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,long,java.util.function.DoubleConsumer)
 meth public static java.util.Optional<dsqlsim.run.SteppedRun$Stop> find(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,dsqlsim.trace.Breakpoint,long,java.util.function.DoubleConsumer)
 supr java.lang.Object
-hfds BEFORE,EVERY_MAX,UNBOUNDED_NANOS,VIEWS_MAX,experiment,followed,geography,involved,views
+hfds BEFORE,EVERY_MAX,UNBOUNDED_NANOS,VIEWS_MAX,eventsSeen,experiment,followed,geography,involved,views
 
 CLSS public final static dsqlsim.run.SteppedRun$EventView
  outer dsqlsim.run.SteppedRun
@@ -4987,10 +6101,11 @@ meth public dsqlsim.report.RunResult$RunVerdict verdict()
 meth public dsqlsim.run.Trial$Judgements judged()
 meth public java.util.List<dsqlsim.measure.UsersAway> away()
 meth public java.util.List<dsqlsim.run.Trial$Idle> idle()
+meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages()
 meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 supr java.lang.Object
-hfds assembly,away,idle,judged,result,scalars,seed
+hfds assembly,away,idle,judged,longestOutages,result,scalars,seed
 
 CLSS public final static dsqlsim.run.Trial$Idle
  outer dsqlsim.run.Trial
@@ -5063,6 +6178,11 @@ meth public abstract {dsqlsim.run.Workers$RemoteTask%0} answer()
 
 CLSS abstract interface dsqlsim.run.package-info
 
+CLSS public final dsqlsim.scenario.ClientLibraries
+meth public static java.util.List<java.lang.String> names()
+meth public static java.util.List<java.lang.String> words()
+supr java.lang.Object
+
 CLSS public final dsqlsim.scenario.FailureRate
 cons public init(java.lang.String,dsqlsim.fault.Action,double,dsqlsim.kernel.Distribution,int)
 meth public double perYear()
@@ -5077,6 +6197,11 @@ meth public java.lang.String kind()
 meth public java.lang.String text()
 supr java.lang.Record
 hfds LINK,OF_PLACES,REGION,ZONE,action,kind,lasts,line,perYear
+
+CLSS public final dsqlsim.scenario.FaultText
+meth public static dsqlsim.fault.Fault read(java.lang.String,dsqlsim.architecture.Topology,long) throws dsqlsim.scenario.InvalidScenario
+supr java.lang.Object
+hfds LABEL
 
 CLSS public final dsqlsim.scenario.InvalidScenario
 cons public init(java.util.List<dsqlsim.yaml.Problem>)
@@ -5130,6 +6255,7 @@ hfds LEAST,LIMIT,MOST,least,margins,most
 
 CLSS public final dsqlsim.scenario.Scenario
 cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source)
+cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source,java.util.List<java.lang.String>)
 fld public final static long UNBOUNDED = 2305843009213693951
 innr public final static !enum Isolation
 innr public final static ClockSpec
@@ -5173,12 +6299,13 @@ meth public java.util.List<dsqlsim.scenario.Scenario$Objective> objectives()
 meth public java.util.List<dsqlsim.workload.WorkloadSpec> workloads()
 meth public java.util.List<java.lang.String> assumed()
 meth public java.util.List<java.lang.String> broken()
+meth public java.util.List<java.lang.String> caveats()
 meth public long durationNanos()
 meth public long seed()
 meth public long stopAttempts()
 meth public long warmupNanos()
 supr java.lang.Record
-hfds around,clocks,durationNanos,expectations,faults,format,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
+hfds around,caveats,clocks,durationNanos,expectations,faults,format,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
 
 CLSS public final static dsqlsim.scenario.Scenario$ClockSpec
  outer dsqlsim.scenario.Scenario
@@ -5279,6 +6406,8 @@ supr java.lang.Enum<dsqlsim.scenario.Scenario$LinkDelay$DelayKind>
 CLSS public final static dsqlsim.scenario.Scenario$Objective
  outer dsqlsim.scenario.Scenario
 cons public init(dsqlsim.fault.Disruption,long,long,long)
+cons public init(dsqlsim.fault.Disruption,long,long,long,double)
+meth public double servedShare()
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -5287,7 +6416,7 @@ meth public long rpoNanos()
 meth public long rtoNanos()
 meth public long withinNanos()
 supr java.lang.Record
-hfds disruption,rpoNanos,rtoNanos,withinNanos
+hfds disruption,rpoNanos,rtoNanos,servedShare,withinNanos
 
 CLSS public final static dsqlsim.scenario.Scenario$PointDesign
  outer dsqlsim.scenario.Scenario
@@ -5347,7 +6476,7 @@ meth public static dsqlsim.scenario.Scenario read(java.lang.String,java.lang.Str
 meth public static dsqlsim.scenario.Scenario readPoint(java.lang.String,java.lang.String,java.util.List<java.lang.String>) throws dsqlsim.scenario.InvalidScenario
 meth public static java.util.List<java.lang.String> path(java.lang.String)
 supr java.lang.Object
-hfds FIELDS_AND_GROUPS,NETWORK_IDS,WHOLE_KEYS,overrides,path,text,trials
+hfds FIELDS_AND_GROUPS,NETWORK_IDS,UNTRIED,WHOLE_KEYS,overrides,path,text,trials,untried
 
 CLSS abstract interface dsqlsim.scenario.package-info
 
@@ -5359,6 +6488,7 @@ meth public java.util.List<dsqlsim.report.ExpectationResult> expectation(int)
 meth public java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> objective(int)
 meth public java.util.List<dsqlsim.report.RunResult$RunVerdict> verdicts()
 meth public java.util.List<dsqlsim.report.SafetyResult> check(int)
+meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages(int)
 meth public long seed(int)
 meth public static dsqlsim.report.RunResult merged(dsqlsim.study.Study,dsqlsim.study.StudyStore,dsqlsim.report.RunResult) throws java.io.IOException
 meth public static java.util.OptionalInt failed(dsqlsim.study.Study,dsqlsim.study.StudyStore) throws java.io.IOException
@@ -5405,6 +6535,7 @@ meth public static dsqlsim.report.StudyPlan plan(java.lang.String) throws java.i
 meth public static dsqlsim.study.StudyFolder open(java.nio.file.Path,dsqlsim.report.StudyPlan) throws java.io.IOException
 meth public static java.lang.String name(int)
 meth public static java.lang.String text(dsqlsim.report.StudyPlan)
+meth public static java.util.Optional<dsqlsim.study.Study> finishedByAnotherModel(java.nio.file.Path,dsqlsim.report.StudyPlan)
 meth public static java.util.Optional<java.lang.String> refusal(dsqlsim.report.StudyPlan,dsqlsim.report.StudyPlan)
 meth public static java.util.Optional<java.lang.String> refusal(java.nio.file.Path,dsqlsim.report.StudyPlan)
 meth public void write(int,byte[]) throws java.io.IOException
@@ -5616,6 +6747,7 @@ hfds alarm,backoffNanos,dimensions,everyNanos,functionTimeoutNanos,lateness,name
 CLSS public final static dsqlsim.surroundings.MonitorSpec$AlarmSpec
  outer dsqlsim.surroundings.MonitorSpec
 cons public init(long,int,int,dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing,dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic,java.util.List<java.lang.String>,long,long)
+cons public init(long,int,int,dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing,dsqlsim.surroundings.MonitorSpec$AlarmSpec$Statistic,java.util.List<java.lang.String>,long,long,int)
 innr public final static !enum Missing
 innr public final static !enum Statistic
 meth public dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing missing()
@@ -5624,13 +6756,15 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int breaching()
+meth public int extraPeriods()
 meth public int of()
+meth public int range()
 meth public java.util.List<java.lang.String> dimensions()
 meth public long delayNanos()
 meth public long evaluationNanos()
 meth public long periodNanos()
 supr java.lang.Record
-hfds breaching,delayNanos,dimensions,evaluationNanos,missing,of,periodNanos,statistic
+hfds breaching,delayNanos,dimensions,evaluationNanos,extraPeriods,missing,of,periodNanos,statistic
 
 CLSS public final static !enum dsqlsim.surroundings.MonitorSpec$AlarmSpec$Missing
  outer dsqlsim.surroundings.MonitorSpec$AlarmSpec
@@ -5743,7 +6877,7 @@ meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
 meth public void sent(dsqlsim.txn.Attempt)
 meth public void sent(dsqlsim.world.Message<?>,long)
 supr java.lang.Object
-hfds ARRIVALS_NANOS,LONG_NANOS,WATCHED_NANOS,after,at,event,leaders,notBefore,open,subject,suspects,transaction,wanted,world
+hfds ARRIVALS_NANOS,LONG_NANOS,WATCHED_NANOS,after,at,event,firstOfferedAfter,leaders,notBefore,open,subject,suspects,transaction,wanted,world
 hcls Unfinished
 
 CLSS public final dsqlsim.trace.ChromeTrace
@@ -5764,6 +6898,7 @@ meth public final void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels)
 meth public final void delivered(dsqlsim.world.Message<?>)
 meth public final void held(dsqlsim.world.Message<?>)
 meth public final void lost(dsqlsim.world.Message<?>)
+meth public java.lang.String outcome()
 meth public java.lang.String title()
 meth public java.util.List<dsqlsim.trace.FollowedTransaction$Flight> flights()
 meth public java.util.List<dsqlsim.trace.FollowedTransaction$Happening> take()
@@ -5783,7 +6918,7 @@ meth public void sent(dsqlsim.world.Message<?>,long)
 meth public void started(dsqlsim.txn.Attempt)
 meth public void takeDownEverything(boolean)
 supr java.lang.Object
-hfds AFTER_NANOS,A_ROW,CHAIN_MAX,everything,finishedAt,flying,happened,open,plan,rival,title,tries,wanted
+hfds AFTER_NANOS,A_ROW,CHAIN_MAX,everything,finishedAt,flying,happened,lastError,open,plan,rival,title,tries,wanted
 
 CLSS public final static dsqlsim.trace.FollowedTransaction$Flight
  outer dsqlsim.trace.FollowedTransaction
@@ -5870,6 +7005,8 @@ meth public abstract void attach(dsqlsim.world.World,dsqlsim.trace.Tracer$Labels
 CLSS public final static dsqlsim.trace.Tracer$Labels
  outer dsqlsim.trace.Tracer
 cons public init(java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.function.IntFunction<java.lang.String>)
+cons public init(java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.function.IntFunction<java.lang.String>,boolean)
+meth public boolean dsql()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -5877,7 +7014,7 @@ meth public java.util.List<java.lang.String> faults()
 meth public java.util.List<java.lang.String> workloads()
 meth public java.util.function.IntFunction<java.lang.String> rows()
 supr java.lang.Record
-hfds faults,rows,workloads
+hfds dsql,faults,rows,workloads
 
 CLSS public final static dsqlsim.trace.Tracer$Tracers
  outer dsqlsim.trace.Tracer
@@ -5898,8 +7035,13 @@ CLSS abstract interface dsqlsim.trace.package-info
 
 CLSS public final dsqlsim.txn.Attempt
 cons public init(long,dsqlsim.txn.Plan,int,int,long,long)
+fld public boolean abortInjected
+fld public boolean autocommit
+fld public boolean refusedAsReadOnly
+fld public boolean validation
+fld public boolean wrongData
 fld public dsqlsim.txn.Outcome outcome
-fld public final dsqlsim.txn.Plan plan
+fld public dsqlsim.txn.Plan plan
 fld public final dsqlsim.txn.Version[] read
 fld public final int number
 fld public final int region
@@ -5907,15 +7049,22 @@ fld public final long id
 fld public final long offeredAt
 fld public final long startedAt
 fld public int answered
+fld public int cluster
+fld public int conflictAccess
 fld public int endpoint
 fld public int journal
 fld public long beganAt
 fld public long commit
 fld public long commitSentAt
+fld public long connection
 fld public long endedAt
 fld public long sequence
 fld public long start
+fld public long winner
+meth public boolean isReadOnlyError(dsqlsim.txn.Outcome)
 meth public boolean wasRead(int)
+meth public void lostAt(int,long)
+meth public void lostOn(int,long)
 supr java.lang.Object
 
 CLSS public final !enum dsqlsim.txn.Incident
@@ -5940,6 +7089,7 @@ meth public void appended(int,long,long,long,long,int[],long)
 meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
 meth public void broke(java.lang.String,java.lang.String,long,long,long)
 meth public void cacheRead(int,boolean,long)
+meth public void catalogChanged(long)
 meth public void clockLied(int,long,long)
 meth public void commitWaited(int,long,long,long)
 meth public void connected(int,int,int,long,long,long,boolean)
@@ -5951,6 +7101,7 @@ meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
 meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
 meth public void happened(java.lang.String,int,int,long,long)
 meth public void healed(int,long)
+meth public void held(java.lang.String,long)
 meth public void inherited(int,long,long,long,long,int[],long)
 meth public void injected(int,long)
 meth public void journal(int,int,int)
@@ -5991,6 +7142,7 @@ fld public final static dsqlsim.txn.Outcome COMMITTED
 fld public final static dsqlsim.txn.Outcome FAILED_CONNECTION
 fld public final static dsqlsim.txn.Outcome FAILED_TIMEOUT
 fld public final static dsqlsim.txn.Outcome FAILED_UNAVAILABLE
+fld public final static dsqlsim.txn.Outcome FAILED_UNDEFINED_TABLE
 fld public final static dsqlsim.txn.Outcome UNKNOWN
 meth public boolean aborted()
 meth public boolean failed()
@@ -6003,19 +7155,90 @@ hfds aborted
 CLSS public final dsqlsim.txn.Plan
 cons public init(int,int,int[],int,int,boolean,int,long)
 fld public final boolean blind
+fld public final int exclusiveFrom
 fld public final int forUpdate
+fld public final int keySharesEnd
 fld public final int kind
+fld public final int newFrom
 fld public final int reads
 fld public final int statements
 fld public final int workload
 fld public final int[] rows
 fld public final long workNanos
+meth public boolean claimsRows()
+meth public boolean fetches(int)
+meth public boolean hasSteps()
 meth public boolean isRead(int)
+meth public boolean needsWriter()
 meth public boolean readOnly()
+meth public boolean writesIn(int)
+meth public dsqlsim.txn.RowMode mode(int)
+meth public dsqlsim.txn.Verb verb(int)
+meth public int accesses()
+meth public int claimingAccess(int)
+meth public int firstAccess(int)
 meth public int from(int)
+meth public int index(int)
+meth public int indexOf(int)
+meth public int limitedWrites()
+meth public int statementOf(int)
+meth public int step(int)
 meth public int to(int)
 meth public int writes()
+meth public int writesBeyond(int,int)
+meth public long pauseBefore(int)
 supr java.lang.Object
+hfds order
+hcls AccessOrder
+
+CLSS public final dsqlsim.txn.PlanBuilder
+cons public init()
+meth public dsqlsim.txn.Plan build(int,int)
+meth public dsqlsim.txn.PlanBuilder access(int,dsqlsim.txn.Verb)
+meth public dsqlsim.txn.PlanBuilder access(int,dsqlsim.txn.Verb,boolean)
+meth public dsqlsim.txn.PlanBuilder insertNew(int,boolean)
+meth public dsqlsim.txn.PlanBuilder pause(long)
+meth public dsqlsim.txn.PlanBuilder statement(int)
+supr java.lang.Object
+hfds EXCLUSIVE,GROUPS,INDEX_ENTRY,KEY_SHARE,NEW,NEW_ROWS,WRITTEN,accessCount,ends,firstAccesses,flags,groupEnds,paused,pauses,pendingPause,positions,rowCount,rows,slots,slotsUsed,statementCount,steps,verbs
+
+CLSS public abstract interface dsqlsim.txn.RestoredCluster
+innr public final static !enum Damage
+innr public final static Rollback
+meth public abstract boolean holds(int,long)
+meth public abstract dsqlsim.txn.RestoredCluster$Damage damage(int)
+meth public abstract java.util.List<dsqlsim.txn.RestoredCluster$Rollback> rollbacks()
+
+CLSS public final static !enum dsqlsim.txn.RestoredCluster$Damage
+ outer dsqlsim.txn.RestoredCluster
+fld public final static dsqlsim.txn.RestoredCluster$Damage LASTING
+fld public final static dsqlsim.txn.RestoredCluster$Damage NONE
+fld public final static dsqlsim.txn.RestoredCluster$Damage RESTORING
+meth public static dsqlsim.txn.RestoredCluster$Damage valueOf(java.lang.String)
+meth public static dsqlsim.txn.RestoredCluster$Damage[] values()
+supr java.lang.Enum<dsqlsim.txn.RestoredCluster$Damage>
+
+CLSS public final static dsqlsim.txn.RestoredCluster$Rollback
+ outer dsqlsim.txn.RestoredCluster
+cons public init(int,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int fault()
+meth public long pointNanos()
+meth public long repointedNanos()
+supr java.lang.Record
+hfds fault,pointNanos,repointedNanos
+
+CLSS public final !enum dsqlsim.txn.RowMode
+fld public final static dsqlsim.txn.RowMode EXCLUSIVE
+fld public final static dsqlsim.txn.RowMode KEY_SHARE
+fld public final static dsqlsim.txn.RowMode NONE
+fld public final static dsqlsim.txn.RowMode UPDATE
+meth public boolean conflictsWith(dsqlsim.txn.RowMode)
+meth public static dsqlsim.txn.RowMode valueOf(java.lang.String)
+meth public static dsqlsim.txn.RowMode[] values()
+supr java.lang.Enum<dsqlsim.txn.RowMode>
 
 CLSS public final dsqlsim.txn.RowVersions
 cons public init()
@@ -6024,7 +7247,16 @@ meth public dsqlsim.txn.Version asOf(int,long)
 meth public dsqlsim.txn.Version newest(int)
 meth public void add(int,dsqlsim.txn.Version,long)
 supr java.lang.Object
-hfds PAGE,PAGE_BITS,count,head,pages,replacing
+hfds DIRECTORY,DIRECTORY_BITS,PAGE,PAGE_BITS,count,directories,head,replacing
+
+CLSS public final dsqlsim.txn.SqlStates
+fld public final static java.lang.String READ_ONLY = "25006"
+fld public final static java.lang.String READ_ONLY_CAUSE = "read-only"
+meth public static java.lang.String describe(dsqlsim.txn.Attempt,dsqlsim.txn.Outcome,boolean)
+meth public static java.lang.String describe(dsqlsim.txn.Outcome,boolean)
+meth public static java.lang.String dsqlCode(dsqlsim.txn.Outcome)
+meth public static java.lang.String of(dsqlsim.txn.Outcome,boolean)
+supr java.lang.Object
 
 CLSS public abstract interface dsqlsim.txn.Survivors
 innr public abstract interface static Copy
@@ -6033,6 +7265,7 @@ innr public final static !enum Found
 meth public abstract boolean retains(int,long)
 meth public abstract dsqlsim.txn.Survivors$Found find(long,int,long,long)
 meth public java.util.List<dsqlsim.txn.Survivors$Copy> copies()
+meth public void diverged(java.util.function.LongConsumer)
 
 CLSS public abstract interface static dsqlsim.txn.Survivors$Copy
  outer dsqlsim.txn.Survivors
@@ -6060,12 +7293,30 @@ meth public static dsqlsim.txn.Survivors$Found valueOf(java.lang.String)
 meth public static dsqlsim.txn.Survivors$Found[] values()
 supr java.lang.Enum<dsqlsim.txn.Survivors$Found>
 
-CLSS public final dsqlsim.txn.Version
+CLSS public final !enum dsqlsim.txn.Verb
+fld public final static dsqlsim.txn.Verb DELETE
+fld public final static dsqlsim.txn.Verb INSERT
+fld public final static dsqlsim.txn.Verb LOCK
+fld public final static dsqlsim.txn.Verb READ
+fld public final static dsqlsim.txn.Verb REFERENCES
+fld public final static dsqlsim.txn.Verb UPDATE
+meth public boolean writes()
+meth public dsqlsim.txn.RowMode mode()
+meth public java.lang.String label()
+meth public static dsqlsim.txn.Verb valueOf(java.lang.String)
+meth public static dsqlsim.txn.Verb[] values()
+supr java.lang.Enum<dsqlsim.txn.Verb>
+hfds mode,writes
+
+CLSS public dsqlsim.txn.Version
 cons public init(long,long,dsqlsim.txn.Version)
 fld public dsqlsim.txn.Version previous
 fld public final long timestamp
 fld public final long writer
+meth public final dsqlsim.txn.RowMode mode()
+meth public static dsqlsim.txn.Version exclusive(long,long,dsqlsim.txn.Version)
 supr java.lang.Object
+hcls ExclusiveVersion
 
 CLSS abstract interface dsqlsim.txn.package-info
 
@@ -6073,7 +7324,7 @@ CLSS public final dsqlsim.validate.Campaign
 cons public init(boolean,long,int)
 meth public dsqlsim.validate.Case$CaseOutcome run(dsqlsim.validate.Case) throws java.lang.InterruptedException
 supr java.lang.Object
-hfds JSON,full,seed,threads
+hfds JSON,LISTED_VALUES,full,seed,threads
 
 CLSS public final dsqlsim.validate.Case
 cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.validate.Case$NumberOrigin,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,java.lang.String,java.util.Map<java.lang.String,java.lang.String>,long,dsqlsim.validate.Case$Small,java.util.List<dsqlsim.validate.Case$Measure>)
@@ -6176,7 +7427,7 @@ hfds set,shrink
 CLSS public final dsqlsim.validate.ValidationMarkdown
 meth public static java.lang.String render(dsqlsim.validate.ValidationRecord)
 supr java.lang.Object
-hfds NONE,of,page,seeds
+hfds INTRODUCTION,KINDS,NONE,of,page,seeds
 hcls Remains
 
 CLSS public final dsqlsim.validate.ValidationPage
@@ -6204,8 +7455,9 @@ meth public java.lang.String text()
 meth public java.util.List<dsqlsim.report.ValidationReport$ValidationRow> rows()
 meth public void addAll(java.nio.file.Path) throws java.io.IOException
 meth public void addAll(java.util.List<dsqlsim.report.ValidationReport$ValidationRow>)
+meth public void addJson(java.lang.String) throws java.io.IOException
 supr java.lang.Object
-hfds JSON,numbers
+hfds FORMER_LABELS,JSON,numbers
 hcls Measured,ResultPath
 
 CLSS abstract interface dsqlsim.validate.package-info
@@ -6273,18 +7525,37 @@ meth public long nanos(int,long,long)
 supr java.lang.Object
 hfds spec
 
+CLSS public final dsqlsim.workload.ClientSpec
+cons public init(java.util.List<java.lang.String>,dsqlsim.workload.RetrySpec,dsqlsim.workload.WorkloadSpec$ConnectionsSpec)
+fld public final static dsqlsim.workload.ClientSpec DEFAULT
+meth public dsqlsim.workload.RetrySpec retry()
+meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec connections()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> libraries()
+supr java.lang.Record
+hfds connections,libraries,retry
+
 CLSS public final dsqlsim.workload.Clients
 innr public abstract interface static NameResolver
+meth public boolean hangs(java.lang.String)
+meth public boolean holdStaleConnections()
 meth public int connections(java.lang.String)
+meth public int kindOf(long)
 meth public java.lang.Runnable hotKeys(java.lang.String,double,int)
+meth public java.lang.Runnable hotKeys(java.lang.String,java.lang.String,double,int)
 meth public java.lang.Runnable scaleLoad(java.lang.String,double)
+meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> names()
+meth public java.util.List<java.lang.String> warnings()
 meth public long attempts()
 meth public long fingerprint()
 meth public long offered()
 meth public long open()
 meth public static dsqlsim.workload.Clients start(dsqlsim.kernel.Simulation,dsqlsim.architecture.Gateway,dsqlsim.txn.Observer,java.util.List<dsqlsim.workload.WorkloadSpec>,dsqlsim.workload.Keyspace,dsqlsim.world.Geography,java.util.function.IntUnaryOperator,java.util.function.IntFunction<dsqlsim.workload.Clients$NameResolver>,dsqlsim.ledger.PlantedBug)
 meth public void stopOffering()
+meth public void throttle(double)
 meth public void whenAttempts(long,long,java.lang.Runnable)
 supr java.lang.Object
 hfds attempts,attemptsCountFrom,attemptsWanted,names,simulation,whenAttemptsReached,workloads
@@ -6306,11 +7577,15 @@ CLSS public final dsqlsim.workload.Keyspace
 innr public final static KeyTable
 meth public dsqlsim.workload.Keyspace$KeyTable table(java.lang.String)
 meth public int rows()
+meth public int tableOf(int)
 meth public java.lang.String label(int)
 meth public java.util.List<dsqlsim.workload.Keyspace$KeyTable> tables()
+meth public java.util.List<dsqlsim.workload.TableSpec> specs()
+meth public java.util.List<java.lang.Long> keyOf(int)
 meth public static dsqlsim.workload.Keyspace of(java.util.List<dsqlsim.workload.WorkloadSpec>)
+meth public static java.util.List<java.lang.String> names(java.util.List<dsqlsim.workload.WorkloadSpec>)
 supr java.lang.Object
-hfds rows,tables
+hfds BLOCK,bases,blockEnd,declaredWithKey,nextBlock,nextNewRow,rows,specs,tableOfBlock,tables
 
 CLSS public final static dsqlsim.workload.Keyspace$KeyTable
  outer dsqlsim.workload.Keyspace
@@ -6325,8 +7600,29 @@ meth public java.lang.String name()
 supr java.lang.Record
 hfds base,name,rows
 
+CLSS public final dsqlsim.workload.PoolPolicy
+cons public init(boolean,boolean,long,long)
+cons public init(boolean,boolean,long,long,long,boolean,boolean)
+fld public final static dsqlsim.workload.PoolPolicy DEFAULT
+fld public final static long NETWORK = 0
+fld public final static long TCP = 924600000000
+meth public boolean assumesReconnect()
+meth public boolean keepsReadOnly()
+meth public boolean keptFull()
+meth public boolean lifo()
+meth public dsqlsim.workload.PoolPolicy closingIdleAfter(long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long deadAfterNanos()
+meth public long idleNanos()
+meth public long validationNanos()
+supr java.lang.Record
+hfds assumesReconnect,deadAfterNanos,idleNanos,keepsReadOnly,keptFull,lifo,validationNanos
+
 CLSS public final dsqlsim.workload.RetrySpec
 cons public init(int,dsqlsim.workload.RetrySpec$BackoffLaw,dsqlsim.workload.RetrySpec$RetryTokens,boolean)
+cons public init(int,dsqlsim.workload.RetrySpec$BackoffLaw,dsqlsim.workload.RetrySpec$RetryTokens,boolean,boolean)
 fld public final static dsqlsim.workload.RetrySpec DEFAULT
 fld public final static dsqlsim.workload.RetrySpec NEVER
 fld public final static int UNLIMITED = 65535
@@ -6335,6 +7631,7 @@ innr public final static !enum Jitter
 innr public final static Delay
 innr public final static ExponentialBackoff
 innr public final static RetryTokens
+meth public boolean conflictsOnly()
 meth public boolean retryUnknown()
 meth public dsqlsim.workload.RetrySpec$BackoffLaw backoff()
 meth public dsqlsim.workload.RetrySpec$RetryTokens bucket()
@@ -6343,7 +7640,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int attempts()
 supr java.lang.Record
-hfds attempts,backoff,bucket,retryUnknown
+hfds attempts,backoff,bucket,conflictsOnly,retryUnknown
 
 CLSS public abstract interface static dsqlsim.workload.RetrySpec$BackoffLaw
  outer dsqlsim.workload.RetrySpec
@@ -6362,7 +7659,10 @@ hfds delay
 CLSS public final static dsqlsim.workload.RetrySpec$ExponentialBackoff
  outer dsqlsim.workload.RetrySpec
 cons public init(long,long,dsqlsim.workload.RetrySpec$Jitter)
+cons public init(long,long,dsqlsim.workload.RetrySpec$Jitter,double)
+fld public final static double DEFAULT_JITTER_SHARE = 0.25
 intf dsqlsim.workload.RetrySpec$BackoffLaw
+meth public double jitterShare()
 meth public dsqlsim.workload.RetrySpec$Jitter jitter()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -6370,10 +7670,11 @@ meth public final java.lang.String toString()
 meth public long baseNanos()
 meth public long capNanos()
 supr java.lang.Record
-hfds baseNanos,capNanos,jitter
+hfds baseNanos,capNanos,jitter,jitterShare
 
 CLSS public final static !enum dsqlsim.workload.RetrySpec$Jitter
  outer dsqlsim.workload.RetrySpec
+fld public final static dsqlsim.workload.RetrySpec$Jitter ADDITIVE
 fld public final static dsqlsim.workload.RetrySpec$Jitter DECORRELATED
 fld public final static dsqlsim.workload.RetrySpec$Jitter EQUAL
 fld public final static dsqlsim.workload.RetrySpec$Jitter FULL
@@ -6443,13 +7744,112 @@ meth public static dsqlsim.workload.RoutingSpec$Reads valueOf(java.lang.String)
 meth public static dsqlsim.workload.RoutingSpec$Reads[] values()
 supr java.lang.Enum<dsqlsim.workload.RoutingSpec$Reads>
 
+CLSS public final dsqlsim.workload.Script
+cons public init(java.util.List<dsqlsim.workload.Script$Binding>,java.util.List<dsqlsim.workload.Script$StepSpec>,int)
+fld public final static java.lang.String CLIENT_ID = "client_id"
+innr public final static Binding
+innr public final static KeyPart
+innr public final static RowReference
+innr public final static StepSpec
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int limitedWritesMax()
+meth public java.util.List<dsqlsim.workload.Script$Binding> let()
+meth public java.util.List<dsqlsim.workload.Script$StepSpec> steps()
+supr java.lang.Record
+hfds let,limitedWritesMax,steps
+
+CLSS public final static dsqlsim.workload.Script$Binding
+ outer dsqlsim.workload.Script
+cons public init(java.lang.String,dsqlsim.expression.Expression)
+meth public dsqlsim.expression.Expression value()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+supr java.lang.Record
+hfds name,value
+
+CLSS public final static dsqlsim.workload.Script$KeyPart
+ outer dsqlsim.workload.Script
+cons public init(dsqlsim.expression.Expression,dsqlsim.expression.Expression)
+meth public dsqlsim.expression.Expression from()
+meth public dsqlsim.expression.Expression to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds from,to
+
+CLSS public final static dsqlsim.workload.Script$RowReference
+ outer dsqlsim.workload.Script
+cons public init(dsqlsim.txn.Verb,dsqlsim.workload.TableSpec,java.util.List<dsqlsim.workload.Script$KeyPart>)
+meth public dsqlsim.txn.Verb verb()
+meth public dsqlsim.workload.TableSpec table()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.workload.Script$KeyPart> key()
+supr java.lang.Record
+hfds key,table,verb
+
+CLSS public final static dsqlsim.workload.Script$StepSpec
+ outer dsqlsim.workload.Script
+cons public init(dsqlsim.expression.Expression,dsqlsim.expression.Expression,dsqlsim.kernel.Distribution,java.util.List<dsqlsim.workload.Script$RowReference>)
+cons public init(dsqlsim.expression.Expression,dsqlsim.expression.Expression,dsqlsim.kernel.Distribution,java.util.List<dsqlsim.workload.Script$RowReference>,dsqlsim.expression.Expression)
+meth public dsqlsim.expression.Expression batch()
+meth public dsqlsim.expression.Expression times()
+meth public dsqlsim.expression.Expression when()
+meth public dsqlsim.kernel.Distribution work()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.workload.Script$RowReference> rows()
+supr java.lang.Record
+hfds batch,rows,times,when,work
+
+CLSS public final dsqlsim.workload.TableSpec
+cons public init(java.lang.String,java.util.List<dsqlsim.workload.TableSpec$KeyRange>,java.lang.String)
+fld public final static int ROWS_MAX = 2000000000
+innr public final static KeyRange
+meth public boolean hasKey()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String indexOf()
+meth public java.lang.String name()
+meth public java.util.List<dsqlsim.workload.TableSpec$KeyRange> key()
+meth public java.util.List<java.lang.Long> keyOf(int)
+meth public long rows()
+supr java.lang.Record
+hfds indexOf,key,name
+
+CLSS public final static dsqlsim.workload.TableSpec$KeyRange
+ outer dsqlsim.workload.TableSpec
+cons public init(long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public java.lang.String toString()
+meth public long max()
+meth public long min()
+meth public long size()
+supr java.lang.Record
+hfds max,min
+
 CLSS public final dsqlsim.workload.WorkloadSpec
 cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec)
+cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>,boolean)
+cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>,boolean,dsqlsim.workload.ClientSpec)
 fld public final static long NONE = 9223372036854775807
 innr public final static ConnectionsSpec
 innr public final static KeysSpec
 innr public final static TransactionSpec
+meth public boolean autocommit()
+meth public boolean usesKeys()
 meth public dsqlsim.workload.ArrivalsSpec arrivals()
+meth public dsqlsim.workload.ClientSpec client()
 meth public dsqlsim.workload.RetrySpec retry()
 meth public dsqlsim.workload.RoutingSpec routing()
 meth public dsqlsim.workload.WorkloadSpec routed(dsqlsim.workload.RoutingSpec)
@@ -6461,19 +7861,23 @@ meth public final java.lang.String toString()
 meth public int rowsMax()
 meth public java.lang.String name()
 meth public java.lang.String region()
+meth public java.util.List<dsqlsim.workload.TableSpec> tables()
 meth public java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec> transactions()
+meth public java.util.List<java.lang.String> keyedTablesUsed()
 meth public long deadlineNanos()
 meth public long timeoutNanos()
 supr java.lang.Record
-hfds arrivals,connections,deadlineNanos,keys,name,region,retry,routing,timeoutNanos,transactions
+hfds arrivals,autocommit,client,connections,deadlineNanos,keys,name,region,retry,routing,tables,timeoutNanos,transactions
 
 CLSS public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec
  outer dsqlsim.workload.WorkloadSpec
 cons public init(int,long,double,long,long)
+cons public init(int,long,double,long,long,dsqlsim.workload.PoolPolicy)
 fld public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec DEFAULT
 fld public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec UNLIMITED
 fld public final static int POOL_MAX = 524288
 meth public double maxAgeJitter()
+meth public dsqlsim.workload.PoolPolicy policy()
 meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec waitingFor(long)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -6483,7 +7887,7 @@ meth public long connectTimeoutNanos()
 meth public long maxAgeNanos()
 meth public long waitNanos()
 supr java.lang.Record
-hfds connectTimeoutNanos,maxAgeJitter,maxAgeNanos,pool,waitNanos
+hfds connectTimeoutNanos,maxAgeJitter,maxAgeNanos,policy,pool,waitNanos
 
 CLSS public final static dsqlsim.workload.WorkloadSpec$KeysSpec
  outer dsqlsim.workload.WorkloadSpec
@@ -6520,9 +7924,11 @@ supr java.lang.Enum<dsqlsim.workload.WorkloadSpec$KeysSpec$KeyLaw>
 CLSS public final static dsqlsim.workload.WorkloadSpec$TransactionSpec
  outer dsqlsim.workload.WorkloadSpec
 cons public init(java.lang.String,double,int,int,int,boolean,dsqlsim.kernel.Distribution,int,int)
+cons public init(java.lang.String,double,int,int,int,boolean,dsqlsim.kernel.Distribution,int,int,dsqlsim.workload.Script)
 meth public boolean blind()
 meth public double weight()
 meth public dsqlsim.kernel.Distribution work()
+meth public dsqlsim.workload.Script script()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -6535,7 +7941,7 @@ meth public int writes()
 meth public java.lang.String name()
 meth public static dsqlsim.workload.WorkloadSpec$TransactionSpec of(java.lang.String,int,int)
 supr java.lang.Record
-hfds blind,forUpdate,name,reads,shards,statements,weight,work,writes
+hfds blind,forUpdate,name,reads,script,shards,statements,weight,work,writes
 
 CLSS abstract interface dsqlsim.workload.package-info
 
@@ -6632,6 +8038,7 @@ supr java.lang.Record
 hfds name,zones
 
 CLSS public final dsqlsim.world.Join
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons public init(dsqlsim.world.World)
 meth public void expect(int,long)
 meth public void schedule(dsqlsim.world.Message<?>,long)
@@ -6655,6 +8062,7 @@ fld protected {dsqlsim.world.Message%0} to
 meth protected abstract long identity()
 meth protected abstract void deliver()
 meth protected boolean ephemeral()
+meth protected boolean implicit()
 meth protected boolean needsDisk()
 meth protected final boolean routine()
 meth protected final dsqlsim.world.Node from()
@@ -6663,9 +8071,11 @@ meth protected final void fire()
 meth protected void brokeOff()
 meth protected void describe(dsqlsim.world.Subject)
 meth protected void schedule(dsqlsim.world.World,long)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public final dsqlsim.world.Node receiver()
 meth public final dsqlsim.world.Node sender()
 meth public final void retain()
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 supr dsqlsim.kernel.Event
 hfds departAt,fromDrops,link,recycler,toIncarnation
 hcls Duplicate
@@ -6723,14 +8133,17 @@ meth public dsqlsim.world.Subject entries(int,long,long)
 meth public dsqlsim.world.Subject says(java.lang.String)
 meth public int journal()
 meth public int size()
+meth public java.lang.String error(dsqlsim.txn.Attempt,dsqlsim.txn.Outcome)
+meth public java.lang.String error(dsqlsim.txn.Outcome)
 meth public java.lang.String name()
 meth public java.lang.String words()
 meth public long attempt(int)
 meth public long firstEntry()
 meth public long lastEntry()
 meth public void read(dsqlsim.world.Message<?>)
+meth public void useDsqlCodes(boolean)
 supr java.lang.Object
-hfds attempts,first,journal,last,name,size,words
+hfds attempts,dsqlCodes,first,journal,last,name,size,words
 
 CLSS public final dsqlsim.world.Timer
 cons public init(dsqlsim.world.Node,int,java.lang.Runnable)
@@ -6739,17 +8152,19 @@ meth protected int kind()
 meth protected int node()
 meth protected void fire()
 meth public boolean isSet()
+meth public long dueNanos()
 meth public static dsqlsim.world.Timer routine(dsqlsim.world.Node,int,java.lang.Runnable)
 meth public void cancel()
 meth public void ensure(long)
 meth public void set(long)
 supr dsqlsim.kernel.Event
-hfds action,incarnation,kind,node,routine,set
+hfds action,dueNanos,incarnation,kind,node,routine,set
 
 CLSS public final dsqlsim.world.World
 cons public init(dsqlsim.kernel.Simulation,dsqlsim.world.Geography,dsqlsim.world.NetworkLatency,java.util.function.BiFunction<dsqlsim.world.Node,java.lang.Long,dsqlsim.world.Clock>,dsqlsim.txn.Observer)
 innr public abstract interface static Traffic
 meth public <%0 extends dsqlsim.world.Message<?>> {%%0} message(int,java.util.function.Supplier<{%%0}>)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public <%0 extends dsqlsim.world.Node> void send(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>)
 meth public <%0 extends dsqlsim.world.Node> void send(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>,long)
 meth public <%0 extends dsqlsim.world.Node> void sendAlongside(dsqlsim.world.Node,{%%0},dsqlsim.world.Message<{%%0}>)
@@ -6769,11 +8184,13 @@ meth public long messages()
 meth public long nominalDelay(dsqlsim.world.Node,dsqlsim.world.Node)
 meth public long now()
 meth public long quietUntil()
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public long seed()
 meth public void crash(dsqlsim.world.Node)
 meth public void cutPower(dsqlsim.world.Node)
 meth public void install(dsqlsim.world.LinkRule)
 meth public void noFaultBefore(long)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public void pause(dsqlsim.world.Node)
 meth public void remove(dsqlsim.world.LinkRule)
 meth public void restart(dsqlsim.world.Node)
@@ -6798,6 +8215,7 @@ CLSS abstract interface dsqlsim.world.package-info
 CLSS public abstract dsqlsim.yaml.Cursor
 cons public init()
 innr public final static Alternative
+meth public <%0 extends java.lang.Object> java.util.List<{%%0}> values(java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
 meth public <%0 extends java.lang.Object> {%%0} build(java.util.function.Supplier<{%%0}>,{%%0})
 meth public <%0 extends java.lang.Object> {%%0} or({%%0},dsqlsim.yaml.Shape<{%%0}>)
 meth public <%0 extends java.lang.Object> {%%0} or({%%0},java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
@@ -6813,6 +8231,12 @@ meth public abstract dsqlsim.yaml.Cursor field(java.lang.String,java.lang.String
 meth public abstract dsqlsim.yaml.Cursor optional(java.lang.String,java.lang.String)
 meth public abstract int line()
 meth public abstract void reject(java.lang.String)
+meth public boolean refused()
+meth public void adviseOn(java.util.Collection<java.lang.String>,java.lang.String)
+meth public void markIncomplete()
+meth public void refuse(java.lang.String)
+meth public void refuseReference(java.lang.String)
+meth public void rejectAt(int,java.lang.String)
 supr java.lang.Object
 
 CLSS public final static dsqlsim.yaml.Cursor$Alternative<%0 extends java.lang.Object>
@@ -6842,13 +8266,19 @@ meth public void reject(java.lang.String)
 supr dsqlsim.yaml.Cursor
 hfds schema
 
+CLSS public final dsqlsim.yaml.Diagnosis
+meth public static java.lang.String of(java.lang.String,java.lang.String)
+supr java.lang.Object
+hfds DAY_NANOS,DECIMAL_COMMA
+
 CLSS public final dsqlsim.yaml.Document
 fld public final static int LENGTH_MAX = 1048576
 meth public <%0 extends java.lang.Object> {%%0} read(java.util.function.Function<dsqlsim.yaml.Cursor,{%%0}>)
 meth public boolean isReadable()
+meth public dsqlsim.yaml.Document without(java.lang.String,java.util.List<dsqlsim.yaml.Problem>)
 meth public static dsqlsim.yaml.Document of(java.lang.String,java.lang.String,java.util.List<dsqlsim.yaml.Problem>)
 supr java.lang.Object
-hfds DEPTH_MAX,NODES_MAX,file,nodes,problems,root
+hfds file,problems,root
 
 CLSS public final dsqlsim.yaml.FactFile
 innr public final NamedFact
@@ -6872,8 +8302,16 @@ meth public void reject(java.lang.String,java.lang.String)
 supr java.lang.Object
 hfds asked,fields,line,name
 
+CLSS public final dsqlsim.yaml.Keywords
+meth public static java.lang.String fold(java.lang.String)
+meth public static java.util.Optional<java.lang.Boolean> bool(java.lang.String)
+meth public static java.util.Optional<java.lang.String> match(java.lang.String,java.util.Collection<java.lang.String>)
+supr java.lang.Object
+hfds ENDLESS,NO,YES
+
 CLSS public final dsqlsim.yaml.Overrides
 cons public init(dsqlsim.yaml.Document,java.lang.String,java.util.List<dsqlsim.yaml.Problem>)
+meth public void prepend(java.util.List<java.lang.String>,java.lang.String)
 meth public void replace(java.util.List<java.lang.String>,java.lang.String)
 meth public void set(java.util.List<java.lang.String>,java.lang.String)
 supr java.lang.Object
@@ -6894,6 +8332,8 @@ supr java.lang.Record
 hfds ORDER,column,file,line,message
 
 CLSS public final dsqlsim.yaml.Quantity
+meth public static java.util.Optional<long[]> range(java.lang.String)
+meth public static java.util.OptionalDouble dollars(java.lang.String)
 meth public static java.util.OptionalDouble factor(java.lang.String)
 meth public static java.util.OptionalDouble number(java.lang.String)
 meth public static java.util.OptionalDouble ppm(java.lang.String)
@@ -6901,8 +8341,10 @@ meth public static java.util.OptionalDouble rate(java.lang.String)
 meth public static java.util.OptionalDouble share(java.lang.String)
 meth public static java.util.OptionalDouble size(java.lang.String)
 meth public static java.util.OptionalLong duration(java.lang.String)
+meth public static java.util.OptionalLong whole(java.lang.String)
 supr java.lang.Object
-hfds BYTES,DURATION,FACTOR,NANOS,NANOS_MAX,NUMBER,PLAIN,PPM,RATE,SHARE,SIZE,SLOPE,SPAN
+hfds ABBREVIATED_RATE,BINARY_SIZES,COUNTED,DECIMAL_SIZES,LENGTH_MAX,MAGNITUDE_MAX,MULTIPLIER,NANOS_MAX,PER,POINT_OR_GROUP,SIZE_PREFIXES
+hcls Amount
 
 CLSS public final dsqlsim.yaml.Shape<%0 extends java.lang.Object>
 cons public init(java.lang.String,java.util.function.Function<java.lang.String,java.util.Optional<{dsqlsim.yaml.Shape%0}>>,{dsqlsim.yaml.Shape%0},dsqlsim.json.JsonObject)
@@ -6917,7 +8359,10 @@ fld public final static dsqlsim.yaml.Shape<java.lang.Long> OFFSET
 fld public final static dsqlsim.yaml.Shape<java.lang.Long> TIME_SPAN
 fld public final static dsqlsim.yaml.Shape<java.lang.String> NAME
 fld public final static dsqlsim.yaml.Shape<java.lang.String> TEXT
+fld public final static long FACTOR_MAX = 1000000
+fld public final static long RATE_MAX = 1000000
 meth public dsqlsim.json.JsonObject schema()
+meth public dsqlsim.yaml.Shape<{dsqlsim.yaml.Shape%0}> orKeyword(java.lang.String,{dsqlsim.yaml.Shape%0})
 meth public dsqlsim.yaml.Shape<{dsqlsim.yaml.Shape%0}> otherwise({dsqlsim.yaml.Shape%0})
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -6931,14 +8376,36 @@ meth public static dsqlsim.yaml.Shape<java.lang.Long> integer(long,long)
 meth public static dsqlsim.yaml.Shape<java.lang.String> known(java.util.Collection<java.lang.String>)
 meth public static dsqlsim.yaml.Shape<java.lang.String> word(java.util.Collection<java.lang.String>)
 meth public {dsqlsim.yaml.Shape%0} fallback()
+meth public {dsqlsim.yaml.Shape%0} parse(java.lang.String)
 supr java.lang.Record
-hfds DECIMAL,DURATION_PATTERN,SPAN,expected,fallback,read,schema,words
+hfds DURATION_PATTERN,NUMBER_PATTERN,WITH_UNIT,expected,fallback,read,schema,words
 
 CLSS public final dsqlsim.yaml.Suggestion
 meth public static java.lang.String of(java.lang.String,java.util.Collection<java.lang.String>)
 meth public static java.util.Optional<java.lang.String> nearest(java.lang.String,java.util.Collection<java.lang.String>)
 supr java.lang.Object
 hfds LENGTH_MAX
+
+CLSS public final dsqlsim.yaml.TextInput
+fld public final static int DATA_BYTES_MAX = 268435456
+innr public final static UnreadableText
+meth public static java.lang.String decode(java.lang.String,byte[]) throws dsqlsim.yaml.TextInput$UnreadableText
+meth public static java.lang.String read(java.lang.String,java.io.InputStream,int) throws dsqlsim.yaml.TextInput$UnreadableText
+meth public static java.lang.String read(java.nio.file.Path,int) throws dsqlsim.yaml.TextInput$UnreadableText
+supr java.lang.Object
+hfds CHUNK
+
+CLSS public final static dsqlsim.yaml.TextInput$UnreadableText
+ outer dsqlsim.yaml.TextInput
+meth public dsqlsim.yaml.Problem problem()
+supr java.lang.Exception
+hfds problem,serialVersionUID
+
+CLSS public final dsqlsim.yaml.UserText
+meth public static java.lang.String printable(java.lang.String)
+meth public static java.lang.String quoted(java.lang.String)
+supr java.lang.Object
+hfds QUOTED_MAX
 
 CLSS abstract interface dsqlsim.yaml.package-info
 
@@ -6956,6 +8423,14 @@ CLSS public abstract interface java.lang.Cloneable
 
 CLSS public abstract interface java.lang.Comparable<%0 extends java.lang.Object>
 meth public abstract int compareTo({java.lang.Comparable%0})
+
+CLSS public abstract interface !annotation java.lang.Deprecated
+ anno 0 java.lang.annotation.Documented()
+ anno 0 java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy value=RUNTIME)
+ anno 0 java.lang.annotation.Target(java.lang.annotation.ElementType[] value=[CONSTRUCTOR, FIELD, LOCAL_VARIABLE, METHOD, PACKAGE, MODULE, PARAMETER, TYPE])
+intf java.lang.annotation.Annotation
+meth public abstract !hasdefault boolean forRemoval()
+meth public abstract !hasdefault java.lang.String since()
 
 CLSS public abstract java.lang.Enum<%0 extends java.lang.Enum<{java.lang.Enum%0}>>
 cons protected init(java.lang.String,int)

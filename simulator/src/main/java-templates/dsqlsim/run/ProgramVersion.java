@@ -2,8 +2,8 @@ package dsqlsim.run;
 
 /** The version of this program: results of different versions need not agree. */
 public final class ProgramVersion {
-    /** As in the build. */
-    public static final String NUMBER = "0.1.0";
+    /** The version number. The build takes it from the root POM. */
+    public static final String NUMBER = "${project.version}";
 
     private ProgramVersion() {}
 }
