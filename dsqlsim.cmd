@@ -1,6 +1,6 @@
 @echo off
 rem Runs dsqlsim on Windows with Java 17 or newer. In a source checkout it builds the jar first if the jar is missing.
-rem After changing the sources, rebuild with: mvn -Dquick -DskipTests -pl simulator -am package
+rem After changing the sources, rebuild with: mvn -Dquick -Dmaven.test.skip -pl simulator -am package
 setlocal
 if "%~1"=="serve" (
     echo dsqlsim: serve needs Linux or macOS. On Windows, run it in WSL. 1>&2
@@ -17,7 +17,7 @@ if exist "%JAR%" goto run
 
 echo dsqlsim: building. The first build takes a few minutes. 1>&2
 pushd "%ROOT%"
-call mvn -q -B -ntp -Dquick -DskipTests -pl simulator -am package 1>&2
+call mvn -q -B -ntp -Dquick -Dmaven.test.skip -pl simulator -am package 1>&2
 popd
 if exist "%JAR%" goto run
 echo dsqlsim: the build failed. It needs JDK 17 or newer and Maven on the PATH. 1>&2
