@@ -1,15 +1,16 @@
 package dsqlsim.report;
 
+import dsqlsim.testing.ExternalTool;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -20,9 +21,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /** A real browser without a window, that opens pages from disk. */
 public final class Browser implements AutoCloseable {
-    private static final List<String> BROWSERS =
-            List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
-
     /** Charts are drawn one after the other. */
     private static final String DRAWN = """
             const done = arguments[arguments.length - 1];
@@ -58,26 +56,13 @@ public final class Browser implements AutoCloseable {
                 options);
     }
 
-    /** Skips the test, with a message, where there is no browser. */
+    /** Starts Chromium. {@link ExternalTool} decides what happens to the test if it is missing. */
     public static Browser start() throws IOException {
-        File chromedriver = found("chromedriver");
-        File browser = BROWSERS.stream()
-                .map(Browser::found)
-                .filter(each -> each != null)
-                .findFirst()
-                .orElse(null);
-        Assumptions.assumeTrue(
-                chromedriver != null && browser != null,
-                "no chromium and chromedriver on the path: the page is not tested in a browser");
-        return new Browser(browser, chromedriver);
-    }
-
-    private static File found(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(each -> new File(each, program))
-                .filter(File::canExecute)
-                .findFirst()
-                .orElse(null);
+        Optional<File> chromedriver = ExternalTool.find("chromedriver");
+        Optional<File> browser =
+                ExternalTool.find("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
+        ExternalTool.BROWSER.require(chromedriver.isPresent() && browser.isPresent());
+        return new Browser(browser.orElseThrow(), chromedriver.orElseThrow());
     }
 
     /** Opens a page as a file, in a window of a width. */

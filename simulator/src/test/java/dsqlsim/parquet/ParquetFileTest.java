@@ -2,9 +2,9 @@ package dsqlsim.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsqlsim.parquet.ParquetColumn.ValueKind;
+import dsqlsim.testing.ExternalTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class ParquetFileTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 9, 5_000})
     void duckDbReadsTheSame(int rows) throws IOException, SQLException {
-        assumeTrue(DriverManager.drivers()
+        ExternalTool.DUCKDB.require(DriverManager.drivers()
                 .anyMatch(each -> each.getClass().getName().contains("DuckDB")));
         List<ParquetColumn> table = table(rows);
         Path file = folder.resolve("table.parquet");

@@ -1,10 +1,10 @@
 package dsqlsim.study;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.ExternalTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,7 +28,7 @@ class StudiesPageTest {
 
     @Test
     void everyQueryFindsSomething() throws Exception {
-        assumeTrue(DriverManager.drivers()
+        ExternalTool.DUCKDB.require(DriverManager.drivers()
                 .anyMatch(each -> each.getClass().getName().contains("DuckDB")));
         Scenario scenario = Library.load("detection-time", List.of("duration=30s"));
         Study study = new Study(Study.plan(scenario, Map.of("membership.detect", List.of("1500ms", "3s")), 2, 1, true));

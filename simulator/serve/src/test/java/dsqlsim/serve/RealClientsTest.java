@@ -3,12 +3,12 @@ package dsqlsim.serve;
 import static dsqlsim.serve.ServeProcess.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dsqlsim.testing.ExternalTool;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -97,7 +97,7 @@ class RealClientsTest {
     }
 
     private static Map<String, String> nodePackage(String name) {
-        assumeTrue(Files.exists(NODE_MODULES.resolve(name)), name + " is not installed; see .ci/run");
+        ExternalTool.NODE_PACKAGES.require(Files.exists(NODE_MODULES.resolve(name)));
         return Map.of("NODE_PATH", NODE_MODULES.toString());
     }
 

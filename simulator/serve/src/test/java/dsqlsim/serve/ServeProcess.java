@@ -2,8 +2,8 @@ package dsqlsim.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dsqlsim.testing.ExternalTool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -74,16 +74,21 @@ final class ServeProcess implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
         builder.environment().putAll(environment);
-        Process client = null;
-        try {
-            client = builder.start();
-        } catch (IOException e) {
-            assumeTrue(false, command[0] + " is not installed; see .ci/run");
-        }
+        tool(command[0]).require(ExternalTool.find(command[0]).isPresent() || Files.isExecutable(Path.of(command[0])));
+        Process client = builder.start();
         client.getOutputStream().close();
         String output = new String(client.getInputStream().readAllBytes(), UTF_8);
         assertThat(client.waitFor()).as(output).isZero();
         return output;
+    }
+
+    private static ExternalTool tool(String program) {
+        return switch (program) {
+            case "psql" -> ExternalTool.PSQL;
+            case "pgbench" -> ExternalTool.PGBENCH;
+            case "node" -> ExternalTool.NODE;
+            default -> ExternalTool.NODE_PACKAGES;
+        };
     }
 
     /** Sends SIGTERM and returns the exit status. */
