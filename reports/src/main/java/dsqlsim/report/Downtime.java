@@ -19,6 +19,8 @@ import java.util.Map;
  * @param clients the number of closed-loop clients in the workload; 0 for open loops
  * @param sharedWith the ids of other faults that may have caused or prolonged the outage
  * @param timers for each recovery phase that a timer ended, the id of its model parameter; the longest phase is first
+ * @param service the time until service returned, and the degradation that remained; null in older files
+ * @param evidence the findings behind the phases and the attribution; null in older files
  */
 @JsonPropertyOrder({
     "transaction",
@@ -30,7 +32,9 @@ import java.util.Map;
     "hung-clients",
     "clients",
     "shared-with",
-    "timers"
+    "timers",
+    "service",
+    "evidence"
 })
 public record Downtime(
         @JsonInclude(JsonInclude.Include.NON_NULL) String transaction,
@@ -48,13 +52,30 @@ public record Downtime(
         @JsonProperty("shared-with") @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> sharedWith,
 
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> timers) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> timers,
+        @JsonInclude(JsonInclude.Include.NON_NULL) ServiceReturn service,
+        @JsonInclude(JsonInclude.Include.NON_NULL) OutageEvidence evidence) {
     /** An outage is partial if a smaller share of the requests is unserved. */
     private static final double NEARLY_ALL = 0.9;
 
     public Downtime {
         sharedWith = Frozen.list(sharedWith);
         timers = Frozen.map(timers);
+    }
+
+    /** The details without the two figures and without evidence. */
+    public Downtime(
+            String transaction,
+            int count,
+            double total,
+            double first,
+            double unserved,
+            double failed,
+            int hungClients,
+            int clients,
+            List<String> sharedWith,
+            Map<String, String> timers) {
+        this(transaction, count, total, first, unserved, failed, hungClients, clients, sharedWith, timers, null, null);
     }
 
     /** True if a substantial share of the requests was still served. Report such an outage as share and length. */

@@ -1,0 +1,39 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The findings behind the phases of an outage, and behind its attribution to a fault.
+ *
+ * @param subjects by recovery phase, the contended row or the resource that requests queued for
+ * @param remedies the changes that the scenario has not made and that could shorten the outage; see the constants of this class
+ * @param without the ids of the faults that were left out of the control run in which the outage was measured; empty for the run itself
+ */
+@JsonPropertyOrder({"subjects", "remedies", "without"})
+public record OutageEvidence(
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> subjects,
+        @JsonProperty(required = true) List<String> remedies,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> without) {
+
+    /** The clients have no other endpoint, although another region could have served them. */
+    public static final String FAILOVER_ROUTING = "failover-routing";
+    /** The only region of the architecture failed. */
+    public static final String SECOND_REGION = "second-region";
+    /** The clients do not retry. */
+    public static final String RETRY = "retry";
+    /** The pool keeps a connection after a read-only error. */
+    public static final String RECONNECT = "reconnect";
+
+    /** The subject of a phase in which requests queued for a connection. */
+    public static final String POOL = "connection pool";
+
+    public OutageEvidence {
+        subjects = Frozen.map(subjects);
+        remedies = Frozen.list(remedies);
+        without = Frozen.list(without);
+    }
+}

@@ -1,0 +1,87 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The two figures of an outage: the time until service returned, and the degradation that remained. The RTO covers both.
+ *
+ * @param after the longest time in which nearly no request of a workload was served, in seconds; 0 if service never stopped, and null
+ *     if it had not returned when the run ended
+ * @param degradation the worst period of partial service; null without one
+ */
+@JsonPropertyOrder({"after", "degradation"})
+public record ServiceReturn(
+        @JsonProperty(required = true) Double after,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Degradation degradation) {
+
+    /** The figures of one recovery time. Older files have no degradation, so their whole RTO counts. */
+    public static ServiceReturn of(RecoveryTime time) {
+        return time.downtime() == null || time.downtime().service() == null
+                ? new ServiceReturn(time.seconds(), null)
+                : time.downtime().service();
+    }
+
+    /** The worst figures of a fault over all regions and operations. Tolerated failures are left out. */
+    public static ServiceReturn of(FaultResult fault) {
+        List<ServiceReturn> all = new ArrayList<>();
+        fault.rto().forEach(each -> all.add(of(each)));
+        return worst(all);
+    }
+
+    /** The latest return, and the worst degradation. A degradation of transactions is worse than one of connections. */
+    public static ServiceReturn worst(List<ServiceReturn> all) {
+        Double after = 0.0;
+        Degradation worst = null;
+        for (ServiceReturn each : all) {
+            after = after == null || each.after == null ? null : (Double) Math.max(after, each.after);
+            if (each.degradation != null && (worst == null || isWorse(each.degradation, worst))) {
+                worst = each.degradation;
+            }
+        }
+        return new ServiceReturn(after, worst);
+    }
+
+    private static boolean isWorse(Degradation one, Degradation other) {
+        boolean connects = one.operation().equals("connect");
+        if (connects != other.operation().equals("connect")) {
+            return !connects;
+        }
+        if (one.ended() != other.ended()) {
+            return !one.ended();
+        }
+        return one.seconds() * one.shares().unserved()
+                > other.seconds() * other.shares().unserved();
+    }
+
+    /**
+     * The downtime in seconds if the fault is repaired after {@code repairSeconds}. The degradation counts with its share of the
+     * workload's requests. Whatever had not ended in the run lasts until the repair.
+     */
+    public double weightedSeconds(double repairSeconds) {
+        double down = after == null ? repairSeconds : Math.min(after, repairSeconds);
+        if (degradation == null) {
+            return down;
+        }
+        double rest = repairSeconds - down;
+        return down
+                + degradation.shares().ofWorkload()
+                        * (degradation.ended() ? Math.min(rest, degradation.seconds()) : rest);
+    }
+
+    /** Both figures in one sentence: {@code Back after 10 s; then 61 % of redeem ... failed on promotion(1) ...}. */
+    public String sentence() {
+        if (after == null) {
+            return "Service did not return.";
+        }
+        if (after == 0) {
+            return degradation == null ? "There was no outage." : "Service continued, but " + degradation.text() + ".";
+        }
+        return "Back after " + Figures.duration(after) + (degradation == null ? "" : "; then " + degradation.text())
+                + ".";
+    }
+}
