@@ -28,7 +28,7 @@ final class BaselineOptions {
             names = "--baseline",
             paramLabel = "RESULT",
             description = "Compare with a stored result of the same scenario. Regressions are listed and give exit"
-                    + " status 1.")
+                    + " status 1. The new result may replace RESULT.")
     private Path file;
 
     @Option(

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.report.ReportFormat;
 import dsqlsim.yaml.Document;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +54,7 @@ final class OutputGuard {
             if (!isFile(option) || isStandardOutput(option) || isMergeTarget(spec, option)) {
                 continue;
             }
-            requireNoInput(spec, name, target);
+            requireNoInput(spec, name, target, name.equals("--json"));
             if (!name.equals("--save")) {
                 requireNoScenario(spec, name, target);
             }
@@ -70,7 +71,7 @@ final class OutputGuard {
 
     /** Checks a file that a command writes into the folder given by {@code option}. */
     static void requireReplaceable(CommandSpec spec, String option, Path target) {
-        requireNoInput(spec, option, target);
+        requireNoInput(spec, option, target, target.endsWith(ReportFormat.JSON.fileName()));
         requireNoScenario(spec, option, target);
     }
 
@@ -121,8 +122,14 @@ final class OutputGuard {
                 && merged.stream().anyMatch(each -> isSame(each, option.getValue()));
     }
 
-    private static void requireNoInput(CommandSpec spec, String option, Path target) {
-        for (String input : inputs(spec)) {
+    /** A result may replace the baseline, which the command reads before it runs. This is a rolling baseline. */
+    private static void requireNoInput(CommandSpec spec, String option, Path target, boolean isResult) {
+        List<String> inputs = new ArrayList<>(inputs(spec));
+        OptionSpec baseline = spec.commandLine().getParseResult().matchedOption("--baseline");
+        if (isResult && baseline != null) {
+            baseline.stringValues().forEach(inputs::remove);
+        }
+        for (String input : inputs) {
             try {
                 if (isSame(Path.of(input), target)) {
                     throw overwritten(spec, option, target);

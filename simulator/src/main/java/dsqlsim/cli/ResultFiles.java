@@ -86,17 +86,17 @@ final class ResultFiles {
         return html != null || out != null;
     }
 
-    /** Writes them all; returns where. {@code exemplars} are the transactions that a page shows. */
+    /** Writes the files and returns their paths. A page shows the {@code exemplars}, and the {@code link} unless it is null. */
     List<Path> write(
             Scenario scenario,
             boolean several,
             RunResult result,
             List<Exemplar> exemplars,
-            List<Requirement> requirements)
+            List<Requirement> requirements,
+            String link)
             throws UnwritableOutputException {
         Map<ReportFormat, Path> targets = of(scenario, several);
         Map<Path, byte[]> contents = new LinkedHashMap<>();
-        String link = LabAddress.link(scenario, result.run().seed());
         targets.forEach((format, target) -> contents.put(
                 target,
                 format == ReportFormat.HTML
@@ -210,6 +210,10 @@ final class ResultFiles {
             FileOutput.requireWritable(history);
         }
 
+        boolean isWanted() {
+            return history != null;
+        }
+
         private boolean isEdn() {
             return history.toString().endsWith(".edn");
         }
@@ -260,6 +264,10 @@ final class ResultFiles {
                         "--transactions needs a single run: one scenario, no replications (--set repeat=1) and no --verify");
             }
             FileOutput.requireWritable(file);
+        }
+
+        boolean isWanted() {
+            return file != null;
         }
 
         /** The options by which a run is written down too, if that is wanted. */

@@ -1,6 +1,5 @@
 package dsqlsim.cli;
 
-import dsqlsim.architecture.Architecture;
 import dsqlsim.cli.ResultFiles.HistoryFile;
 import dsqlsim.cli.ResultFiles.TransactionFile;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
@@ -22,6 +21,7 @@ import dsqlsim.study.StoredReplications;
 import dsqlsim.study.Study;
 import dsqlsim.study.StudyFolder;
 import dsqlsim.study.StudyStore;
+import dsqlsim.trace.Tracer;
 import dsqlsim.yaml.Problem;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -99,7 +99,7 @@ public final class RunCommand implements Callable<Integer> {
             paramLabel = "FAULT",
             split = ",",
             description = "Also run a control with the same random numbers but without the fault with this id, and"
-                    + " report the differences. Repeatable.")
+                    + " report the differences. Output files and --baseline describe the control run. Repeatable.")
     private List<String> without = List.of();
 
     @Mixin
@@ -199,6 +199,11 @@ public final class RunCommand implements Callable<Integer> {
         if (ranges && !without.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--ranges and --without cannot be combined");
         }
+        if (link && !without.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--link and --without cannot be combined, because a link holds every fault of the scenario");
+        }
     }
 
     /** All of them, or all that is wrong with any. */
@@ -286,20 +291,27 @@ public final class RunCommand implements Callable<Integer> {
         Options options = noChecks ? standard.withoutChecks() : standard;
         Progress progress =
                 new Progress(spec.commandLine().getErr(), scenario.name(), System::nanoTime, Terminal.isWatched());
-        if (!without.isEmpty()) {
-            return twin(scenario, seed, options, several, progress);
-        }
-        Options watched = quiet ? options : options.reporting(progress);
-        Architecture architecture = scenario.topology().design();
-        Options traced = transactions.recording(
-                history.recording(watched.tracing(traces.tracers(scenario, files.wantsPage())), scenario), scenario);
-        Runner runner = new Runner(scenario, again.apply(scenario), architecture, seed, traced);
+        Scenario described = without.isEmpty() ? scenario : scenario.without(without);
+        Options watched = quiet || !without.isEmpty() ? options : options.reporting(progress);
+        List<Tracer> tracers = traces.tracers(described, files.wantsPage());
+        Options recorded = transactions.recording(history.recording(watched.tracing(tracers), described), described);
+        Runner runner = new Runner(
+                described, again.apply(described), scenario.topology().design(), seed, recorded);
         long started = System.nanoTime();
         RunResult result;
+        RunDiff difference = null;
         try {
-            result = isStudy(scenario)
-                    ? studied(scenario, files.folder(scenario, several), runner, progress)
-                    : runner.run(verify, threads);
+            if (!without.isEmpty()) {
+                difference = difference(scenario, seed, options, progress);
+                result = difference.twin(without);
+                if (!tracers.isEmpty() || history.isWanted() || transactions.isWanted()) {
+                    runner.first(); // Repeats the control run with the recorders attached.
+                }
+            } else if (isStudy(scenario)) {
+                result = studied(scenario, files.folder(scenario, several), runner, progress);
+            } else {
+                result = runner.run(verify, threads);
+            }
         } catch (RuntimeException | Error e) {
             progress.close();
             return failed(scenario, seed, e);
@@ -312,18 +324,49 @@ public final class RunCommand implements Callable<Integer> {
             result = RecoveryRanges.add(result, scenario, seed, threads);
             result = Reproduction.withCommand(result, result.run().reproduce() + " --ranges");
         }
+        String command = Reproduction.line(Terminal.command(), scenario, seed, !noChecks)
+                + (ranges ? " --ranges" : "")
+                + (without.isEmpty() ? "" : " --without " + String.join(",", without));
+        Verdicts said = new Verdicts(new Output(spec), result, command);
         double seconds = (System.nanoTime() - started) / 1e9;
-        Verdicts said = new Verdicts(
-                new Output(spec),
-                result,
-                Reproduction.line(Terminal.command(), scenario, seed, !noChecks) + (ranges ? " --ranges" : ""));
+        Output out = new Output(spec);
+        if (difference != null && !quiet) {
+            out.report(DiffReport.of(difference.diff()));
+            out.line("");
+        }
         if (quiet) {
             said.line();
-        } else {
+        } else if (difference == null || verbose) {
             said.screen(seconds, verbose);
+        } else {
+            out.line("again: " + command);
         }
         List<Requirement> requirements = requirements(runner, result);
-        List<Path> written = new ArrayList<>(files.write(scenario, several, result, traces.exemplars(), requirements));
+        write(scenario, several, result, requirements, said);
+        int status = status(runner, result);
+        return status == 0 && !requirements.stream().allMatch(Requirement::isMet) ? MISSED : status;
+    }
+
+    /** Runs the scenario with all its faults, and the control run without some. */
+    private RunDiff difference(Scenario scenario, long seed, Options options, Progress progress)
+            throws InterruptedException {
+        return RunDiff.ofTwin(
+                new RunDiff.SeededScenario(scenario.name(), scenario, seed),
+                without,
+                scenario.repeat(),
+                options,
+                threads,
+                Terminal.isWatched() && !quiet ? progress : null);
+    }
+
+    /** Writes every requested output. Plain runs and control runs share this step. */
+    private void write(
+            Scenario scenario, boolean several, RunResult result, List<Requirement> requirements, Verdicts said)
+            throws UnwritableOutputException {
+        String address =
+                without.isEmpty() ? LabAddress.link(scenario, result.run().seed()) : null;
+        List<Path> written =
+                new ArrayList<>(files.write(scenario, several, result, traces.exemplars(), requirements, address));
         written.addAll(traces.write());
         written.addAll(history.write(scenario.name()));
         written.addAll(transactions.write());
@@ -331,11 +374,9 @@ public final class RunCommand implements Callable<Integer> {
             said.files(written);
         }
         if (link) {
-            new Output(spec).line("link: " + LabAddress.link(scenario, seed));
+            new Output(spec).line("link: " + address);
         }
         requirements.forEach(this::tell);
-        int status = status(runner, result);
-        return status == 0 && !requirements.stream().allMatch(Requirement::isMet) ? MISSED : status;
     }
 
     /** The requirements of the command line beside those of the scenario. */
@@ -359,46 +400,15 @@ public final class RunCommand implements Callable<Integer> {
         requirement.unmet().forEach(each -> out.line("  " + each));
     }
 
-    /** The run with all its faults beside that without some. What is written is the latter, with the differences in it. */
-    private int twin(Scenario scenario, long seed, Options options, boolean several, Progress progress)
-            throws UnwritableOutputException, InterruptedException {
-        RunDiff difference;
-        try {
-            difference = RunDiff.ofTwin(
-                    new RunDiff.SeededScenario(scenario.name(), scenario, seed),
-                    without,
-                    scenario.repeat(),
-                    options,
-                    threads,
-                    Terminal.isWatched() && !quiet ? progress : null);
-        } catch (RuntimeException | Error e) {
-            progress.close();
-            return failed(scenario, seed, e);
-        }
-        progress.close();
-        RunResult result = difference.twin(without);
-        Output out = new Output(spec);
-        String again = Reproduction.line(Terminal.command(), scenario, seed, !noChecks) + " --without "
-                + String.join(",", without);
-        if (quiet) {
-            new Verdicts(out, result, again).line();
-        } else {
-            out.report(DiffReport.of(difference.diff()));
-            out.line("");
-            out.line("again: " + again);
-        }
-        List<Path> written = files.write(scenario, several, result, traces.exemplars(), List.of());
-        if (!quiet) {
-            written.forEach(out::wrote);
-        }
-        return result.verdict() == RunVerdict.VIOLATED ? VIOLATED : 0;
-    }
-
-    private static int status(Runner runner, RunResult result) {
+    private int status(Runner runner, RunResult result) {
         if (runner.difference().isPresent()) {
             return NOT_DETERMINISTIC;
         }
-        return result.verdict() == RunVerdict.VIOLATED ? VIOLATED : result.verdict() == RunVerdict.MET ? 0 : MISSED;
+        if (result.verdict() == RunVerdict.VIOLATED) {
+            return VIOLATED;
+        }
+        // A control run is a measurement, so its objectives do not affect the status.
+        return result.verdict() == RunVerdict.MET || !without.isEmpty() ? 0 : MISSED;
     }
 
     /** Reports a run that ran out of memory or hit a bug, with the command that reproduces the bug. */

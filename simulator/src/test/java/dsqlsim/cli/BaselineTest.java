@@ -43,6 +43,21 @@ class BaselineTest {
     }
 
     @Test
+    void aRollingBaselineIsComparedAndThenReplaced() {
+        String results = folder.resolve("results").toString();
+        String inFolder = folder.resolve("results/result.json").toString();
+        assertThat(run("run", scenario, "--out", results)).isZero();
+        for (String[] each : new String[][] {{stored, "--json", stored}, {inFolder, "--out", results}}) {
+            String[] slower = {"run", scenario, "--set", "journal.persist=40ms", "--baseline", each[0], each[1], each[2]
+            };
+            assertThat(run(slower)).as("%s", err).isOne();
+            assertThat(out.toString()).contains("latency.commit.p50: ");
+            assertThat(run(slower)).isZero();
+            assertThat(out.toString()).contains("the runs are identical");
+        }
+    }
+
+    @Test
     void whatBecameWorseIsNamedAndFailsTheJob() {
         Path junit = folder.resolve("junit.xml");
         Path markdown = folder.resolve("summary.md");

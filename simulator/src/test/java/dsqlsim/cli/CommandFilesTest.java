@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The rules for inputs, outputs and flags that every command shares. */
+@Tag("slow")
 class CommandFilesTest {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String HISTORY = "{\"name\": \"h\", \"txns\": [{\"ops\": [[\"w\", \"x\", 1]]}]}";
@@ -120,8 +122,17 @@ class CommandFilesTest {
             {"history", history, "--json", history},
             {"history", history, "--json", link.toString()},
             {"diff", result, tiny, "--json", result},
-            {"run", tiny, "--seed", "2", "--baseline", result, "--json", result},
-            {"run", tiny, "--seed", "2", "--baseline", result, "--out", path("results")}
+            {"run", tiny, "--seed", "2", "--baseline", result, "--html", result},
+            {
+                "run",
+                tiny,
+                "--seed",
+                "2",
+                "--baseline",
+                path("results/summary.md"),
+                "--markdown",
+                path("results/summary.md")
+            }
         }) {
             assertThat(run(each)).isEqualTo(2);
             assertThat(err.toString()).contains("is an input of this command");

@@ -1,0 +1,79 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.cli.CommandSession.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With {@code --without}, every output of {@code run} describes the control run, or the option is refused. */
+@Tag("slow")
+class ControlRunOutputsTest {
+    private static final String HEALTHY = """
+            dsqlsim: 1
+            name: small
+            duration: 4s
+            topology: {architecture: dsql-single-region, regions: [us-east-1]}
+            workload: [{name: orders, arrivals: 20/s, transactions: {reads: 1, writes: 1}}]
+            """;
+    private static final String FAULT = "faults: [{id: zone, at: 2s, zone-outage: us-east-1a}]\n";
+
+    @TempDir
+    private Path folder;
+
+    private CommandSession session;
+
+    @BeforeEach
+    void start() throws IOException {
+        Files.writeString(folder.resolve("healthy.yaml"), HEALTHY);
+        Files.writeString(folder.resolve("faulty.yaml"), HEALTHY + FAULT);
+        session = new CommandSession(folder);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        session.close();
+    }
+
+    private Outcome run(String line) throws IOException {
+        return session.run(List.of(line.split(" ")));
+    }
+
+    @Test
+    void recordingsEqualThoseOfTheScenarioWithoutTheFault() throws IOException {
+        String outputs =
+                " --history X.edn --transactions X.csv --trace X.json --shiviz X.txt --sequence X.mmd --from 2s --to 2.2s";
+        assertThat(run("run healthy.yaml" + outputs.replace("X", "plain")).status())
+                .isZero();
+        assertThat(run("run faulty.yaml --without zone" + outputs.replace("X", "control"))
+                        .status())
+                .isZero();
+        for (String type : List.of(".edn", ".csv", ".json", ".txt", ".mmd")) {
+            assertThat(folder.resolve("control" + type))
+                    .isNotEmptyFile()
+                    .hasSameBinaryContentAs(folder.resolve("plain" + type));
+        }
+    }
+
+    @Test
+    void theBaselineIsComparedWithTheControlRun() throws IOException {
+        run("run healthy.yaml --json baseline.json");
+        String control = "run faulty.yaml --without zone --baseline baseline.json";
+        assertThat(run(control + " --verbose").printed()).contains("the runs are identical", "Events:");
+        assertThat(run(control + " --set journal.persist=40ms").status()).isOne();
+    }
+
+    @Test
+    void aLinkIsRefused() throws IOException {
+        Outcome outcome = run("run faulty.yaml --without zone --link");
+        assertThat(outcome.status()).isEqualTo(2);
+        assertThat(outcome.beside()).contains("--link and --without");
+    }
+}
