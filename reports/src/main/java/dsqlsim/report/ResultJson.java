@@ -79,6 +79,19 @@ public final class ResultJson {
         }
     }
 
+    /** Reads the JSON file of {@code risk}. Any other text is refused. */
+    public static RiskResult readRisk(String text) throws UnreadableResultException {
+        try {
+            JsonNode tree = MAPPER.readTree(text);
+            if (tree.path("dsqlsim-risk").asInt() != RiskResult.FORMAT) {
+                throw new UnreadableResultException("not a risk result of format " + RiskResult.FORMAT, null);
+            }
+            return MAPPER.treeToValue(tree, RiskResult.class);
+        } catch (JsonProcessingException e) {
+            throw new UnreadableResultException("not a risk result: " + wrong(e), e);
+        }
+    }
+
     private static String wrong(JsonProcessingException e) {
         if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
             String path = mapping.getPath().stream()

@@ -52,6 +52,11 @@ public record RiskResult(
         warnings = Frozen.list(warnings);
     }
 
+    /** Returns a copy with other warnings. */
+    public RiskResult withWarnings(List<String> others) {
+        return new RiskResult(format, scenario, seed, version, failures, designs, leftOut, others, reproduce);
+    }
+
     /** The designs that have figures. */
     List<RiskOfDesign> ran() {
         return designs.stream().filter(each -> each.error() == null).toList();

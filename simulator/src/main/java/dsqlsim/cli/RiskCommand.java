@@ -136,6 +136,15 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
             study.inFull();
         }
         if (folder != null) {
+            Optional<RiskResult> stored = RiskFolder.finishedByAnotherModel(folder, study.plan(fits));
+            if (stored.isPresent()) {
+                requireStored(stored.get(), times);
+                Output.error(
+                        spec.commandLine().getErr(),
+                        "warning: " + stored.get().warnings().get(0));
+                tell(scenario, stored.get(), times);
+                return 0;
+            }
             study.storedIn(open(study.plan(fits)));
         }
         Progress progress = options.progress(scenario.name());
@@ -148,7 +157,21 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
             progress.close();
         }
         tell(scenario, result, times);
+        store(result, times);
         return result.designs().stream().allMatch(each -> each.error() != null) ? Main.INTERNAL_ERROR : 0;
+    }
+
+    /** A result of another model cannot be recomputed, so it must already hold each time of {@code --longer-than}. */
+    private void requireStored(RiskResult stored, List<Double> times) {
+        for (int i = 0; i < times.size(); i++) {
+            double seconds = times.get(i);
+            options.require(
+                    stored.designs().stream()
+                            .filter(design -> design.error() == null)
+                            .allMatch(design -> design.longer().stream().anyMatch(each -> each.than() == seconds)),
+                    "--longer-than: the results in " + folder + " are from a different model and lack "
+                            + longerThan.get(i) + "; use a new folder");
+        }
     }
 
     private RiskFolder open(RiskPlan plan) throws InvalidScenario, UnwritableOutputException {
@@ -195,6 +218,10 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
         write(json, ResultJson.text(result), out);
         write(html, RiskPage.render(result, times), out);
         write(markdown, MarkdownReport.render(RiskReport.of(result, times)), out);
+    }
+
+    private void store(RiskResult result, List<Double> times) throws UnwritableOutputException {
+        Output out = new Output(spec);
         if (folder != null) {
             write(folder.resolve("risk.json"), ResultJson.text(result), out);
             write(folder.resolve("risk.html"), RiskPage.render(result, times), out);

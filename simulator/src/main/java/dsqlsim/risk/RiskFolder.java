@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.ResultJson.UnreadableResultException;
+import dsqlsim.report.RiskResult;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.run.ModelId;
 import java.io.CharConversionException;
@@ -27,6 +30,7 @@ import java.util.stream.Stream;
  */
 public final class RiskFolder {
     private static final String PLAN = "risk-plan.json";
+    private static final String RESULT = "risk.json";
     private static final String RUNS = "episodes";
     private static final String STUDY_PLAN = "study.json";
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -78,7 +82,50 @@ public final class RiskFolder {
         }
     }
 
+    /**
+     * Returns the stored result if another version or model finished this study in the folder. The result starts with a warning that
+     * says so. Writes nothing.
+     */
+    public static Optional<RiskResult> finishedByAnotherModel(Path folder, RiskPlan plan) {
+        try {
+            RiskPlan kept = JSON.readValue(Files.readAllBytes(folder.resolve(PLAN)), RiskPlan.class);
+            if (kept == null
+                    || isSameModel(kept, plan)
+                    || !differentInputs(kept, plan).isEmpty()) {
+                return Optional.empty();
+            }
+            RiskResult stored = ResultJson.readRisk(Files.readString(folder.resolve(RESULT)));
+            List<String> warnings = new ArrayList<>();
+            warnings.add("These stored results are from a different model: " + models(kept, plan)
+                    + ". Use a new folder for current results");
+            warnings.addAll(stored.warnings());
+            return Optional.of(stored.withWarnings(warnings));
+        } catch (IOException | UnreadableResultException e) {
+            return Optional.empty(); // The study is unfinished, or refusal() names the damaged file.
+        }
+    }
+
+    private static boolean isSameModel(RiskPlan kept, RiskPlan plan) {
+        return plan.model.equals(kept.model) && plan.version.equals(kept.version);
+    }
+
+    private static String models(RiskPlan kept, RiskPlan plan) {
+        return "dsqlsim " + kept.version + " with " + ModelId.describe(kept.model) + ", but this is " + plan.version
+                + " with " + ModelId.describe(plan.model);
+    }
+
     private static Optional<String> difference(RiskPlan kept, RiskPlan plan) {
+        List<String> inputs = differentInputs(kept, plan);
+        if (!inputs.isEmpty()) {
+            return Optional.of("holds a different risk study: " + String.join("; ", inputs) + ". Use a new folder");
+        }
+        return isSameModel(kept, plan)
+                ? Optional.empty()
+                : Optional.of(
+                        "holds runs of " + models(kept, plan) + ". A study cannot mix two models; use a new folder");
+    }
+
+    private static List<String> differentInputs(RiskPlan kept, RiskPlan plan) {
         List<String> all = new ArrayList<>();
         if (!plan.scenario.equals(kept.scenario)) {
             all.add("its scenario text differs");
@@ -88,15 +135,7 @@ public final class RiskFolder {
         differ(all, "--runs", kept.runs, plan.runs);
         differ(all, "--architectures", kept.architectures, plan.architectures);
         differ(all, "--full", kept.full, plan.full);
-        if (!all.isEmpty()) {
-            return Optional.of("holds a different risk study: " + String.join("; ", all) + ". Use a new folder");
-        }
-        if (!plan.model.equals(kept.model) || !plan.version.equals(kept.version)) {
-            return Optional.of("holds runs of dsqlsim " + kept.version + " with " + ModelId.describe(kept.model)
-                    + ", but this is " + plan.version + " with " + ModelId.describe(plan.model)
-                    + ". A study cannot mix two models; use a new folder");
-        }
-        return Optional.empty();
+        return all;
     }
 
     private static void differ(List<String> all, String what, Object kept, Object asked) {
