@@ -1,6 +1,5 @@
 package dsqlsim.scenario;
 
-import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Load;
 import dsqlsim.fault.RandomFaults;
@@ -16,7 +15,6 @@ import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import dsqlsim.yaml.UserText;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Optional;
 
 /** The limits on the total work of one run, and settings that only a combination of values would clamp. See docs/LIMITS.md. */
@@ -136,17 +134,6 @@ final class ScenarioLimits {
             yaml.reject("monitoring.breaching must not exceed monitoring.periods, which is "
                     + settings.text("monitoring.periods"));
         }
-        if (scenario.topology().design().family() != Family.ACTIVE_ACTIVE) {
-            return;
-        }
-        int zones = Integer.MAX_VALUE;
-        for (int region = 0; region < scenario.topology().places().fullRegions(); region++) {
-            zones = Math.min(zones, scenario.topology().places().zones(region));
-        }
-        for (String quorum : List.of("active-active-lww.write-quorum", "active-active-lww.read-quorum")) {
-            if (settings.overridden(quorum) && settings.number(quorum) > zones) {
-                yaml.reject(quorum + " must not exceed the " + zones + " replicas of a region, one per zone");
-            }
-        }
+        new RegionalQuorums(scenario).problems().forEach(yaml::reject);
     }
 }

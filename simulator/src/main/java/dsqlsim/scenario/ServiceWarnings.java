@@ -44,6 +44,7 @@ final class ServiceWarnings {
                 .filter(id -> dsql && settings.overridden(id))
                 .forEach(id -> warnings.add(id + " is deprecated; it replaces AWS's billing formula with flat rates."
                         + " Set cost.row-size instead"));
+        warnings.addAll(new RegionalQuorums(scenario).warnings());
         return new ArrayList<>(warnings);
     }
 

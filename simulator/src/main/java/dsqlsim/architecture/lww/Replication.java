@@ -199,8 +199,12 @@ final class Replication {
         }
     }
 
-    /** The sequence of the own log that so many replicas of the region have on disk, this one included. */
-    long onDisksOf(int replicas) {
+    /**
+     * Returns the last entry of this replica's log that a quorum of its region has on disk, this replica included. A region with fewer
+     * replicas than the quorum uses all of them.
+     */
+    long onDisksOf(int quorum) {
+        int replicas = Math.min(quorum, zones);
         if (replicas <= 1) {
             return logs[at.origin].last();
         }
