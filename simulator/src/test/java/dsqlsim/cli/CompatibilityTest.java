@@ -7,6 +7,7 @@ import dsqlsim.cli.CommandSession.Outcome;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.ResultJson;
 import dsqlsim.run.ModelId;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,26 +29,37 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Commands, flags, settings, JSON keys, files and programs of every release still work. The build checks the Java API with sigtest. */
+@Tag("slow")
 class CompatibilityTest {
     private static final String SWEEP = "sweep scenario.yaml --vary membership.detect=2s,3s --repeat 10 --out ";
 
+    private static final String RISK = "risk risk.yaml --runs 8 --architectures aurora-multi-az --out ";
+
     private static Release first;
+    private static Release second;
     private static Release latest;
 
     @BeforeAll
     static void unpack(@TempDir Path folder) throws IOException {
         first = new Release(Release.FIRST, folder);
+        second = new Release(Release.SECOND, folder);
         latest = new Release(Release.LATEST, folder);
     }
 
     @AfterAll
     static void stop() throws IOException {
         first.close();
+        second.close();
         latest.close();
     }
 
     static List<Release> releases() {
-        return List.of(first, latest);
+        return List.of(first, second, latest);
+    }
+
+    /** The releases that had study folders, links, and a schema for every format. */
+    static List<Release> laterReleases() {
+        return List.of(second, latest);
     }
 
     @ParameterizedTest(autoCloseArguments = false)
@@ -108,26 +121,28 @@ class CompatibilityTest {
         keepsKeys(release, "comparison.json", "now-comparison.json");
     }
 
-    @Test
-    void referenceCommandsKeepEveryKey() throws IOException {
-        for (String line : latest.lines("outputs.txt")) {
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("laterReleases")
+    void referenceCommandsKeepEveryKey(Release release) throws IOException {
+        for (String line : release.lines("outputs.txt")) {
             String name = line.split(" ", 2)[0] + ".json";
-            succeeds(latest, line + " --json now-" + name);
-            keepsKeys(latest, "outputs/" + name, "now-" + name);
+            succeeds(release, line + " --json now-" + name);
+            keepsKeys(release, "outputs/" + name, "now-" + name);
         }
     }
 
-    @Test
-    void schemasKeepEveryKey() throws IOException {
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("laterReleases")
+    void schemasKeepEveryKey(Release release) throws IOException {
         for (String format : List.of("result", "comparison", "diff", "sweep", "study", "impact", "risk")) {
             assertThat(schema(format).keySet())
                     .as(format)
-                    .containsAll(schema(latest, format).keySet());
+                    .containsAll(schema(release, format).keySet());
         }
-        succeeds(latest, "schema --json scenario.schema.json");
-        assertThat(JsonKeys.ofSchema(JsonKeys.read(latest.file("scenario.schema.json")))
+        succeeds(release, "schema --json scenario.schema.json");
+        assertThat(JsonKeys.ofSchema(JsonKeys.read(release.file("scenario.schema.json")))
                         .keySet())
-                .containsAll(schema(latest, "scenario").keySet());
+                .containsAll(schema(release, "scenario").keySet());
     }
 
     /** A sample file lacks some parts of a result, so the schemas are compared too. */
@@ -149,22 +164,80 @@ class CompatibilityTest {
         });
     }
 
-    @Test
-    void aFinishedStudyOfAnotherModelIsReportedAsItWas() throws IOException {
-        double before = firstMean("study-finished/sweep.json");
-        assertThat(succeeds(latest, SWEEP + "study-finished --json stored.json"))
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("laterReleases")
+    void aFinishedStudyOfAnotherModelIsReportedAsItWas(Release release) throws IOException {
+        double before = firstMean(release, "study-finished/sweep.json");
+        assertThat(succeeds(release, SWEEP + "study-finished --json stored.json"))
                 .contains("different model");
-        assertThat(firstMean("stored.json")).isEqualTo(before);
-        assertThat(JsonKeys.read(latest.file("stored.json")).has("model")).isFalse();
+        assertThat(firstMean(release, "stored.json")).isEqualTo(before);
+        assertThat(JsonKeys.read(release.file("stored.json")).path("model"))
+                .isEqualTo(
+                        JsonKeys.read(release.file("study-finished/study.json")).path("model"));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("laterReleases")
+    void anUnfinishedStudyOfAnotherModelIsNotContinued(Release release) throws IOException {
+        Outcome outcome = release.run(SWEEP + "study-half");
+        assertThat(outcome.status()).isEqualTo(2);
+        assertThat(words(outcome)).contains("different model", ModelId.current());
+        assertThat(release.file("study-half/runs/000000.parquet")).exists();
+        assertThat(release.file("study-half/runs/000001.parquet")).doesNotExist();
     }
 
     @Test
-    void anUnfinishedStudyOfAnotherModelIsNotContinued() throws IOException {
-        Outcome outcome = latest.run(SWEEP + "study-half");
+    void aFinishedRiskFolderOfAnotherModelIsReportedAsItWas() throws IOException {
+        byte[] stored = Files.readAllBytes(latest.file("risk-finished/risk.json"));
+        assertThat(succeeds(latest, RISK + "risk-finished --json stored-risk.json --html stored-risk.html"))
+                .contains("different model", ModelId.current());
+        keepsKeys(latest, "risk-finished/risk.json", "stored-risk.json");
+        assertThat(JsonKeys.read(latest.file("stored-risk.json")).path("designs"))
+                .isEqualTo(new JsonMapper().readTree(stored).path("designs"));
+        assertThat(latest.file("risk-finished/risk.json")).hasBinaryContent(stored);
+        assertThat(latest.run(RISK + "risk-finished --longer-than 77s").status())
+                .isEqualTo(2);
+        assertThat(latest.run(RISK + "risk-finished --seed 2").status()).isEqualTo(2);
+    }
+
+    @Test
+    void anUnfinishedRiskFolderOfAnotherModelIsNotContinued() throws IOException {
+        Outcome outcome = latest.run(RISK + "risk-half");
         assertThat(outcome.status()).isEqualTo(2);
-        assertThat(words(outcome)).contains("different model", ModelId.current());
-        assertThat(latest.file("study-half/runs/000000.parquet")).exists();
-        assertThat(latest.file("study-half/runs/000001.parquet")).doesNotExist();
+        assertThat(words(outcome)).contains("cannot mix two models");
+        assertThat(latest.file("risk-half/risk.json")).doesNotExist();
+    }
+
+    @Test
+    void tablesAndImportsKeepEveryKey() throws IOException {
+        succeeds(latest, "run tables.yaml --json now-tables.json");
+        keepsKeys(latest, "tables-result.json", "now-tables.json");
+        succeeds(latest, "diff tables-result.json now-tables.json");
+        succeeds(latest, "run imported.yaml");
+        succeeds(
+                latest,
+                "import pgbench -f pay.sql --schema schema.sql -c 4 -T 2 --out now.yaml --report now-import.json");
+        keepsKeys(latest, "import-report.json", "now-import.json");
+    }
+
+    @Test
+    void newTimelineColumnsFollowTheReleasedOnes() throws IOException {
+        succeeds(latest, "run scenario.yaml --out now");
+        assertThat(latest.lines("now/timeline.csv").get(0))
+                .startsWith(latest.lines("timeline-header.csv").get(0));
+    }
+
+    @Test
+    void aQuorumThatOnlyASmallRegionLacksRunsWithAWarning() throws IOException {
+        Files.writeString(latest.file("quorum.yaml"), """
+                dsqlsim: 1
+                duration: 2s
+                topology: {architecture: active-active-lww, regions: {us-east-1: {zones: 3}, us-east-2: {zones: 1}}}
+                settings: {active-active-lww.write-quorum: 2}
+                workload: [{name: small, region: us-east-2, arrivals: 10/s, transactions: {writes: 1}}]
+                expect: [availability == 100%]
+                """);
+        assertThat(succeeds(latest, "run quorum.yaml")).contains("the smallest region has only 1 replica");
     }
 
     @Test
@@ -181,8 +254,11 @@ class CompatibilityTest {
 
     @Test
     void programsCompileAndRun() throws IOException, InterruptedException {
-        assertThat(java(first, "Chain.java")).isEqualTo("ok");
         assertThat(java(latest, "Client.java")).isEqualTo("ok");
+        if (Campaign.isFull()) {
+            assertThat(java(first, "Chain.java")).isEqualTo("ok");
+            assertThat(java(second, "Client.java")).isEqualTo("ok");
+        }
     }
 
     @Test
@@ -207,8 +283,8 @@ class CompatibilityTest {
         return printed.strip();
     }
 
-    private static double firstMean(String file) throws IOException {
-        return JsonKeys.read(latest.file(file))
+    private static double firstMean(Release release, String file) throws IOException {
+        return JsonKeys.read(release.file(file))
                 .at("/points/0/scalars")
                 .valueStream()
                 .filter(each -> each.path("name").asText().equals("rto"))

@@ -8,19 +8,24 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /** The laboratory's page as people use it, in a real browser. */
+@Tag("external")
 class LabPageTest {
     private static final String SERIOUS = """
             const done = arguments[arguments.length - 1];
@@ -244,6 +249,20 @@ class LabPageTest {
                 .startsWith("# <img src=x onerror=alert(1)> é\n");
         until("document.getElementById('gist').textContent");
         assertThat(driver.findElements(By.tagName("img"))).isEmpty();
+    }
+
+    @Test
+    void theLinksOfEachReleaseOpen(@TempDir Path folder) throws IOException {
+        for (String commit : List.of(Release.SECOND, Release.LATEST)) {
+            try (Release release = new Release(commit, folder)) {
+                String link = release.lines("lab-link.txt").get(0);
+                driver.get("about:blank");
+                open(link.substring(link.indexOf('#')));
+                until("document.getElementById('scenario').value");
+                assertThat(driver.findElement(By.id("scenario")).getDomProperty("value"))
+                        .isEqualTo(Files.readString(release.file("scenario.yaml")));
+            }
+        }
     }
 
     /** Whatever a link says, all that it can do is to be looked at, and to simulate. */

@@ -13,7 +13,8 @@ import java.util.zip.ZipInputStream;
  */
 final class Release implements AutoCloseable {
     static final String FIRST = "f6b5b68";
-    static final String LATEST = "9ae73756";
+    static final String SECOND = "9ae73756";
+    static final String LATEST = "2c9497bf";
 
     private final String commit;
     private final Path folder;
