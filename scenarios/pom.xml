@@ -7,6 +7,7 @@
   <description>The experiments: YAML files to read and edit, and one test that runs every one of them.</description>
   <dependencies>
     <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-simulator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-reports</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -2,9 +2,11 @@ package dsqlsim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.hash.Hashing;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
@@ -14,34 +16,49 @@ import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Trial;
 import dsqlsim.run.Verification;
-import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every bundled scenario, run twice: both runs agree on every event and every byte, a third without a listener has the same result, all that it expects holds, and its
- * fingerprint is the known one. After a change that is meant to change what happens, {@code -Ddsqlsim.update=true} writes the
- * fingerprints anew.
+ * Every bundled scenario meets its expectations and has its recorded fingerprint and result digest. One scenario per architecture, or
+ * every scenario in {@code .ci/full}, also runs twice event by event. After an intended change, {@code -Ddsqlsim.update=true} records the
+ * new values.
  */
+@Tag("slow")
+@Tag("campaign")
 class ScenarioSuiteTest {
     private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");
+    private static final Path DIGESTS = Path.of("src/test/resources/result-digests.txt");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
 
     @TestFactory
     Stream<DynamicTest> everyScenarioHolds() {
-        return Library.NAMES.stream().map(name -> DynamicTest.dynamicTest(name, () -> holds(name)));
+        Set<String> verified = new HashSet<>();
+        return Library.NAMES.stream()
+                .map(name -> DynamicTest.dynamicTest(name, () -> {
+                    Scenario scenario = Library.load("../scenarios/" + name + ".yaml", List.of());
+                    holds(
+                            name,
+                            scenario,
+                            verified.add(scenario.topology().design().name()) || Campaign.isFull());
+                }));
     }
 
     @Test
@@ -57,19 +74,33 @@ class ScenarioSuiteTest {
 
     @Test
     void everyFingerprintIsOfAScenario() throws IOException {
-        assertThat(Library.NAMES).containsAll(fingerprints().keySet());
+        assertThat(Library.NAMES)
+                .containsAll(recorded(FINGERPRINTS).keySet())
+                .containsAll(recorded(DIGESTS).keySet());
     }
 
-    private static void holds(String name) throws InvalidScenario, IOException {
-        Scenario scenario = Library.load("../scenarios/" + name + ".yaml", List.of());
-        Verification verification =
-                Verification.of(listener -> trial(scenario, listener), listener -> trial(scenario, listener));
-        assertThat(verification.difference()).isEmpty();
-        RunResult result = verification.trial().result();
+    private static void holds(String name, Scenario scenario, boolean verify) throws IOException {
+        RunResult result = trial(scenario, null).result();
         say(result);
-        assertThat(trial(scenario, null).result()).as("without a listener").isEqualTo(result);
+        if (verify) {
+            Verification verification =
+                    Verification.of(listener -> trial(scenario, listener), listener -> trial(scenario, listener));
+            assertThat(verification.difference()).isEmpty();
+            assertThat(verification.trial().result()).as("with a listener").isEqualTo(result);
+        }
+        compare(FINGERPRINTS, name, result.run().fingerprint());
+        compare(DIGESTS, name, digest(result));
         assertThat(result.verdict()).as(failures(result)).isEqualTo(RunVerdict.MET);
-        fingerprint(name, result.run().fingerprint());
+    }
+
+    /** Hashes the result file without its version and model identifier, which change for other reasons. */
+    private static String digest(RunResult result) {
+        String json = ResultJson.write(result)
+                .replace('"' + result.run().model() + '"', "")
+                .replace('"' + result.run().version() + '"', "");
+        return Hashing.farmHashFingerprint64()
+                .hashString(json, StandardCharsets.UTF_8)
+                .toString();
     }
 
     private static Trial trial(Scenario scenario, EventListener listener) {
@@ -102,27 +133,25 @@ class ScenarioSuiteTest {
                 .collect(Collectors.joining("\n", result.scenario().name() + "\n", "\n"));
     }
 
-    private static void fingerprint(String name, String fingerprint) throws IOException {
-        Map<String, String> known = fingerprints();
+    private static void compare(Path file, String name, String value) throws IOException {
+        Map<String, String> known = recorded(file);
         if (UPDATE) {
-            known.put(name, fingerprint);
+            known.put(name, value);
             Files.writeString(
-                    FINGERPRINTS,
+                    file,
                     known.entrySet().stream()
                             .map(each -> each.getKey() + " " + each.getValue() + "\n")
                             .collect(Collectors.joining()));
         } else {
-            assertThat(fingerprint)
-                    .as(
-                            "%s happens otherwise than before; if that is meant, run this test with -Ddsqlsim.update=true",
-                            name)
+            assertThat(value)
+                    .as("%s differs from %s. If that is intended, run this test with -Ddsqlsim.update=true", name, file)
                     .isEqualTo(known.get(name));
         }
     }
 
-    private static Map<String, String> fingerprints() throws IOException {
+    private static Map<String, String> recorded(Path file) throws IOException {
         Map<String, String> known = new TreeMap<>();
-        for (String line : Files.exists(FINGERPRINTS) ? Files.readAllLines(FINGERPRINTS) : List.<String>of()) {
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
             known.put(line.split(" ")[0], line.split(" ")[1]);
         }
         return known;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What CONTRIBUTING.md promises: a fault, a metric, a safety check and a small design are one file and one line each. The files lie in
  * {@code additions}; here each gets its line, and then it must be in everything that the program says and does.
  */
+@Tag("slow")
 class AdditionsTest {
     private static final Path SOURCES = Path.of("src/main/java/dsqlsim");
     private static final Path ADDITIONS = Path.of("src/test/resources/dsqlsim/additions");

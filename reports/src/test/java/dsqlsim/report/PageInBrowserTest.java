@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -14,6 +15,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 
 /** The page as people open it. */
+@Tag("external")
 class PageInBrowserTest {
     private static final String PAGE = HtmlReport.render(PlacesTest.result(), List.of(SpaceTimeTest.COMMIT), List.of());
     private static final List<String> PAGES =

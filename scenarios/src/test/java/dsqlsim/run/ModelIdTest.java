@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The model identifier changes whenever simulated behaviour or a measured figure changes. */
+@Tag("slow")
 class ModelIdTest {
     private static final Path SOURCE = Path.of("../simulator/src/main/java/dsqlsim/run/ModelId.java");
     private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");

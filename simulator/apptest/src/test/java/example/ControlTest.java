@@ -28,9 +28,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Time and randomness are virtual, and code that escapes is named. */
+@Tag("slow")
 class ControlTest {
     private static List<String> run(String plan, AppCode... actors) {
         try (SimulatedApp app = new SimulatedApp(FaultPlan.parse(plan)).schema(Bank.SCHEMA)) {

@@ -21,12 +21,15 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The JUnit extension and the jqwik support find, shrink and replay failures. The nested classes fail on purpose. */
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class SearchTest {
     static class WithJupiter {
         @DsqlTest

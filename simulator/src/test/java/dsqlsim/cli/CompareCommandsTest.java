@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that put several runs side by side, as a user calls them. */
+@Tag("slow")
 class CompareCommandsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TEXT = """

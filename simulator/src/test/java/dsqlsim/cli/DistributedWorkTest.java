@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands whose runs are done elsewhere: they say the same to the byte, and all that they send can travel. */
+@Tag("slow")
 class DistributedWorkTest {
     private static final String ARRIVALS = "workload.orders.arrivals=100/s,200/s";
 

@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.cli.DocumentedPage.Shown;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,16 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Commands of the documentation print what stands beside them. {@code -Ddsqlsim.update=true} writes the outputs anew; what takes long
- * is run with {@code -Pdocs} alone.
+ * is run with {@code -Pdocs} or by {@code .ci/full}.
  */
+@Tag("slow")
 class DocumentedOutputsTest {
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
-    private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs");
+    private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs") || Campaign.isFull();
 
     private static final Pattern WALL_TIME = Pattern.compile("(?<=simulated.{0,20} in )[0-9.]+ s");
     /** Where the part of a line ends that stays when figures change. */

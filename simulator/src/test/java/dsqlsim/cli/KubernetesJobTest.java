@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The jobs of the manifest for Kubernetes, whose pods are processes of this machine here: smaller, and in two parts. */
+@Tag("slow")
 class KubernetesJobTest {
     private static final Path MANIFEST = Path.of("release", "kubernetes.yaml");
 

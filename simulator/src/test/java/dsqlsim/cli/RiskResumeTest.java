@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code risk --out} resumes from the runs in its folder, and refuses a folder of another study or model. */
+@Tag("slow")
 class RiskResumeTest {
     private static final String SCENARIO = """
         dsqlsim: 1

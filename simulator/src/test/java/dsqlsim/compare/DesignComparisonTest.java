@@ -21,8 +21,10 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Observer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DesignComparisonTest {
     private static final String MULTI = "dsql-multi-region";
     private static final String SINGLE = "dsql-single-region";

@@ -7,8 +7,10 @@ import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BaseDiceTest {
     private static Request request(Scenario base, int runs, int threads) {
         return new Request(1, runs, 0, Budget.ANY, PlantedBug.NONE, base, null, false, false, threads);

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ExplorationTest {
     private static Request request(int runs, Budget budget, PlantedBug bug, boolean untilFound, int threads) {
         return new Request(1, runs, 0, budget, bug, null, null, untilFound, false, threads);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The shrunken scenarios of the planted bugs, and which check catches each: a checker that finds nothing any more fails here.
  * What a model is changed in may move a moment by a little, so the scenario may show it under any of a few seeds.
  */
+@Tag("slow")
 class PlantedScenarioTest {
     private static final int SEEDS = 200;
 

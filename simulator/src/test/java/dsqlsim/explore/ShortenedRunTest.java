@@ -20,12 +20,14 @@ import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Shortened runs have the same verdicts, RTOs and lost commits as full runs. By default this checks a sample.
  * {@code -Ddsqlsim.shortened=N} checks every bundled scenario, and N generated scenarios per architecture.
  */
+@Tag("slow")
 class ShortenedRunTest {
     private static final int CAMPAIGN = Integer.getInteger("dsqlsim.shortened", 0);
 

@@ -3,9 +3,11 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.InvalidScenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shrinking a liveness violation stays within its budget of events. */
+@Tag("slow")
 class ShrinkerBudgetTest {
     private static final String LOST_QUORUM = """
             dsqlsim: 1

@@ -3,6 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.testing.Campaign;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -11,27 +12,33 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Wrong protocols as somebody would write them by mistake: DSQL's source with one rule left out or changed, compiled, and explored until the
- * rule or check that is named finds it. They stand in {@code wrong-protocols.txt}; with {@code -Ddsqlsim.wrong=all} those are tried, too, that
- * take many runs, and with a list of names only those. {@code -Ddsqlsim.update=true} writes anew how many each takes.
+ * Mutation tests. Each mutant in {@code wrong-protocols.txt} changes one rule of the source. The test compiles it and generates scenarios
+ * until the named invariant or check fails.
+ *
+ * <p>By default, the test runs one quickly found mutant of each mutated class. {@code -Ddsqlsim.wrong} takes {@code all}, {@code soon}
+ * (every quickly found mutant) or a list of names. {@code -Ddsqlsim.update=true} records the number of runs that each mutant needs.
  */
+@Tag("campaign")
 public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
     private static final Path PACKAGES = Path.of("src/main/java/dsqlsim");
     private static final Path SOURCES = PACKAGES.resolve("architecture/dsql");
-    private static final String WANTED = System.getProperty("dsqlsim.wrong", "soon");
+    private static final String WANTED = System.getProperty("dsqlsim.wrong", Campaign.isFull() ? "all" : "sample");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     private static final int SOON = 5;
     private static final int MOST = 1000;
@@ -42,9 +49,13 @@ public class WrongProtocolTest {
 
     @TestFactory
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
-        return all().filter(each -> List.of(WANTED.split(",")).contains(each.name)
-                        || WANTED.equals("all")
-                        || WANTED.equals("soon") && each.runs <= SOON)
+        Set<String> sampledClasses = new HashSet<>();
+        return all().filter(each -> switch (WANTED) {
+                    case "all" -> true;
+                    case "soon" -> each.runs <= SOON;
+                    case "sample" -> each.runs <= SOON && sampledClasses.add(each.changes.get(0));
+                    default -> List.of(WANTED.split(",")).contains(each.name);
+                })
                 .map(each -> DynamicTest.dynamicTest(each.name, () -> each.explore(folder.resolve(each.name))));
     }
 

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The laws are what mathematics says they are: validation cases A1 and A2. Times in milliseconds. */
+@Tag("slow")
 class DistributionTest {
     private static final long[] SEEDS = {101, 202, 303};
 

@@ -22,11 +22,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A page is told what the command line tells. */
+@Tag("slow")
 class LabEngineTest {
     private static final String TEXT = """
             dsqlsim: 1

@@ -18,12 +18,14 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.util.FastMath;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Systems of which mathematics knows the risk: the bounds hold it as often as they say. {@code -Ddsqlsim.seeds=200
  * -Ddsqlsim.tell=true} looks closer, and prints how wide they are.
  */
+@Tag("slow")
 class DesignRiskTest {
     private static final double YEAR_MINUTES = 365 * 1440.0;
     private static final int SEEDS = Integer.getInteger("dsqlsim.seeds", 40);

@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What keeps promises and sides apart is the mechanism: without it the same runs go wrong. */
+@Tag("slow")
 class BrokenMechanismTest {
     private static RunResult isolatedZone(String lease) {
         return run(

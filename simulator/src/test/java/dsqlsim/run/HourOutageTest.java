@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Outages that outlast whatever a design keeps for a while: logs, versions, connections. At 5 transactions a second; the Maven profile
  * {@code long-outages} has 500.
  */
+@Tag("slow")
 class HourOutageTest {
     private static final String TEXT = """
             dsqlsim: 1

@@ -9,9 +9,11 @@ import dsqlsim.txn.Observer;
 import dsqlsim.txn.Survivors;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rows that are older than every retention take no memory, unless somebody watches the run. Nothing else may tell the two apart. */
+@Tag("slow")
 class OldRowsTest {
     private static final int ROWS = 20_000;
     private static final String SCENARIO = """

@@ -11,9 +11,11 @@ import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an outage was spent on has the name of what it really was. */
+@Tag("slow")
 class OutagePartsTest {
     @Test
     void refusedConnectionsLastAsLongAsTheFault() {

@@ -9,9 +9,11 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cost of a transaction in what does not hang on the machine: events, and bytes for the collector. Limits are a fifth above what was measured. */
+@Tag("slow")
 class RunCostTest {
     private static final String SCENARIO = """
             dsqlsim: 1

@@ -11,11 +11,13 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.scenario.Scenario;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database on one's own machine: what is lost with its disk, and how long people need. */
+@Tag("slow")
 class SelfManagedTest {
     private static final double HOUR = 3600;
 

@@ -17,12 +17,14 @@ import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.util.List;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the DSQL model must reproduce, row by row of the table of published outcomes. */
+@Tag("slow")
 class Table6Test {
     private static final long LEASE = 500_000_000L;
 

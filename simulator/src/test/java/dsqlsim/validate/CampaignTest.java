@@ -8,8 +8,10 @@ import dsqlsim.validate.Case.Measure;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CampaignTest {
     /** A share of n samples times n is a whole number. A share of only the listed samples would not be. */
     @Test

@@ -9,8 +9,10 @@ import dsqlsim.validate.Case.Measure;
 import dsqlsim.validate.ValidationPage.ValidationTable;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CurvesTest {
     @Test
     void boundsToOneSideAndExactNumbersUseUpNoTolerance() {

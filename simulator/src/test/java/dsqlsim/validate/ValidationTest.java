@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  * The page of the documentation is made of what was found at full size, and of this where a case has changed since; it must name the same cases,
  * expected values, tolerances and verdicts; {@code -Ddsqlsim.update=true} writes it anew.
  */
+@Tag("slow")
 class ValidationTest {
     private static final Path PAGE = Path.of("../docs/VALIDATION.md");
     /** What was found at full size. */

@@ -11,9 +11,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements that drivers, ORMs and test suites send around an application's own SQL. */
+@Tag("slow")
 class ClientIdiomsTest {
     private static final String SCHEMA = """
             create table account (id int primary key, n int);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.postgresql.PGConnection;
 
 /** Runs real clients against the command. */
 @Timeout(180)
+@Tag("external")
 class RealClientsTest {
     private static final Path NODE_MODULES = Path.of("target/node/node_modules").toAbsolutePath();
 

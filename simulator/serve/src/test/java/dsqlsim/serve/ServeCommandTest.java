@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 @Timeout(180)
+@Tag("slow")
 class ServeCommandTest {
     private static final String SCRATCH = "select count(*) from (select datname from pg_database union all"
             + " select rolname from pg_roles) names where datname like 'dsqlsim_serve_%'";

@@ -14,10 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. */
+/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. A normal build runs one job, and {@code .ci/full} runs all. */
+@Tag("slow")
 class SparkClusterTest {
     @TempDir
     private static Path folder;
@@ -60,6 +63,7 @@ class SparkClusterTest {
     }
 
     @Test
+    @EnabledIf("dsqlsim.testing.Campaign#isFull")
     void aRiskStudyResumesAfterItsDriverIsKilled() throws IOException, InterruptedException {
         Path there = folder.resolve("risk-there");
         String[] risk = {"risk", "aurora-zone-outage", "--architectures", "aurora-multi-az", "--runs", "12", "--out"};
@@ -80,6 +84,7 @@ class SparkClusterTest {
     }
 
     @Test
+    @EnabledIf("dsqlsim.testing.Campaign#isFull")
     void anExplorationFindsTheSameFirst() throws IOException, InterruptedException {
         String[] exploration = {"explore", "--bug", "no-conflict-check", "--runs", "100", "--no-shrink", "--out"};
         Process worker = cluster.worker("third");

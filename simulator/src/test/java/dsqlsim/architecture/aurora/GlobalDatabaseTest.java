@@ -3,9 +3,11 @@ package dsqlsim.architecture.aurora;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Aurora Global Database: what facts 3.3 and G-03 to G-06 say of it. */
+@Tag("slow")
 class GlobalDatabaseTest {
     private static final String TEXT = """
             duration: 120s

@@ -3,9 +3,11 @@ package dsqlsim.architecture.aurora;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a workload sees of row locks, at each isolation, and where they are better or worse than optimism. */
+@Tag("slow")
 class LocksTest {
     private static final String TEXT = """
             duration: 20s

@@ -3,11 +3,13 @@ package dsqlsim.architecture.aurora;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pools and drivers that behave as in public bug reports. */
+@Tag("external")
 class RealClientsTest {
     private static final String MULTI_AZ = "topology: {architecture: aurora-multi-az, regions: [us-east-1]}\n";
 

@@ -7,20 +7,25 @@ import dsqlsim.report.Browser;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
 /** The simulator in a browser does what it does on the JVM, to the last bit. */
+@Tag("campaign")
+@Tag("external")
 class SimulatorInBrowserTest {
     private static final Path FINGERPRINTS = Path.of("../../scenarios/src/test/resources/fingerprints.txt");
     private static final Duration PATIENCE = Duration.ofMinutes(20);
@@ -61,12 +66,15 @@ class SimulatorInBrowserTest {
     }
 
     @Test
-    void everyScenarioHasItsFingerprint() throws IOException {
+    void scenariosHaveTheirFingerprints() throws IOException, InvalidScenario {
         Map<String, String> known = new TreeMap<>();
         Files.readAllLines(FINGERPRINTS).forEach(each -> known.put(each.split(" ")[0], each.split(" ")[1]));
+        if (!Campaign.isFull()) {
+            known.keySet().retainAll(onePerArchitecture());
+        }
         String everyone = """
-                async (ask, workers) => {
-                  const scenarios = await ask('gallery');
+                async (ask, {workers, names}) => {
+                  const scenarios = (await ask('gallery')).filter(each => names.includes(each.name));
                   const found = {};
                   await Promise.all(Array.from({length: workers}, () => new Promise(done => {
                     const worker = new Worker('worker.js', {type: 'module'});
@@ -85,7 +93,17 @@ class SimulatorInBrowserTest {
                   })));
                   return found;
                 }""";
-        assertThat(call(everyone, Runtime.getRuntime().availableProcessors())).isEqualTo(known);
+        Map<String, Object> request =
+                Map.of("workers", Runtime.getRuntime().availableProcessors(), "names", List.copyOf(known.keySet()));
+        assertThat(call(everyone, request)).isEqualTo(known);
+    }
+
+    private static Collection<String> onePerArchitecture() throws InvalidScenario {
+        Map<String, String> first = new TreeMap<>();
+        for (String name : Library.NAMES) {
+            first.putIfAbsent(Library.load(name, List.of()).topology().design().name(), name);
+        }
+        return first.values();
     }
 
     /** The reports among the answers, too. */
