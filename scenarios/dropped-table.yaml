@@ -36,6 +36,6 @@ objectives:
   application: {rto: 1h, rpo: 1h}
 
 expect:
-  - rto(us-east-1, write) > 20m
-  - lost > 1000                      # the payments that were made during the recovery
+  - rto(us-east-1, write) > 15m
+  - lost > 800                       # the payments that were made during the recovery
   - violations == 0

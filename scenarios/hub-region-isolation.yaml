@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: hub-region-isolation
-question: "Resilience Hub's multi-Region isolation test: a region must keep serving without its peer. How long does the region that DSQL evicts fail this test?"
-duration: 115s
+question: "Resilience Hub's multi-Region isolation test cuts the application's traffic between two regions. Which clients notice?"
+duration: 50s
 warmup: 5s
 
 topology:
@@ -17,29 +17,26 @@ workload:
     transactions: {reads: 1, writes: 1}
     timeout: 2s
     retry: {attempts: 8, base: 50ms, cap: 4s, jitter: full}
-  - name: ohio
+  - name: ohio                       # depends on the other region, which is what the test looks for
     region: us-east-2
     arrivals: 20/s
     transactions: {reads: 1, writes: 1}
     timeout: 2s
     retry: {attempts: 8, base: 50ms, cap: 4s, jitter: full}
+    routing: {home: us-east-1}
 
 settings:
   adjudicator.promise-interval: 10ms   # a longer interval makes the simulation faster
 
 faults:
-  - id: peers-isolated
+  - id: regions-isolated             # the test blocks subnets, transit gateways and VPC endpoints; it has no action for DSQL
     at: 15s
     for: 20s
-    partition: {between: [[us-east-1], [us-east-2]]}
+    partition: {between: [[us-east-1], [us-east-2]], clients: only}
 
-caveats:
-  - PASS means that the expectations below hold. The evicted region would fail the Resilience Hub test.
-  - The evicted region waits for membership.stable-time after the partition ends. That time is an assumption.
-
-expect:                                # the test needs uninterrupted service, so the evicted region fails it by design
-  - events(eviction-decided) == 1
-  - events(readmitted) == 1
-  - rto > 20s                          # the evicted region is down for longer than the partition lasts
+expect:
+  - events(eviction-decided) == 0    # the peers keep their own link
+  - rto(us-east-1, write) == 0s      # clients of their own region's endpoint pass the test
+  - rto(us-east-2, write) > 18s      # clients of the other region's endpoint fail it
   - rpo == 0s
   - violations == 0

@@ -7,8 +7,12 @@ import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The columns of a comparison's summary tables. Every cell is the worst over all runs and failed regions. */
@@ -178,7 +182,7 @@ final class ComparisonColumns {
         }
         if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
             RowSize.of(comparison.results().get(0))
-                    .ifPresent(size -> notes.add("Cost: list prices, " + size + " per row (cost.row-size)."));
+                    .ifPresent(size -> notes.add("Cost: " + priceBasis() + ", " + size + " per row (cost.row-size)."));
         }
         return notes;
     }
@@ -286,5 +290,22 @@ final class ComparisonColumns {
                 ? Figures.NONE
                 : Figures.digits(Figures.rounded(BigDecimal.valueOf(seconds * 1e3), 2)
                                 .doubleValue()) + " ms";
+    }
+
+    /** Names the prices of all architectures, or of each one if their price regions differ. */
+    private String priceBasis() {
+        Map<String, String> bases = new LinkedHashMap<>();
+        for (RunResult each : comparison.results()) {
+            if (each.cost() != null) {
+                bases.put(each.run().architecture(), each.cost().priceBasis());
+            }
+        }
+        Set<String> distinct = new LinkedHashSet<>(bases.values());
+        if (distinct.size() < 2) {
+            return distinct.isEmpty() ? "list prices" : distinct.iterator().next();
+        }
+        List<String> each = new ArrayList<>();
+        bases.forEach((architecture, basis) -> each.add(basis + " for " + architecture));
+        return String.join("; ", each);
     }
 }

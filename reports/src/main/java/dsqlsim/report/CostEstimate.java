@@ -21,6 +21,19 @@ public record CostEstimate(
         items = Frozen.list(items);
     }
 
+    /** Names the prices, such as {@code us-east-1 list prices}. The region of the largest item stands for all. */
+    String priceBasis() {
+        Item largest = null;
+        for (Item each : items) {
+            if (largest == null || each.amount() > largest.amount()) {
+                largest = each;
+            }
+        }
+        return largest == null || largest.priceRegion() == null
+                ? "list prices"
+                : largest.priceRegion() + " list prices";
+    }
+
     /**
      * A line of the bill.
      *
@@ -29,6 +42,7 @@ public record CostEstimate(
      * @param price for one unit, from the ledger
      * @param setting the ledger's id of the price
      * @param from where the quantity comes from, in a few words
+     * @param priceRegion the region whose list price applies; null if the scenario sets the price, and in results of 0.1.0
      */
     public record Item(
             @JsonProperty(required = true) String name,
@@ -37,5 +51,12 @@ public record CostEstimate(
             @JsonProperty(required = true) double price,
             @JsonProperty(required = true) String setting,
             @JsonProperty(required = true) double amount,
-            @JsonProperty(required = true) String from) {}
+            @JsonProperty(required = true) String from,
+            String priceRegion) {
+        /** An item without a price region. */
+        public Item(
+                String name, double quantity, String unit, double price, String setting, double amount, String from) {
+            this(name, quantity, unit, price, setting, amount, from, null);
+        }
+    }
 }

@@ -34,8 +34,8 @@ final class RunFigures {
             Double total = FigureOverRuns.highest(result, "cost", result.cost().total());
             String value = Figures.value(total, result.cost().currency());
             String basis = RowSize.of(result)
-                    .map(size -> "list prices, " + size + " per row")
-                    .orElse("at this load, list prices");
+                    .map(size -> result.cost().priceBasis() + ", " + size + " per row")
+                    .orElse("at this load, " + result.cost().priceBasis());
             figures.add(new Headline("Monthly cost", "cost", value, basis, Tone.PLAIN));
         }
         return figures;

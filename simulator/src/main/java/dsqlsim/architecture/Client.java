@@ -21,6 +21,11 @@ public interface Client {
     /** The connection is gone. An open attempt fails, or is unknown if COMMIT was sent. */
     void lost(Connection connection);
 
+    /** The server answered a request with a fatal internal error (SQLSTATE XX000), and closed the connection. */
+    default void lostWithError(Connection connection) {
+        lost(connection);
+    }
+
     /** The attempt has begun; {@code attempt.start} is set. */
     void began(Connection connection, Attempt attempt);
 

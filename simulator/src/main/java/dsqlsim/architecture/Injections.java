@@ -14,12 +14,16 @@ public final class Injections {
     @SuppressWarnings("ArrayRecordComponent")
     public record Refusals(boolean[] endpoints, double share, long key) {}
 
+    /** The FIS action. The connections that {@code refusals} selects also fail if they are used from {@code onsetAtNanos} on. */
+    private record Drill(Refusals refusals, long onsetAtNanos) {}
+
     /** A DDL statement that has committed. A share of the older sessions cannot rebase onto it. */
     private record CatalogChange(double share, long key) {}
 
     private final List<CatalogChange> catalogChanges = new ArrayList<>();
     private final List<Conflicts> conflicts = new ArrayList<>();
     private final List<Refusals> refusals = new ArrayList<>();
+    private final List<Drill> drills = new ArrayList<>();
 
     public void add(Conflicts injection) {
         conflicts.add(injection);
@@ -29,7 +33,14 @@ public final class Injections {
         refusals.add(injection);
     }
 
+    /** Adds refusals that also break open connections, at their next use after a time. */
+    public void addDrill(Refusals injection, long onsetAtNanos) {
+        add(injection);
+        drills.add(new Drill(injection, onsetAtNanos));
+    }
+
     public void remove(Object injection) {
+        drills.removeIf(each -> each.refusals.equals(injection));
         conflicts.remove(injection);
         refusals.remove(injection);
     }
@@ -69,10 +80,31 @@ public final class Injections {
     /** True if a connection is to be refused at an endpoint. */
     public boolean refuses(long connection, int endpoint) {
         for (Refusals each : refusals) {
-            if (each.endpoints[endpoint] && Randomness.uniform(Randomness.key(each.key, connection)) < each.share) {
+            if (selects(each, connection, endpoint)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** True if the FIS action refuses a new connection. */
+    public boolean drillRefuses(Connection connection) {
+        return drillBreaks(connection, Long.MAX_VALUE);
+    }
+
+    /** True if the FIS action breaks an open connection that is used at a time. */
+    public boolean drillBreaks(Connection connection, long nowNanos) {
+        for (int i = 0; i < drills.size(); i++) {
+            Drill each = drills.get(i);
+            if (nowNanos >= each.onsetAtNanos && selects(each.refusals, connection.id, connection.endpoint)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean selects(Refusals injection, long connection, int endpoint) {
+        return injection.endpoints[endpoint]
+                && Randomness.uniform(Randomness.key(injection.key, connection)) < injection.share;
     }
 }

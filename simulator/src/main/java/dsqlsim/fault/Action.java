@@ -49,6 +49,11 @@ public interface Action {
         return List.of(new InjectionStep(0, lastsNanos, this));
     }
 
+    /** This action with the values that one injection samples from the model parameters. */
+    default Action sampled(Settings settings, long key) {
+        return this;
+    }
+
     /** One injection, in nanoseconds after the fault's own. */
     record InjectionStep(long afterNanos, long lastsNanos, Action action) {}
 

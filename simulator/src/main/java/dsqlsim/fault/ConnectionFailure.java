@@ -2,6 +2,7 @@ package dsqlsim.fault;
 
 import dsqlsim.fault.Action.Healing;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.ledger.Settings;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
@@ -10,13 +11,36 @@ import java.util.function.UnaryOperator;
 
 /** A share of connections is refused, and optionally dropped. {@code endpoints} null is all.
  * AWS describes its FIS action as failing a share of connection attempts (read in quotation), and says nothing about open connections. */
-public record ConnectionFailure(List<Target> endpoints, double share, String mode) implements Action {
+public record ConnectionFailure(List<Target> endpoints, double share, String mode, long onsetNanos) implements Action {
+    private static final String FIS = "fis";
+
     static final FaultKind KIND = FaultKind.of(
                     "connection-failure",
-                    "A share of new connections is refused (the AWS FIS action for DSQL). `mode: drop` also closes open ones.",
+                    "The AWS FIS action for DSQL: a share of new connections is refused, and after some seconds that share of the open ones fails.",
                     "connection-failure: {target: us-east-1, share: 30%}",
                     ConnectionFailure::parse)
             .everywhere("The affected clients reconnect and retry their transactions.");
+
+    /** A failure without an onset delay. */
+    public ConnectionFailure(List<Target> endpoints, double share, String mode) {
+        this(endpoints, share, mode, 0);
+    }
+
+    /** True if it behaves like the FIS action. */
+    public boolean isDrill() {
+        return mode.equals(FIS);
+    }
+
+    @Override
+    public Action sampled(Settings settings, long key) {
+        return isDrill()
+                ? new ConnectionFailure(
+                        endpoints,
+                        share,
+                        mode,
+                        settings.distribution("faults.connection-failure-onset").sample(key))
+                : this;
+    }
 
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new ConnectionFailure(
@@ -25,18 +49,20 @@ public record ConnectionFailure(List<Target> endpoints, double share, String mod
                 fields.field("share", "Share of connections that fail.").value(Shape.SHARE),
                 fields.optional(
                                 "mode",
-                                "`refuse` rejects new connections; `drop` also closes open ones. Default: refuse.")
-                        .or("refuse", Shape.word(List.of("drop", "refuse")))));
+                                "Effect on open connections: an error at their next use after faults.connection-failure-onset (fis), none (refuse), or closed at once (drop). Default: fis.")
+                        .or(FIS, Shape.word(List.of(FIS, "drop", "refuse")))));
     }
 
     @Override
     public Healing begin(RunningSystem system) {
-        return system.refuseConnections(endpoints, share, mode.equals("drop"));
+        return isDrill()
+                ? system.failConnections(endpoints, share, onsetNanos)
+                : system.refuseConnections(endpoints, share, mode.equals("drop"));
     }
 
     @Override
     public Action moved(UnaryOperator<Target> places) {
-        return new ConnectionFailure(Target.moved(endpoints, places), share, mode);
+        return new ConnectionFailure(Target.moved(endpoints, places), share, mode, onsetNanos);
     }
 
     @Override

@@ -50,7 +50,8 @@ public final class FaultSchedule {
                 long until =
                         whole ? (fault.lasts() ? Occurrence.NEVER : at + fault.forNanos()) : begin + step.lastsNanos();
                 if (begin < end) {
-                    occurrences.add(new Occurrence(index, step.action(), begin, until));
+                    occurrences.add(new Occurrence(
+                            index, step.action().sampled(settings, Randomness.key(key, begin)), begin, until));
                 }
             }
         }

@@ -8,6 +8,8 @@ import dsqlsim.world.Node;
 
 /** The links between two sets of nodes, which a fault cuts or impairs. */
 final class FaultyLinks implements LinkRule {
+    private static final String CLIENT = "client";
+
     private final boolean[] side;
     private final boolean[] other;
     private final Direction direction;
@@ -32,6 +34,21 @@ final class FaultyLinks implements LinkRule {
         this.impairment = impairment;
         this.key = key;
         this.endsAt = endsAt;
+    }
+
+    /** A cut of those of these links that have a client at exactly one end. */
+    LinkRule ofClients() {
+        return new LinkRule() {
+            @Override
+            public boolean matches(Node from, Node to) {
+                return from.role.equals(CLIENT) != to.role.equals(CLIENT) && FaultyLinks.this.matches(from, to);
+            }
+
+            @Override
+            public boolean cuts() {
+                return true;
+            }
+        };
     }
 
     @Override

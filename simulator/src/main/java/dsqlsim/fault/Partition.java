@@ -13,8 +13,22 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Links between two sides are cut, though every node keeps running. */
-public record Partition(List<Target> side, List<Target> other, Direction direction, boolean clients) implements Action {
+/**
+ * Links between two sides are cut, though every node keeps running.
+ *
+ * @param clients whether the links of clients are cut
+ * @param clientsOnly whether the links between the database's own nodes keep working
+ */
+public record Partition(
+        List<Target> side, List<Target> other, Direction direction, boolean clients, boolean clientsOnly)
+        implements Action {
+    private static final String ONLY = "only";
+    private static final Shape<String> CLIENTS = Shape.of(
+                    Shape.SWITCH.expected(),
+                    text -> Shape.SWITCH.read().apply(text).map(String::valueOf),
+                    "false")
+            .orKeyword(ONLY, ONLY);
+
     static final FaultKind KIND = FaultKind.of(
                     "partition",
                     "A network partition: `isolate: [...]` or `between: [[...],[...]]`, with `direction: both / outbound / inbound`.",
@@ -30,6 +44,15 @@ public record Partition(List<Target> side, List<Target> other, Direction directi
                     "Between zones: the standby falls behind, and commits wait if it is synchronous. To the backup store: no backups are stored. Clients and operators are not affected.")
             .lww("Both sides keep serving. Conflicts are resolved after the partition ends.");
 
+    public Partition {
+        clients |= clientsOnly;
+    }
+
+    /** A partition of the database's own nodes, with or without the clients. */
+    public Partition(List<Target> side, List<Target> other, Direction direction, boolean clients) {
+        this(side, other, direction, clients, false);
+    }
+
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
             Sides sides = Sides.parse(fields, scope);
@@ -40,16 +63,24 @@ public record Partition(List<Target> side, List<Target> other, Direction directi
                             Shape.word(Arrays.stream(Direction.values())
                                     .map(Direction::label)
                                     .toList()));
-            boolean clients = fields.optional(
-                            "clients", "Also cuts clients off from the endpoints on the first side. Default: false.")
-                    .or(false, Shape.SWITCH);
+            String clients = fields.optional(
+                            "clients",
+                            "With true, clients also lose their links across the partition. With 'only', the database keeps its own links, as in FIS network actions. Default: false.")
+                    .or("false", CLIENTS);
             return new Partition(
-                    sides.side(), sides.other(), Direction.valueOf(direction.toUpperCase(Locale.ROOT)), clients);
+                    sides.side(),
+                    sides.other(),
+                    Direction.valueOf(direction.toUpperCase(Locale.ROOT)),
+                    clients.equals("true"),
+                    clients.equals(ONLY));
         });
     }
 
     @Override
     public Healing begin(RunningSystem system) {
+        if (clientsOnly) {
+            return system.cutClients(side, other, direction);
+        }
         Healing cut = system.links(side, other, direction, clients, null);
         system.deployment().noteLostLeaders();
         return cut;
@@ -58,7 +89,7 @@ public record Partition(List<Target> side, List<Target> other, Direction directi
     @Override
     public Action moved(UnaryOperator<Target> places) {
         Sides moved = new Sides(side, other).moved(places, direction == Direction.BOTH);
-        return new Partition(moved.side(), moved.other(), direction, clients);
+        return new Partition(moved.side(), moved.other(), direction, clients, clientsOnly);
     }
 
     @Override
@@ -75,7 +106,10 @@ public record Partition(List<Target> side, List<Target> other, Direction directi
     public String describe() {
         String from = other == null ? " cut off" : " cut off from " + Target.list(other);
         String way = direction == Direction.BOTH ? "" : ", " + direction.label() + " only";
-        return Target.list(side) + from + way + (clients ? ", including clients" : "");
+        return Target.list(side)
+                + from
+                + way
+                + (clientsOnly ? ", for clients only" : clients ? ", including clients" : "");
     }
 
     /** The directions in which a link is cut, seen from the first side. */

@@ -145,8 +145,21 @@ public final class RunningSystem {
     /** Cuts the links between two sides, or impairs them; {@code other} null is everything else. */
     Healing links(
             List<Target> side, List<Target> other, Direction direction, boolean withClients, Impairment impairment) {
-        LinkRule rule = new FaultyLinks(
+        return install(faultyLinks(side, other, direction, withClients, impairment));
+    }
+
+    /** Cuts only the links between two sides that have a client at one end. */
+    Healing cutClients(List<Target> side, List<Target> other, Direction direction) {
+        return install(faultyLinks(side, other, direction, true, null).ofClients());
+    }
+
+    private FaultyLinks faultyLinks(
+            List<Target> side, List<Target> other, Direction direction, boolean withClients, Impairment impairment) {
+        return new FaultyLinks(
                 side(side), other == null ? null : side(other), direction, withClients, impairment, nextKey(), endsAt);
+    }
+
+    private Healing install(LinkRule rule) {
         aim(matchesAny(rule));
         world.install(rule);
         return () -> world.remove(rule);
@@ -214,18 +227,29 @@ public final class RunningSystem {
 
     /** A share of connections at some endpoints (null: all) is refused; with {@code drop} those that are open are lost, too. */
     Healing refuseConnections(List<Target> endpoints, double share, boolean drop) {
+        Injections.Refusals refusals = refusals(endpoints, share);
+        deployment.injections().add(refusals);
+        if (drop) {
+            deployment.dropConnections(refusals.endpoints(), share, refusals.key());
+        }
+        return () -> deployment.injections().remove(refusals);
+    }
+
+    /** Refuses a share of the new connections. After a delay, that share of the open connections fails at its next use. */
+    Healing failConnections(List<Target> endpoints, double share, long onsetNanos) {
+        Injections.Refusals refusals = refusals(endpoints, share);
+        deployment.injections().addDrill(refusals, world.now() + onsetNanos);
+        return () -> deployment.injections().remove(refusals);
+    }
+
+    private Injections.Refusals refusals(List<Target> endpoints, double share) {
         boolean[] regions = new boolean[world.geography().regions().size()];
         for (int region = 0; region < regions.length; region++) {
             String name = world.geography().regionName(region);
             regions[region] = endpoints == null
                     || endpoints.stream().anyMatch(each -> each.region().equals(name));
         }
-        Injections.Refusals refusals = new Injections.Refusals(regions, share, nextKey());
-        deployment.injections().add(refusals);
-        if (drop) {
-            deployment.dropConnections(regions, share, refusals.key());
-        }
-        return () -> deployment.injections().remove(refusals);
+        return new Injections.Refusals(regions, share, nextKey());
     }
 
     /** An operator does something after so long a decision: {@code failover}, {@code switchover}. */

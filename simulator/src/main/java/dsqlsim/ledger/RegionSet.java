@@ -45,7 +45,7 @@ public record RegionSet(String name, List<String> documented, List<String> assum
 
     /** True if a cluster of some regions, the witness among them, is documented. */
     public static boolean isDocumented(Collection<String> regions) {
-        return ALL.stream().anyMatch(set -> set.documented.containsAll(regions));
+        return regions.stream().allMatch(each -> ALL.stream().anyMatch(set -> set.documented.contains(each)));
     }
 
     /** True if DSQL is available in a region, with or without multi-region clusters. */

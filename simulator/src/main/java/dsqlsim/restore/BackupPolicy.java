@@ -61,13 +61,22 @@ final class BackupPolicy {
         double bandwidth = settings.number(selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth");
         copyNanos = (long) Math.min(MAX_COPY_NANOS, dataBytes / bandwidth * 1e9);
         repoint = settings.distribution(selfManaged ? "self-managed.repoint" : "backup.repoint");
-        steps.add(settings.distribution(selfManaged ? "self-managed.provision" : "backup.restore-time"));
+        steps.add(settings.distribution(restoreTimeSetting(settings, architecture.family())));
         if (selfManaged || aurora) {
             steps.add(settings.distribution(selfManaged ? "self-managed.validate" : "aurora.instance-creation"));
         }
         otherRegions = architecture.span().several()
                 ? settings.distribution(aurora ? "aurora-global.rebuild-time" : "lifecycle.peer-time")
                 : Distribution.ZERO;
+    }
+
+    /** A scenario that sets only {@code backup.restore-time} means it for DSQL too. */
+    private static String restoreTimeSetting(Settings settings, Family family) {
+        if (family == Family.SELF_MANAGED) {
+            return "self-managed.provision";
+        }
+        boolean shared = settings.overridden("backup.restore-time") && !settings.overridden("backup.dsql-restore-time");
+        return family == Family.DSQL && !shared ? "backup.dsql-restore-time" : "backup.restore-time";
     }
 
     /** All architectures restore the same amount of data, unless the scenario sets the size for self-managed PostgreSQL. */

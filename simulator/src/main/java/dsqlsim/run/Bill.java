@@ -13,18 +13,22 @@ import java.util.List;
  */
 public final class Bill {
     private static final double HOUR = 3600;
-    private static final double GB = 1e9;
+    /** AWS bills storage and transfer by GiB, and calls the unit GB. */
+    private static final double GB = 1024.0 * 1024 * 1024;
+
     private static final double IO_BYTES = 4096;
 
     private final Footprint footprint;
     private final Usage usage;
     private final Settings settings;
+    private final RegionalPrices prices;
     private final double rows;
     private final double month;
     private final double times;
     private final List<CostEstimate.Item> items = new ArrayList<>();
 
-    private Bill(Footprint footprint, Usage usage, long rows, Settings settings) {
+    private Bill(Footprint footprint, Usage usage, long rows, Settings settings, String home) {
+        prices = new RegionalPrices(settings, home);
         this.footprint = footprint;
         this.usage = usage;
         this.settings = settings;
@@ -35,10 +39,15 @@ public final class Bill {
 
     /** The estimate for a run; {@code rows} is how many are stored. Null when nothing ran for any time. */
     public static CostEstimate of(Footprint footprint, Usage usage, long rows, Settings settings) {
+        return of(footprint, usage, rows, settings, RegionalPrices.BASE_REGION);
+    }
+
+    /** The estimate at the prices of the database's first region. */
+    static CostEstimate of(Footprint footprint, Usage usage, long rows, Settings settings, String home) {
         if (usage.seconds() <= 0) {
             return null;
         }
-        Bill bill = new Bill(footprint, usage, rows, settings);
+        Bill bill = new Bill(footprint, usage, rows, settings, home);
         switch (footprint.compute()) {
             case REQUESTS -> bill.requests();
             case CAPACITY -> bill.capacity();
@@ -89,7 +98,7 @@ public final class Bill {
     }
 
     private void dpu(String name, double quantity, String from) {
-        add(name, quantity, "DPU", settings.number("cost.dpu-price") / 1e6, "cost.dpu-price", from);
+        add(name, quantity, "DPU", prices.of("cost.dpu-price") / 1e6, "cost.dpu-price", from);
     }
 
     // ---- by capacity that follows the load
@@ -105,9 +114,9 @@ public final class Bill {
             from = footprint.machines() + " instances; those in the primary region at the recommended minimum of "
                     + settings.text("cost.acu-least-global") + " ACU";
         }
-        add("ACU hours", units * month / HOUR, "ACU h", settings.number("cost.acu-price"), "cost.acu-price", from);
+        add("ACU hours", units * month / HOUR, "ACU h", prices.of("cost.acu-price"), "cost.acu-price", from);
         double ios = Math.max((double) usage.writing(), usage.rowsWritten() * rowSize() / IO_BYTES) * times;
-        double price = settings.number("cost.aurora-io-price") / 1e6;
+        double price = prices.of("cost.aurora-io-price") / 1e6;
         add("write I/Os", ios, "I/O", price, "cost.aurora-io-price", "commits that write");
         add(
                 "replicated write I/Os",
@@ -126,7 +135,7 @@ public final class Bill {
                 "instance hours",
                 footprint.machines() * month / HOUR,
                 "h",
-                settings.number("cost.instance-price"),
+                prices.of("cost.instance-price"),
                 "cost.instance-price",
                 footprint.machines() + " machines");
         stored("cost.disk-price");
@@ -139,7 +148,7 @@ public final class Bill {
                 "storage",
                 rows * rowSize() * footprint.copiesBilled() / GB,
                 "GB month",
-                settings.number(price),
+                prices.of(price),
                 price,
                 "the rows of all tables, billed " + footprint.copiesBilled()
                         + (footprint.copiesBilled() == 1 ? " time" : " times"));
@@ -150,7 +159,7 @@ public final class Bill {
                 "transfer between regions",
                 usage.rowsWritten() * rowSize() * times * footprint.sentTo() / GB,
                 "GB",
-                settings.number("cost.transfer-price"),
+                prices.of("cost.transfer-price"),
                 "cost.transfer-price",
                 "rows written");
     }
@@ -161,7 +170,8 @@ public final class Bill {
 
     private void add(String name, double quantity, String unit, double price, String setting, String from) {
         if (quantity > 0) {
-            items.add(new CostEstimate.Item(name, quantity, unit, price, setting, quantity * price, from));
+            items.add(new CostEstimate.Item(
+                    name, quantity, unit, price, setting, quantity * price, from, prices.regionOf(setting)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.fault.Dns;
 import dsqlsim.fault.Fault;
@@ -32,6 +33,7 @@ public final class LiveRun {
 
     private final Experiment run;
     private final RunningSystem system;
+    private final Gateway gateway;
     private final List<Occurrence> active = new ArrayList<>();
     private long injections;
     /** Counts the calls of {@link #healAll}, which cancel the injections that were scheduled before. */
@@ -42,6 +44,7 @@ public final class LiveRun {
         Options options = Options.STANDARD.withoutChecks().unmeasured().observing(observer);
         run = new Experiment(bare(scenario), scenario.topology().design(), scenario.seed(), options);
         system = new RunningSystem(run.world, run.deployment, run.clients, run.operators::actAfter, null);
+        gateway = new DrillGate(run.world, run.deployment, run.deployment.gateway());
     }
 
     private static Scenario bare(Scenario given) {
@@ -65,7 +68,12 @@ public final class LiveRun {
     }
 
     public Gateway gateway() {
-        return run.deployment.gateway();
+        return gateway;
+    }
+
+    /** True if the FIS action {@code connection-failure} refuses a connection now. */
+    public boolean drillRefuses(Connection connection) {
+        return run.deployment.injections().drillRefuses(connection);
     }
 
     /** Schedules an action as an event of the run. */

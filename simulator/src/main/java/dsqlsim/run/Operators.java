@@ -27,6 +27,10 @@ final class Operators {
         this.deployment = deployment;
     }
 
+    Deployment deployment() {
+        return deployment;
+    }
+
     /** Does an action after so many nanoseconds of deciding. */
     void actAfter(long decisionNanos, String action, Map<String, String> parameters) {
         world.simulation().after(decisionNanos, new FaultEvent(-1, () -> act(action, parameters)));

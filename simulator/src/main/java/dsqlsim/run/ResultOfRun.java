@@ -73,8 +73,12 @@ final class ResultOfRun {
                 scenario.expectations().stream().map(ResultOfRun::expected).toList();
         List<SafetyResult> safety =
                 of.listeners.checkers == null ? List.of() : ExpectationEvaluator.mark(of.safety(), expected);
-        CostEstimate cost =
-                Bill.of(of.deployment.footprint(), builder.usage(), of.keyspace.rows(), scenario.settings());
+        CostEstimate cost = Bill.of(
+                of.deployment.footprint(),
+                builder.usage(),
+                of.keyspace.rows(),
+                scenario.settings(),
+                of.world.geography().regionName(0));
         Measures measures = new Measures(of.listeners.recorder, safety, cost == null ? null : (Double) cost.total());
         List<ExpectationResult> expectations = new ExpectationEvaluator(measures).evaluate(expected);
         List<FaultResult> measured = builder.faults(objectives()).stream()
@@ -219,13 +223,22 @@ final class ResultOfRun {
         List<String> found = new ArrayList<>();
         for (Fault fault : scenario.faults()) {
             if (fault.action() instanceof ConnectionFailure failure
-                    && failure.mode().equals("refuse")
+                    && (failure.mode().equals("refuse") || endsBeforeOnset(fault, failure))
                     && results.stream().anyMatch(each -> each.id().equals(fault.id()) && hasNoOutage(each))) {
                 found.add("fault '" + fault.id() + "': only new connections were refused, and the pools kept their open"
                         + " ones. Set 'mode: drop' to close those too.");
             }
         }
         return found;
+    }
+
+    private boolean endsBeforeOnset(Fault fault, ConnectionFailure failure) {
+        long lastsNanos = fault.lasts() ? scenario.durationNanos() - fault.atNanos() : fault.forNanos();
+        return failure.isDrill()
+                && scenario.settings()
+                                .distribution("faults.connection-failure-onset")
+                                .cdf((double) lastsNanos)
+                        < 1;
     }
 
     private static boolean hasNoOutage(FaultResult fault) {

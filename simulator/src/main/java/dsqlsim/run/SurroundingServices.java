@@ -53,7 +53,7 @@ final class SurroundingServices {
         this.world = world;
         this.operators = operators;
         this.regions = world.geography().fullRegions();
-        this.gateway = database;
+        this.gateway = DrillGate.ifNeeded(scenario, world, operators.deployment(), database);
         if (clustersMatter()) {
             addClusters(peered);
         }

@@ -33,7 +33,7 @@ record ClientPreset(String name, String version, RetrySpec retry, UnaryOperator<
                     "0.4.0",
                     "go/pgx",
                     conflicts(4, 100, 5_000, 0.25),
-                    usual -> closingIdle(recycled(usual, usual.pool()))),
+                    usual -> closingIdle(recycled(usual, 4))),
             connector(
                     "dsql-npgsql",
                     "1.1.0",
@@ -53,9 +53,14 @@ record ClientPreset(String name, String version, RetrySpec retry, UnaryOperator<
                     "0.1.9",
                     "node/node-postgres",
                     conflicts(4, 1, 100, 0.25),
-                    usual -> closingIdle(recycled(usual, usual.pool()))),
-            connector("dsql-postgres-js", "0.3.0", "node/postgres-js", conflicts(4, 1, 100, 0.25), usual -> usual),
-            connector("dsql-sqlx", "0.2.2", "rust/sqlx", conflicts(3, 1, 100, 0.25), usual -> usual),
+                    usual -> closingIdle(recycled(usual, 10))),
+            connector(
+                    "dsql-postgres-js",
+                    "0.3.0",
+                    "node/postgres-js",
+                    conflicts(4, 1, 100, 0.25),
+                    usual -> sized(usual, 10)),
+            connector("dsql-sqlx", "0.2.2", "rust/sqlx", conflicts(3, 1, 100, 0.25), usual -> sized(usual, 10)),
             new ClientPreset(
                     "hikaricp",
                     "7.1.0",
@@ -81,6 +86,16 @@ record ClientPreset(String name, String version, RetrySpec retry, UnaryOperator<
     private static ConnectionsSpec recycled(ConnectionsSpec usual, int size) {
         return new ConnectionsSpec(
                 size, 55 * MINUTE, 0, usual.connectTimeoutNanos(), usual.waitNanos(), usual.policy());
+    }
+
+    private static ConnectionsSpec sized(ConnectionsSpec usual, int size) {
+        return new ConnectionsSpec(
+                size,
+                usual.maxAgeNanos(),
+                usual.maxAgeJitter(),
+                usual.connectTimeoutNanos(),
+                usual.waitNanos(),
+                usual.policy());
     }
 
     private static ConnectionsSpec closingIdle(ConnectionsSpec usual) {

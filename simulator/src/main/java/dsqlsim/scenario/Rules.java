@@ -281,10 +281,9 @@ final class Rules {
             if (!peered || RegionSet.isDocumented(used)) {
                 return Optional.empty();
             }
-            String reason = used.stream().allMatch(RegionSet::canPeer)
-                    ? "; AWS allows peers on different continents, but check that it offers this combination"
-                    : "; AWS has not published this combination" + list;
-            return Optional.of("assumed: a DSQL cluster can span " + String.join(", ", used) + reason);
+
+            return Optional.of("assumed: a DSQL cluster can span " + String.join(", ", used)
+                    + "; AWS has not published this combination" + list);
         }
 
         /** Rounded to tenths of a millisecond: it is a guess. */

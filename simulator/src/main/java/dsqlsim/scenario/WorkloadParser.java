@@ -60,8 +60,16 @@ final class WorkloadParser {
         names.add(name);
         BorrowedNames.inWorkload(fields);
         String home = topology.places().fullRegionNames().get(0);
-        String region = fields.optional("region", "The region of the clients. Default: the first region.")
-                .or(home, this::region);
+        Cursor regionField =
+                fields.optional("region", "The region of the clients. Default: that of 'zone', or the first region.");
+        Cursor zoneField =
+                fields.optional("zone", "The zone of all clients. Default: they are spread over the region's zones.");
+        String zone = zoneField.or(null, this::zone);
+        String ofZone = zone == null ? home : topology.places().regionOf(zone).orElse(home);
+        String region = regionField.or(ofZone, this::region);
+        if (zone != null && !zoneField.refused() && !regionField.refused() && !region.equals(ofZone)) {
+            zoneField.reject("expected a zone of " + region + ", not '" + zone + "'");
+        }
         ArrivalsSpec arrivals = fields.exactlyOne("kind of arrivals", arrivals());
         List<TransactionSpec> transactions = transactions(fields, arrivals);
         KeysSpec keys = keys(fields, transactions);
@@ -106,7 +114,8 @@ final class WorkloadParser {
                                 routing,
                                 known,
                                 autocommit,
-                                client),
+                                client,
+                                zone),
                         null);
     }
 
@@ -251,6 +260,14 @@ final class WorkloadParser {
 
     private String region(Cursor yaml) {
         return yaml.value(Shapes.region(topology.places().fullRegionNames()));
+    }
+
+    private String zone(Cursor yaml) {
+        List<String> zones = new ArrayList<>();
+        topology.places()
+                .fullRegionNames()
+                .forEach(each -> zones.addAll(topology.places().zoneNames(each)));
+        return yaml.value(Shape.known(zones));
     }
 
     /** Reads {@code keys}. */

@@ -4,6 +4,7 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.OrderedLag;
 import dsqlsim.ledger.Settings;
 import dsqlsim.surroundings.CacheNode.CacheKinds;
 import dsqlsim.surroundings.CacheNode.CacheSite;
@@ -27,7 +28,7 @@ public final class Datastore {
     private final long ttl;
     private final long patience;
     private final Distribution readTime;
-    private final Distribution lag;
+    private final OrderedLag lag;
     private final Distribution failover;
     private final Distribution promotion;
     private final long key;
@@ -40,10 +41,11 @@ public final class Datastore {
         this.ttl = settings.nanos("cache.ttl");
         this.patience = settings.nanos("cache.timeout");
         this.readTime = settings.distribution("cache.read-time");
-        this.lag = settings.distribution("cache.replication-lag");
+
         this.failover = settings.distribution("cache.failover-time");
         this.promotion = settings.distribution("cache.promotion-time");
         this.key = Randomness.key(world.seed(), "cache");
+        this.lag = new OrderedLag(settings.distribution("cache.replication-lag"), Randomness.key(key, "lag"));
         int regions = world.geography().fullRegions();
         this.clusters = new CacheCluster[regions];
         this.sites = new CacheSite[regions];
@@ -93,7 +95,7 @@ public final class Datastore {
     void replicate(CacheNode from, Update update) {
         for (CacheCluster each : clusters) {
             if (each != null && each != primary) {
-                long late = lag.sample(Randomness.key(Randomness.key(key, "lag"), update.sequence()));
+                long late = lag.at(world.now());
                 world.send(from, each.primary(), new Replicate(update), world.now() + late);
             }
         }

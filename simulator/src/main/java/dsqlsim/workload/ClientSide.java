@@ -22,7 +22,14 @@ record ClientSide(
 
     /** How many zones the clients are spread over. */
     int zones() {
-        return places.zones(region);
+        return spec.zone() == null ? places.zones(region) : 1;
+    }
+
+    /** The index of the zone of the client that uses a slot of the pool. */
+    int zoneOf(int slot) {
+        return spec.zone() == null
+                ? slot % zones()
+                : places.zoneNames(spec.region()).indexOf(spec.zone());
     }
 
     /** The clients have moved: another region's endpoint has answered them. */

@@ -222,7 +222,7 @@ final class Pool {
                 slots.nextId(slot),
                 at.workload(),
                 at.region(),
-                slot.index % at.zones(),
+                at.zoneOf(slot.index),
                 to,
                 at.spec().routing().reads() == RoutingSpec.Reads.READER,
                 answers);
@@ -334,14 +334,14 @@ final class Pool {
         serve();
     }
 
-    /** An open connection is gone. */
-    void lost(Slot slot) {
+    /** An open connection is gone. An attempt that cannot have committed ends with {@code outcome}. */
+    void lost(Slot slot, Outcome outcome) {
         Transaction transaction = slot.transaction;
         stale.broken(slot);
         slot.connection.attempt = null;
         free(slot);
         if (transaction != null) {
-            transaction.connectionLost();
+            transaction.connectionLost(outcome);
         }
         serve();
     }
@@ -386,9 +386,18 @@ final class Pool {
 
         @Override
         public void lost(Connection connection) {
+            lost(connection, Outcome.FAILED_CONNECTION);
+        }
+
+        @Override
+        public void lostWithError(Connection connection) {
+            lost(connection, Outcome.FAILED_UNAVAILABLE);
+        }
+
+        private void lost(Connection connection, Outcome outcome) {
             Slot slot = slots.of(connection);
             if (slot != null && slot.open) {
-                pool.lost(slot);
+                pool.lost(slot, outcome);
             } else if (slot != null) {
                 pool.failedToOpen(slot);
             }

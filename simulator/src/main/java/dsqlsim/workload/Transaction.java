@@ -208,12 +208,12 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     }
 
     /** The connection is gone. */
-    void connectionLost() {
+    void connectionLost(Outcome outcome) {
         if (validation.pending()) {
             waitAgain();
             return;
         }
-        close(mayHaveCommitted() ? Outcome.UNKNOWN : Outcome.FAILED_CONNECTION);
+        close(mayHaveCommitted() ? Outcome.UNKNOWN : outcome);
         decide();
     }
 

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param tables all tables that the scenario declares
  * @param autocommit whether transactions of one statement are sent without BEGIN and COMMIT
  * @param client the libraries whose defaults {@code retry} and {@code connections} already include
+ * @param zone the zone of all its clients; null if they are spread over the zones of their region
  */
 public record WorkloadSpec(
         String name,
@@ -32,7 +33,8 @@ public record WorkloadSpec(
         RoutingSpec routing,
         List<TableSpec> tables,
         boolean autocommit,
-        ClientSpec client) {
+        ClientSpec client,
+        String zone) {
 
     /** No timeout, no deadline. */
     public static final long NONE = Long.MAX_VALUE;
@@ -46,6 +48,38 @@ public record WorkloadSpec(
         if (timeoutNanos <= 0 || deadlineNanos <= 0) {
             throw new IllegalArgumentException("workload " + name + " has a timeout or deadline that is not positive");
         }
+    }
+
+    /** A workload whose clients are spread over all zones. */
+    public WorkloadSpec(
+            String name,
+            String region,
+            ArrivalsSpec arrivals,
+            List<TransactionSpec> transactions,
+            KeysSpec keys,
+            RetrySpec retry,
+            long timeoutNanos,
+            long deadlineNanos,
+            ConnectionsSpec connections,
+            RoutingSpec routing,
+            List<TableSpec> tables,
+            boolean autocommit,
+            ClientSpec client) {
+        this(
+                name,
+                region,
+                arrivals,
+                transactions,
+                keys,
+                retry,
+                timeoutNanos,
+                deadlineNanos,
+                connections,
+                routing,
+                tables,
+                autocommit,
+                client,
+                null);
     }
 
     /** A workload that names no client library. */
@@ -169,7 +203,8 @@ public record WorkloadSpec(
                 otherwise,
                 tables,
                 autocommit,
-                client);
+                client,
+                zone);
     }
 
     /** The most rows that one of its transactions touches. */

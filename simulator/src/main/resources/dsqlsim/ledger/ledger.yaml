@@ -29,7 +29,7 @@ sources:
   clock-bound: github.com/aws/clock-bound
   time-sync: AWS Compute blog, microsecond-accurate clocks on EC2
   tpc-b: M. Bowes, DSQL and TPC-B (marc-bowes.com)
-  seoul: measurements of an independent user in ap-northeast-2
+  seoul: measurements of an independent user in ap-northeast-2 (github.com/roboco-io/dsql-experiments)
   vogels: W. Vogels, Just make it scale (allthingsdistributed.com, 2025)
   memorydb: Amazon MemoryDB (SIGMOD 2024), which uses the same journal
   cap: M. Brooker, DSQL and the CAP theorem (brooker.co.za, 2024-12-06)
@@ -55,6 +55,9 @@ sources:
   elasticache: ElastiCache user guide
   no-times: Aurora DSQL user guide, cluster status; no times are published
   sdk-waiter: the AWS sample's SDK waiter
+  game-day: one user's Global Database drills (github.com/bdahiya2007/secure-containerized-microservices-app-aws, November 2026)
+  dsql-drills: one user's DSQL drills (github.com/ashutosh887/stub, November 2026)
+  blue-green-series: one user's blue/green switchovers (shinyaz.com, March and April 2026)
   incidents: "counted in December 2026 from AWS's status page and post-event summaries of 2021 to 2026, as reported"
 
 
@@ -75,7 +78,7 @@ network.zone:
   measured: <zones>
 
 network.clients:
-  note: Half the time that a client measures for a trivial query (SELECT 1 in autocommit). That time includes the model's own hops and processing, so only the remainder delays the client's messages.
+  note: Half the time that a client measures for a trivial query (SELECT 1 in autocommit). That time includes the model's own hops and processing, so only the remainder delays the client's messages. A value below network.zone also means that clients are in their server's zone.
   duration: 0ms
   plausible: 0ms to 5ms
   inferred: assumes clients next to the query processor; <tpc-b> reports 2 ms for a trivial query, which is 1ms here
@@ -566,11 +569,11 @@ storage.apply-time:
 
 storage.write-rate:
   note: Rows per second that one partition accepts from transactions above bulk.threshold. Their commits queue for it. Partitions do not split under load.
-  rate: 16000/s
+  rate: 20000/s
   or: unlimited
   ideal: unlimited
   plausible: 3000/s to 50000/s
-  measured: <migration>, the initial rate of 16 parallel loaders into a new table, which has one partition
+  measured: "<migration>: 20,000 rows a second into one key range (second hand); an earlier edition gave 16,000"
 
 storage.capacity:
   note: Concurrent reads per storage replica.
@@ -651,16 +654,18 @@ engine.serializable:
   documented: <postgresql>, transaction isolation, serializable snapshot isolation
 
 engine.statement-time:
-  note: Processing time per statement. Equal to the DSQL query processor's, so that architectures are comparable.
-  distribution: 0.4ms
+  note: Processing time per statement.
+  distribution: 0.15ms
   ideal: 0ms
-  plausible: 0.1ms to 2ms
+  plausible: 0.05ms to 2ms
+  inferred: "fitted with engine.write-time to <seoul>: orders of six to ten statements on Aurora Serverless had a p99 of 7.9 ms"
 
 engine.write-time:
   note: Additional processing time for a statement that writes.
-  distribution: 0.4ms
+  distribution: 0.1ms
   ideal: 0ms
   plausible: 0ms to 2ms
+  inferred: fitted with engine.statement-time
 
 engine.row-time:
   note: Processing time for each row that a statement writes beyond bulk.threshold.
@@ -1019,7 +1024,7 @@ aurora.reader-lag:
   documented: "<aurora-guide>: usually much less than 100 ms"
 
 aurora.reader-lag-per:
-  note: Whether the lag is sampled per commit, with commits becoming visible in order, or per read.
+  note: Whether commits become visible in order after a lag that varies over time (commit), or each read samples its own lag (read).
   choice: commit, read
   inferred: "'read' follows probabilistically bounded staleness (VLDB 2012)"
 
@@ -1105,11 +1110,18 @@ aurora.green-apply-rate:
 
 aurora.blue-green-time:
   note: Time that a blue/green switchover in one region needs after green has caught up, excluding the DNS update.
-  distribution: lognormal(p50 3s, p99 10s)
+  distribution: lognormal(p50 13s, p99 35s)
   ideal: 0ms
   plausible: 1s to 60s
   recovery-part: switchover
-  inferred: "<aurora-guide>: typically under a minute in total; AWS announced under 5 s in January 2026 (second hand); users measured 3 s (ignit.group), 26 s (shinyaz.com) and 30 s (Wiz) in total"
+  inferred: "fitted to <blue-green-series>: writes stopped for 14 s through RDS Proxy. AWS announced under 5 s in January 2026 (second hand); other users measured 3 s (ignit.group) and 30 s (Wiz) in total"
+
+aurora.old-blue-time:
+  note: Time after a blue/green switchover for which the old blue cluster accepts no connections. A client with its address cannot even read.
+  distribution: uniform(8s, 16s)
+  ideal: 0ms
+  plausible: 0s to 30s
+  inferred: "fitted to <blue-green-series>: new connections timed out for 26 s in total, and then reached old blue"
 
 aurora.blue-green-timeout:
   note: Time after which a blue/green switchover is rolled back, unless the fault sets 'timeout'.
@@ -1122,11 +1134,18 @@ aurora.driver:
   documented: <jdbc-wrapper>
 
 aurora.dns-update:
-  note: Time from promotion until DNS returns the new writer. The whole failover then takes about 30 s, as stated in AWS re:Invent 2025, DAT442.
+  note: Time from promotion until DNS returns the new writer, after a failure. The whole failover then takes about 30 s, as stated in AWS re:Invent 2025, DAT442.
   distribution: uniform(15s, 20s)
   ideal: 0ms
   plausible: 3s to 40s
   documented: <aurora-guide>, DNS propagation
+
+aurora.planned-dns-update:
+  note: Time until DNS returns the new writer after a manual failover or a blue/green switchover. If a scenario sets only aurora.dns-update, that value applies.
+  distribution: uniform(4s, 10s)
+  ideal: 0ms
+  plausible: 1s to 20s
+  inferred: "fitted to five manual failovers of 10 s to 16 s in total (zatoima.github.io); <blue-green-series> also saw about 10 s"
 
 aurora.dns-ttl:
   note: Time for which a client caches a DNS answer.
@@ -1152,14 +1171,14 @@ aurora.driver-detect:
 # Aurora Global Database: storage replication, failover and switchover
 
 aurora-global.lag:
-  note: Replication lag from the primary to a secondary region without load, including network time.
-  distribution: lognormal(p50 200ms, p99 900ms)
+  note: Replication lag from the primary to a secondary region at any load below the bandwidth. It includes the network and apply time, and is never shorter than they are.
+  distribution: lognormal(p50 50ms, p99 400ms)
   ideal: 0ms
   plausible: 20ms to 5s
-  documented: "<aurora-guide>, global databases: typically less than a second"
+  inferred: "fitted to <game-day>: mean 64 ms and maximum 728 ms at 500 commits a second; <aurora-guide>: typically less than a second"
 
 aurora-global.lag-for:
-  note: Time for which one sampled lag applies. With 0ms each commit has its own lag and waits for earlier commits.
+  note: Time for which one sampled lag applies. With 0ms the lag varies continuously.
   duration: 0ms
   ideal: 60s
   plausible: 0ms to 10m
@@ -1205,12 +1224,26 @@ aurora-global.headless:
   engineer: <talk>
 
 aurora-global.failover-time:
-  note: Time that the service needs for an unplanned failover, before the promotion.
-  distribution: lognormal(p50 60s, p99 180s)
+  note: Time from the order of an unplanned failover until the promotion starts. It includes aurora-global.fence-time.
+  distribution: lognormal(p50 30s, p99 150s)
   ideal: 0ms
-  plausible: 20s to 10m
+  plausible: 15s to 10m
   recovery-part: rebuild
-  documented: "<aurora-guide>, global databases: on the order of minutes"
+  inferred: "median fitted to <game-day>: promoted after 31 s with a healthy primary; <aurora-guide>, global databases: on the order of minutes"
+
+aurora-global.fence-time:
+  note: Time from the order of an unplanned failover until Aurora tries to block writes in the old primary. Replication continues meanwhile.
+  distribution: 13s
+  ideal: 0ms
+  plausible: 0s to 30s
+  measured: <game-day>
+
+aurora-global.fence-wait:
+  note: Longest time after the fence for which the secondary still receives commits. A secondary that is further behind, or cut off, loses the rest.
+  duration: 4s
+  ideal: 0ms
+  plausible: 0s to 10s
+  inferred: "<game-day>: the roles changed 4 s after the fence, and none of 20,764 commits was lost. AWS guarantees neither"
 
 aurora-global.switchover-time:
   note: Time that the service needs for a switchover, excluding the lag and the promotion.
@@ -1346,6 +1379,12 @@ cost.month:
   duration: 30d
   plausible: 28d to 31d
   documented: <dsql-prices>
+
+cost.price-region:
+  note: Region whose list prices apply. 'auto' is the database's first region. A price that is not known there stays that of us-east-1.
+  region: auto
+  or: auto
+  inferred: prices are known for ap-northeast-1 and ap-northeast-2, and for DSQL in eu-north-1 and eu-west-1
 
 cost.row-size:
   note: Average size of a row. DSQL bills reads and writes by bytes, so its cost depends strongly on this value.
@@ -1589,9 +1628,10 @@ backup.first:
 
 backup.duration:
   note: Duration of a full backup. It contains the data committed before it started and is usable once it is complete.
-  duration: 10m
+  duration: 6m
   ideal: 0ms
   plausible: 1m to 4h
+  measured: "250 s and 340 s for 212 kB (<dsql-drills>); 481 s for 102 MB (<seoul>)"
 
 backup.retention:
   note: Time for which a full backup is kept.
@@ -1626,12 +1666,20 @@ backup.data-size:
   inferred: the size that the cost estimate uses
 
 backup.restore-time:
-  note: Time to restore into a new cluster, apart from copying the data. Aurora adds aurora.instance-creation.
-  distribution: uniform(10m, 30m)
+  note: Time to restore Aurora or the active-active architecture into a new cluster, apart from copying the data. Aurora adds aurora.instance-creation.
+  distribution: lognormal(p50 4m, p99 25m)
   ideal: 0ms
-  plausible: 3m to 2h
+  plausible: 2m to 2h
   recovery-part: restore
-  inferred: unpublished; one user reports about 32 minutes in all for Aurora (github.com/fecgov/openFEC, 2020)
+  inferred: "median fitted to <seoul>: 223 s for an Aurora cluster of 100 MB; another user reports about 32 minutes in all (github.com/fecgov/openFEC, 2020)"
+
+backup.dsql-restore-time:
+  note: Time to restore DSQL into a new cluster, apart from copying the data. If a scenario sets only backup.restore-time, that value applies.
+  distribution: lognormal(p50 128s, p99 180s)
+  ideal: 0ms
+  plausible: 1m to 30m
+  recovery-part: restore
+  measured: "129 s for 212 kB (<dsql-drills>) and for 102 MB (<seoul>). No restore of a large cluster is published"
 
 backup.restore-bandwidth:
   note: Data copied per second during a restore.
@@ -1855,3 +1903,10 @@ measure.served-share:
 faults.planted-bug:
   note: Deliberate protocol bug, used to verify that the safety checks detect it.
   choice: <planted-bugs>
+
+faults.connection-failure-onset:
+  note: Time from the start of a connection-failure until open connections fail. New connections are assumed to be refused at once.
+  distribution: uniform(6s, 11s)
+  ideal: 0ms
+  plausible: 0s to 30s
+  measured: "<dsql-drills>: 6.3 s and 10.7 s in two runs of the FIS action (second hand)"

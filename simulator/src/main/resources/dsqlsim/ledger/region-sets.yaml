@@ -1,5 +1,5 @@
-# The regions with multi-region DSQL clusters, by continent. Since 19 November 2026, peers may be in different sets
-# (AWS's announcement, read only in quotation). No list of the allowed combinations was found.
+# The regions with multi-region DSQL clusters, by continent. Any three of them can form a cluster, on any continents
+# (AWS Backup developer guide, Aurora DSQL backups). A set only determines the default witness.
 #
 #   documented   regions that AWS documents as freely combinable
 #   assumed      optional: regions that are treated as members without documentation

@@ -51,8 +51,8 @@ class BillTest {
     @Test
     void storageIsBilledInEachRegion() {
         CostEstimate two = Bill.of(TWO_REGIONS, HUNDRED_WRITES, 1_000_000, SETTINGS);
-        assertThat(item(two, "storage").quantity()).isCloseTo(2 * 1.024, within(1e-9));
-        assertThat(item(two, "storage").amount()).isCloseTo(0.676, within(0.001));
+        assertThat(item(two, "storage").quantity()).isCloseTo(2 * 1e6 / (1 << 20), within(1e-9));
+        assertThat(item(two, "storage").amount()).isCloseTo(0.629, within(0.001));
     }
 
     @Test
@@ -67,7 +67,7 @@ class BillTest {
         CostEstimate bill = Bill.of(new Footprint(Compute.INSTANCES, 3, 3, 3, 2), HUNDRED_WRITES, 0, SETTINGS);
         assertThat(item(bill, "instance hours").amount()).isCloseTo(3 * 720 * 0.192, within(1e-9));
         assertThat(item(bill, "transfer between regions").quantity())
-                .isCloseTo(2 * 100 * 1024 * 2_592_000.0 / 1e9, within(1e-6));
+                .isCloseTo(2 * 100 * 1024 * 2_592_000.0 / (1 << 30), within(1e-6));
     }
 
     @Test
@@ -81,5 +81,20 @@ class BillTest {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void pricesAreThoseOfTheRegionWhereKnownAndSaySo() {
+        CostEstimate.Item seoul = item(Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS, "ap-northeast-2"), "write DPU");
+        assertThat(seoul.price()).isCloseTo(10e-6, within(1e-12));
+        assertThat(seoul.priceRegion()).isEqualTo("ap-northeast-2");
+        CostEstimate.Item unknown = item(Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS, "sa-east-1"), "write DPU");
+        assertThat(unknown.price()).isCloseTo(8e-6, within(1e-12));
+        assertThat(unknown.priceRegion()).isEqualTo("us-east-1");
+        CostEstimate.Item own = item(
+                Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS.with("cost.dpu-price", "7"), "ap-northeast-2"),
+                "write DPU");
+        assertThat(own.price()).isCloseTo(7e-6, within(1e-12));
+        assertThat(own.priceRegion()).isNull();
     }
 }

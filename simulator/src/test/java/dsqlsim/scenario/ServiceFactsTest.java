@@ -69,7 +69,7 @@ class ServiceFactsTest {
         assertThat(scenario.faults().get(0).action())
                 .isInstanceOfSatisfying(
                         ConnectionFailure.class,
-                        fault -> assertThat(fault.mode()).isEqualTo("refuse"));
+                        fault -> assertThat(fault.mode()).isEqualTo("fis"));
         assertThat(scenario.settings().text("route53.interval")).isEqualTo("30s");
         assertThat(scenario.settings().nanos("monitoring.metric-delay")).isZero();
     }

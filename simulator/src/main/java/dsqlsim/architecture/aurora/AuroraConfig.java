@@ -38,6 +38,7 @@ final class AuroraConfig {
     final Distribution instanceCreation;
     final boolean wrapper;
     final Distribution dnsUpdate;
+    final Distribution plannedDnsUpdate;
     final long dnsTtl;
     final long topologyPoll;
     final long driverDetect;
@@ -53,6 +54,8 @@ final class AuroraConfig {
     final boolean dbRpoEverywhere;
     final boolean headless;
     final Distribution failoverTime;
+    final Distribution fenceTime;
+    final long fenceWait;
     final Distribution switchoverTime;
     final long switchoverTimeout;
     final Distribution rebuildTime;
@@ -84,6 +87,9 @@ final class AuroraConfig {
         instanceCreation = settings.distribution("aurora.instance-creation");
         wrapper = settings.text("aurora.driver").equals("wrapper");
         dnsUpdate = settings.distribution("aurora.dns-update");
+        plannedDnsUpdate = settings.overridden("aurora.dns-update") && !settings.overridden("aurora.planned-dns-update")
+                ? dnsUpdate
+                : settings.distribution("aurora.planned-dns-update");
         dnsTtl = settings.nanos("aurora.dns-ttl");
         topologyPoll = settings.nanos("aurora.topology-poll");
         driverDetect = settings.nanos("aurora.driver-detect");
@@ -98,6 +104,8 @@ final class AuroraConfig {
         dbRpoEverywhere = settings.text("aurora-global.db-rpo-in").equals("all-regions");
         headless = settings.on("aurora-global.headless");
         failoverTime = settings.distribution("aurora-global.failover-time");
+        fenceTime = settings.distribution("aurora-global.fence-time");
+        fenceWait = settings.nanos("aurora-global.fence-wait");
         switchoverTime = settings.distribution("aurora-global.switchover-time");
         switchoverTimeout = settings.nanos("aurora-global.switchover-timeout");
         rebuildTime = settings.distribution("aurora-global.rebuild-time");

@@ -6,6 +6,7 @@ import dsqlsim.architecture.aurora.ClusterMessages.PromotionOrder;
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
 import dsqlsim.architecture.aurora.Takeover.Closing;
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
@@ -41,6 +42,9 @@ final class AuroraControlPlane extends Node {
     private long promotingSince;
     private boolean creating;
     private DbInstance toName;
+
+    /** True from an operator's failover within the region until DNS names the new writer or the promotion fails. */
+    private boolean planned;
     /** True while the creation of a writer is retried because no zone can host it. */
     private boolean waitsForPlace;
 
@@ -145,10 +149,12 @@ final class AuroraControlPlane extends Node {
             boolean late = world.now() - promotingSince > PATIENCE + config.promotionTime.median();
             if (late || !hears(promoting) && world.now() - promotingSince > config.detect) {
                 promoting = null;
+                planned = false;
                 replace();
             }
         } else if (writer == null || world.now() - heardAt[index(writer)] > config.detect) {
             happened(EventTypes.FAILURE_DETECTED, writer);
+            planned = false;
             replace();
         }
     }
@@ -252,13 +258,22 @@ final class AuroraControlPlane extends Node {
         happened(EventTypes.WRITER_PROMOTED, instance);
         endpoints.learn(instance);
         toName = instance;
-        naming.set((cluster.global == null ? config.dnsUpdate : config.globalDnsUpdate).sample(draw(2)));
+        naming.set(dnsUpdate(planned).sample(draw(2)));
         if (cluster.global != null) {
             cluster.global.promoted(cluster);
         }
     }
 
+    /** The time until DNS names a new writer. */
+    Distribution dnsUpdate(boolean plannedChange) {
+        if (cluster.global != null) {
+            return config.globalDnsUpdate;
+        }
+        return plannedChange ? config.plannedDnsUpdate : config.dnsUpdate;
+    }
+
     private void name() {
+        planned = false;
         endpoints.name(toName);
         happened(EventTypes.REROUTED, toName);
         toName = null;
@@ -279,6 +294,7 @@ final class AuroraControlPlane extends Node {
         }
         for (DbInstance each : cluster.instances) {
             if (each != writer && hears(each) && each.state() == DbInstance.InstanceState.READER) {
+                planned = true;
                 replace();
                 if (writer != null && config.restartsOnDemotion) {
                     world.send(this, writer, new DemotionOrder(epoch));

@@ -80,6 +80,10 @@ final class AuroraMaintenance implements Maintenance {
     @Override
     public Optional<String> upgrade(boolean major, long workNanos, Listener ended) {
         poll();
+        if (major && global != null && primary().config.dbRpo != Long.MAX_VALUE) {
+            return Optional.of(
+                    "Aurora refuses a major upgrade of a global database while aurora-global.db-rpo is set; turn it off first");
+        }
         Optional<String> refusal = unhealthy();
         if (refusal.isEmpty()) {
             WorkTime work = orSample(workNanos, major ? config.majorUpgradeTime : config.minorUpgradeTime);
@@ -207,9 +211,8 @@ final class AuroraMaintenance implements Maintenance {
 
     private void moveEndpoints() {
         AuroraControlPlane control = primary().control;
-        Distribution dnsUpdate = global == null ? control.config().dnsUpdate : control.config().globalDnsUpdate;
-        long delayNanos = dnsUpdate.sample(control.draw(31));
-        endpoints.moveToGreen(delayNanos);
+        long delayNanos = control.dnsUpdate(true).sample(control.draw(31));
+        endpoints.moveToGreen(delayNanos, config.oldBlueTime.sample(control.draw(32)));
         world.simulation()
                 .after(
                         delayNanos,

@@ -33,6 +33,9 @@ final class Endpoints implements Directory {
 
     /** The time from which a lookup returns green after the last blue/green switchover; 0 without one. */
     private long greenSinceNanos;
+
+    /** The time from which the old blue cluster accepts connections again. */
+    private long oldBlueSinceNanos;
     /** Ids of the connections that an outdated address led to the old blue cluster, which is read-only. */
     private final Set<Long> onOldBlue = new HashSet<>(); // Looked up, never iterated.
 
@@ -66,7 +69,8 @@ final class Endpoints implements Directory {
     }
 
     /** Green has taken over. DNS follows after a delay, and a topology-aware driver at its next poll. */
-    void moveToGreen(long dnsDelayNanos) {
+    void moveToGreen(long dnsDelayNanos, long oldBlueDelayNanos) {
+        oldBlueSinceNanos = world.now() + oldBlueDelayNanos;
         greenSinceNanos = world.now() + (config.wrapper ? config.topologyPoll : dnsDelayNanos);
         onOldBlue.clear();
     }
@@ -90,8 +94,10 @@ final class Endpoints implements Directory {
             }
         }
         DbInstance writer = writer(site);
-        long resolvedAtNanos = config.wrapper ? world.now() : believedUntil[site.id] - config.dnsTtl;
-        if (resolvedAtNanos < greenSinceNanos) {
+        if (findsNoCluster(site)) {
+            return null;
+        }
+        if (resolvesToOldBlue(site)) {
             onOldBlue.add(connection.id);
         } else if (!onOldBlue.isEmpty()) {
             onOldBlue.remove(connection.id);
@@ -101,7 +107,20 @@ final class Endpoints implements Directory {
 
     @Override
     public Instance forReading(Connection connection, ClientSite site) {
-        return reader(cluster(connection), connection);
+        return findsNoCluster(site) ? null : reader(cluster(connection), connection);
+    }
+
+    /** True if a site still has the address of the old blue cluster, which does not accept connections yet. */
+    private boolean findsNoCluster(ClientSite site) {
+        if (world.now() >= oldBlueSinceNanos) {
+            return false;
+        }
+        writer(site); // Renews an expired DNS answer.
+        return resolvesToOldBlue(site);
+    }
+
+    private boolean resolvesToOldBlue(ClientSite site) {
+        return (config.wrapper ? world.now() : believedUntil[site.id] - config.dnsTtl) < greenSinceNanos;
     }
 
     private AuroraCluster cluster(Connection connection) {

@@ -124,11 +124,11 @@ final class GlobalDatabase {
     }
 
     private Optional<String> start(AuroraCluster to, boolean planned) {
-        if (takeover != null && !takeover.over()) {
-            if (planned) {
-                return Optional.of("another switchover or failover is in progress");
-            }
-            takeover.stop();
+        if (planned && takeover != null && !takeover.over()) {
+            return Optional.of("another switchover or failover is in progress");
+        }
+        if (!planned && takeover != null) {
+            takeover.stop(); // An abandoned switchover must not reopen the fenced primary.
         }
         takeover = new Takeover(this, world, primary, to, planned, ++orders);
         saying = new Timer(to.control, AuroraKinds.TIMER, () -> tellToFollow(takeover));

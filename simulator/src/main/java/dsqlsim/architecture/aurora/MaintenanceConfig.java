@@ -9,6 +9,7 @@ final class MaintenanceConfig {
     final Distribution minorUpgradeTime;
     final double greenRowsPerSecond;
     final Distribution switchTime;
+    final Distribution oldBlueTime;
     final long timeoutNanos;
 
     MaintenanceConfig(Settings settings, boolean global) {
@@ -16,6 +17,7 @@ final class MaintenanceConfig {
         minorUpgradeTime = settings.distribution("aurora.minor-upgrade-time");
         greenRowsPerSecond = settings.number("aurora.green-apply-rate");
         switchTime = settings.distribution(global ? "aurora-global.blue-green-time" : "aurora.blue-green-time");
+        oldBlueTime = settings.distribution("aurora.old-blue-time");
         timeoutNanos = settings.nanos("aurora.blue-green-timeout");
     }
 }

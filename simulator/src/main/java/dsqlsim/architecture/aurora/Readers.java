@@ -3,6 +3,7 @@ package dsqlsim.architecture.aurora;
 import dsqlsim.architecture.aurora.ClusterMessages.VisibleLog;
 import dsqlsim.engine.Redo;
 import dsqlsim.engine.SqlSession;
+import dsqlsim.kernel.internal.OrderedLag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +27,9 @@ final class Readers {
     /** When the last commit streamed leaves for readers. */
     private long lastDeparture;
 
+    /** The lag of the stream to the readers; null until this instance first streams a commit. */
+    private OrderedLag streamLag;
+
     Readers(DbInstance self) {
         this.self = self;
         this.volume = self.cluster.volume;
@@ -36,8 +40,10 @@ final class Readers {
     /** Tells the region's other instances of a commit; where nobody reads at them, nothing would be seen of it. */
     void stream(Redo redo) {
         if (self.cluster.readersMatter()) {
-            long lag = self.aurora().readerLag.sample(self.drawOf(22, redo.attempt));
-            lastDeparture = Math.max(lastDeparture, self.now() + lag);
+            if (streamLag == null) {
+                streamLag = new OrderedLag(self.aurora().readerLag, self.drawOf(22, 1));
+            }
+            lastDeparture = Math.max(lastDeparture, self.now() + streamLag.at(self.now()));
             for (DbInstance each : self.cluster.instances) {
                 if (each != self && each.state() == DbInstance.InstanceState.READER) {
                     self.tell(each, new VisibleLog(redo.lsn, redo.timestamp), lastDeparture);

@@ -2,6 +2,7 @@ package dsqlsim.architecture.aurora;
 
 import dsqlsim.architecture.aurora.GlobalMessages.Shipment;
 import dsqlsim.engine.Redo;
+import dsqlsim.kernel.internal.OrderedLag;
 import dsqlsim.world.Timer;
 
 /**
@@ -9,12 +10,16 @@ import dsqlsim.world.Timer;
  * when more is written than the bandwidth carries, the queue grows, and with it the lag.
  */
 final class SecondaryStream {
-    private static final long WINDOW = 8192;
+    private static final long WINDOW = 65_536;
 
     private final ReplicationServer server;
     private final ReplicationAgent agent;
     private final AuroraConfig config;
-    private final long oneWay;
+    private final OrderedLag lag;
+
+    /** The part of the lag that the network and the secondary add after a record has left. */
+    private final long transitNanos;
+
     private final Timer departure;
     private final Timer resend;
     private long next;
@@ -30,7 +35,8 @@ final class SecondaryStream {
         this.config = config;
         this.acknowledged = upTo;
         this.next = upTo + 1;
-        this.oneWay = server.world().nominalDelay(server, agent);
+        lag = new OrderedLag(config.lag, server.draw(1, agent.region));
+        transitNanos = server.world().nominalDelay(server, agent) + config.applyInterval / 2 + config.persist.median();
         departure = new Timer(server, AuroraKinds.TIMER, this::depart);
         resend = new Timer(server, AuroraKinds.TIMER, this::again);
     }
@@ -55,16 +61,18 @@ final class SecondaryStream {
             return;
         }
         long now = server.world().now();
-        long lag = Math.max(0, config.lag.sample(server.draw(1, drawnWith(redo))) - oneWay);
+        long heldNanos = Math.max(0, lagOf(redo) - transitNanos);
         long sending = Math.round(Math.max(1, redo.rows.length) * config.recordSize / config.bandwidth * 1e9);
         busyUntil = Math.max(busyUntil, redo.durableAt) + sending;
-        lastDeparture = Math.max(Math.max(lastDeparture, redo.durableAt + lag), Math.max(busyUntil, now));
+        lastDeparture = Math.max(Math.max(lastDeparture, redo.durableAt + heldNanos), Math.max(busyUntil, now));
         departure.set(lastDeparture - now);
     }
 
-    /** Each commit has its own lag, or all that come within a time share one. */
-    private long drawnWith(Redo redo) {
-        return config.lagFor == 0 ? redo.attempt : redo.durableAt / config.lagFor;
+    /** The lag varies continuously, unless one sample applies for {@code aurora-global.lag-for}. */
+    private long lagOf(Redo redo) {
+        return config.lagFor == 0
+                ? lag.at(redo.durableAt)
+                : config.lag.sample(server.draw(1, redo.durableAt / config.lagFor));
     }
 
     private void depart() {

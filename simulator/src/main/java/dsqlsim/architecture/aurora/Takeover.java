@@ -7,8 +7,8 @@ import dsqlsim.world.World;
 
 /**
  * A secondary region becomes the primary, step by step; its control plane drives it, and goes on where it was when it has been out.
- * Unplanned, it begins with what has arrived. Planned, the primary stops first and says where its log ends, and the secondary
- * begins when it has all of that.
+ * In a switchover, the primary stops first and reports where its log ends, and the secondary waits until it has the whole log.
+ * A failover tries the same for a short time, and then proceeds with the commits that have arrived.
  */
 final class Takeover {
     private static final long LOOK_AGAIN = 100_000_000L;
@@ -16,6 +16,7 @@ final class Takeover {
 
     /** The step that it waits for. */
     private enum TakeoverStep {
+        FENCE,
         MARKER,
         CATCH_UP,
         SERVICE,
@@ -37,6 +38,12 @@ final class Takeover {
     private final Timer timer;
     private TakeoverStep step;
     private long marker = -1;
+
+    /** In a failover, the time at which the service has done its work. */
+    private long servicedAtNanos;
+
+    /** In a failover, the time at which replication ends even if the secondary is behind. */
+    private long detachAtNanos;
 
     Takeover(GlobalDatabase global, World world, AuroraCluster from, AuroraCluster to, boolean planned, long order) {
         this.global = global;
@@ -77,9 +84,15 @@ final class Takeover {
             step = TakeoverStep.MARKER;
             on();
         } else {
-            to.agent.detach();
-            global.tellToFollow(this);
-            await(TakeoverStep.SERVICE, to.config.failoverTime.sample(to.control.draw(10)));
+            servicedAtNanos = world.now() + to.config.failoverTime.sample(to.control.draw(10));
+            long fenceAtNanos =
+                    Math.min(servicedAtNanos, world.now() + to.config.fenceTime.sample(to.control.draw(12)));
+            detachAtNanos = Math.min(servicedAtNanos, fenceAtNanos + to.config.fenceWait);
+            if (detachAtNanos == world.now()) {
+                detach();
+            } else {
+                await(TakeoverStep.FENCE, fenceAtNanos - world.now());
+            }
         }
     }
 
@@ -87,6 +100,9 @@ final class Takeover {
     void resume() {
         if (step == TakeoverStep.SERVICE || step == TakeoverStep.INSTANCE) {
             await(step, planned ? 0 : to.config.failoverTime.sample(to.control.draw(10)));
+        } else if (!planned && !over() && step != TakeoverStep.PROMOTION) {
+            servicedAtNanos = world.now() + to.config.failoverTime.sample(to.control.draw(10));
+            detach();
         } else if (!over() && step != TakeoverStep.PROMOTION) {
             timer.set(LOOK_AGAIN);
         }
@@ -103,7 +119,7 @@ final class Takeover {
 
     private void on() {
         switch (step) {
-            case MARKER -> askForMarker();
+            case FENCE, MARKER -> askForMarker();
             case CATCH_UP -> look();
             case SERVICE -> instance();
             case INSTANCE -> promote();
@@ -112,14 +128,15 @@ final class Takeover {
         }
     }
 
-    // ---- planned: the primary stops
+    // ---- the primary stops
 
     private void askForMarker() {
-        if (world.now() - startedAt > to.config.switchoverTimeout) {
-            abandon();
+        step = TakeoverStep.MARKER;
+        if (isOverdue()) {
+            stopWaiting();
         } else {
             to.control.tell(from.control, new SwitchoverMessage(SwitchoverMessage.MessageContent.CLOSE, to, order));
-            timer.set(SAY_AGAIN);
+            pollAfter(SAY_AGAIN);
         }
     }
 
@@ -133,13 +150,53 @@ final class Takeover {
 
     private void look() {
         if (to.volume.installed() >= marker) {
-            happened(EventTypes.MARKER_REACHED);
-            to.agent.detach();
-            await(TakeoverStep.SERVICE, to.config.switchoverTime.sample(to.control.draw(10)));
-        } else if (world.now() - startedAt > to.config.switchoverTimeout) {
+            if (planned) {
+                happened(EventTypes.MARKER_REACHED);
+            }
+            checkNothingIsLost();
+            detach();
+        } else if (isOverdue()) {
+            stopWaiting();
+        } else {
+            pollAfter(LOOK_AGAIN);
+        }
+    }
+
+    private boolean isOverdue() {
+        return planned ? world.now() - startedAt > to.config.switchoverTimeout : world.now() >= detachAtNanos;
+    }
+
+    private void pollAfter(long nanos) {
+        timer.set(planned ? nanos : Math.min(nanos, detachAtNanos - world.now()));
+    }
+
+    private void stopWaiting() {
+        if (planned) {
             abandon();
         } else {
-            timer.set(LOOK_AGAIN);
+            detach();
+        }
+    }
+
+    /** A secondary that has reached the marker of a stopped primary holds every commit of that primary. */
+    private void checkNothingIsLost() {
+        long last = from.volume.installed();
+        if (!from.control.closing().underWay() || last <= to.volume.installed()) {
+            world.observer().held("secondary-has-every-commit", world.now());
+        } else {
+            world.observer()
+                    .broke("secondary-has-every-commit", to.control.name, to.volume.installed(), last, world.now());
+        }
+    }
+
+    /** Ends the replication. The secondary keeps the commits that it has now. */
+    private void detach() {
+        to.agent.detach();
+        if (planned) {
+            await(TakeoverStep.SERVICE, to.config.switchoverTime.sample(to.control.draw(10)));
+        } else {
+            global.tellToFollow(this);
+            await(TakeoverStep.SERVICE, Math.max(0, servicedAtNanos - world.now()));
         }
     }
 

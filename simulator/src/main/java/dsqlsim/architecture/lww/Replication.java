@@ -9,6 +9,7 @@ import dsqlsim.architecture.lww.OriginLog.LogEntry;
 import dsqlsim.architecture.lww.Replica.ReplicaEvent;
 import dsqlsim.architecture.lww.Store.DottedVersion;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.OrderedLag;
 import dsqlsim.world.Timer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,10 @@ final class Replication {
     private long diskFreeAt;
 
     private long readyAt;
+
+    /** The lag of this replica's own writes; null until its first write. */
+    private OrderedLag lag;
+
     private long beats;
 
     Replication(Replica at, int zones, int origins) {
@@ -139,7 +144,7 @@ final class Replication {
             if (entry.sequence == logs[origin].last() + 1) {
                 if (own) {
                     entry.durableAt = at.now();
-                    readyAt = Math.max(readyAt, at.now() + config.lag.sample(at.draw(5, entry.sequence)));
+                    readyAt = Math.max(readyAt, at.now() + lagNow());
                     entry.readyAt = readyAt;
                 }
                 logs[origin].add(entry);
@@ -161,6 +166,13 @@ final class Replication {
         } else {
             answer(from, origin, false);
         }
+    }
+
+    private long lagNow() {
+        if (lag == null) {
+            lag = new OrderedLag(config.lag, at.draw(5, 0));
+        }
+        return lag.at(at.now());
     }
 
     private void show(LogEntry entry) {

@@ -69,6 +69,7 @@ class FieldCasesTest {
     void theShareOfFailedWritesFollowsFromWhenThePoolOpenedItsConnections() {
         String text = MULTI_AZ + """
                 duration: 70s
+                settings: {aurora.planned-dns-update: 18s}
                 workload:
                   - name: app
                     retry: none
@@ -95,6 +96,7 @@ class FieldCasesTest {
                 .isNull();
         String quiet = MULTI_AZ + """
                 duration: 70s
+                settings: {aurora.planned-dns-update: 18s}
                 workload: [{name: app, retry: none, schedule: [{at: 18s, writes: [0]}, {at: 60s, writes: [0]}]}]
                 faults: [{at: 5s, failover: {to: us-east-1, decision-time: 0s}}]
                 """;

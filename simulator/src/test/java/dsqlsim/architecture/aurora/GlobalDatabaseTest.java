@@ -34,10 +34,11 @@ class GlobalDatabaseTest {
             TEXT + "faults:\n  - {id: cut, at: 20s, for: 60s, partition: {isolate: [us-east-1]}}\n";
     private static final String FAILOVER = "  - {id: act, at: 20s, failover: {to: us-east-2, decision-time: 10s}}\n";
     private static final String FAST = "settings.aurora-global.failover-time=20s";
+    private static final String SLOW_STREAM = "settings.aurora-global.lag=400ms";
 
     @Test
     void nobodyFailsOverByItself() {
-        Ran ran = Ran.of(DARK);
+        Ran ran = Ran.of(DARK, SLOW_STREAM);
         assertThat(ran.rto("dark", "us-east-2", "write")).isNull();
         assertThat(ran.lost()).isZero();
         assertThat(ran.fault("dark").rpo().unavailable()).isPositive();
@@ -45,7 +46,7 @@ class GlobalDatabaseTest {
 
     @Test
     void whatHadNotArrivedIsLost() {
-        Ran ran = Ran.of(DARK + FAILOVER, FAST);
+        Ran ran = Ran.of(DARK + FAILOVER, FAST, SLOW_STREAM);
         assertThat(ran.fault("dark").rpo().seconds()).isBetween(0.1, 2.0);
         assertThat(ran.lost()).isBetween(5L, 200L);
         assertThat(ran.rto("dark", "us-east-2", "write")).isBetween(30.0, 60.0);
@@ -88,8 +89,28 @@ class GlobalDatabaseTest {
     }
 
     @Test
-    void anOldPrimaryThatCanBeToldStopsFirst() {
-        Ran ran = Ran.of(TEXT + "faults:\n" + FAILOVER, FAST);
+    void aReachablePrimaryIsFencedAndReplicatesUntilThen() {
+        Ran ran = Ran.of(TEXT + "faults:\n" + FAILOVER, FAST, SLOW_STREAM);
+        assertThat(ran.at("writes-stopped")).isBetween(43.0, 43.1);
+        assertThat(ran.at("snapshot-kept")).isBetween(43.4, 44.0);
+        assertThat(ran.lost()).isZero();
+    }
+
+    @Test
+    void aSecondaryThatLagsBeyondTheFenceLosesTheRest() {
+        Ran ran = Ran.of(TEXT + "faults:\n" + FAILOVER, FAST, "settings.aurora-global.lag=6s");
+        assertThat(ran.at("snapshot-kept")).isBetween(47.0, 47.1);
+        assertThat(ran.lost()).isBetween(120L, 200L); // 2 s at 80 commits a second
+    }
+
+    @Test
+    void withoutAFenceTheFailoverLosesTheLag() {
+        Ran ran = Ran.of(
+                TEXT + "faults:\n" + FAILOVER,
+                FAST,
+                SLOW_STREAM,
+                "aurora-global.fence-time=0s",
+                "aurora-global.fence-wait=0s");
         assertThat(ran.at("snapshot-kept")).isBetween(30.0, 31.0);
         assertThat(ran.lost()).isBetween(1L, 200L);
     }

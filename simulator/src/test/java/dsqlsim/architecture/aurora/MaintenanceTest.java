@@ -83,21 +83,48 @@ class MaintenanceTest {
         RecoveryTime time = writes(ran, "m");
         assertThat(time.seconds()).isBetween(15.0, 60.0);
         assertThat(time.parts()).containsKeys("switchover", "dns").doesNotContainKeys("fault", "unexplained");
-        assertThat(time.parts().get("dns")).isGreaterThan(14);
+        assertThat(time.parts().get("dns")).isBetween(4.0, 16.0);
         assertThat(ran.fault("m").healed()).isEqualTo(ran.at("blue-green-done"));
         assertIntact(ran);
     }
 
     @Test
     void aTopologyAwareDriverNeedsNoDns() {
-        assertThat(writes(Ran.of(MULTI_AZ, BLUE_GREEN, "aurora.driver=wrapper"), "m")
+        assertThat(writes(Ran.of(MULTI_AZ, BLUE_GREEN, "aurora.driver=wrapper", "aurora.blue-green-time=3s"), "m")
                         .seconds())
-                .isLessThan(12);
+                .isLessThan(6);
+    }
+
+    @Test
+    void oldBlueAnswersNoReadUntilItIsBack() {
+        String[] settings = {
+            BLUE_GREEN,
+            "workload.app.transactions={reads: 1}",
+            "workload.app.retry=none",
+            "aurora.blue-green-time=3s",
+            "aurora.planned-dns-update=40s",
+            "aurora.old-blue-time=12s"
+        };
+        assertThat(Ran.of(MULTI_AZ, settings).rto("m", "us-east-1", "read")).isCloseTo(15.0, within(1.0));
+    }
+
+    @Test
+    void aMajorUpgradeOfAGlobalDatabaseIsRejectedWhileItsRpoIsManaged() {
+        Ran ran =
+                Ran.of(GLOBAL, "duration=30s", "aurora-global.db-rpo=20s", "faults=[{id: m, at: 20s, upgrade: major}]");
+        assertWarns(ran, "while aurora-global.db-rpo is set");
+        assertThat(ran.at("upgrade-started")).isEqualTo(-1);
     }
 
     @Test
     void aPoolThatKeepsConnectionsToOldBlueCannotWrite() {
-        Ran ran = Ran.of(MULTI_AZ, BLUE_GREEN, "workload.app.connections={pool: 5, on-read-only: keep}");
+        Ran ran = Ran.of(
+                MULTI_AZ,
+                BLUE_GREEN,
+                "aurora.blue-green-time=3s",
+                "aurora.old-blue-time=0s",
+                "aurora.dns-update=20s",
+                "workload.app.connections={pool: 5, on-read-only: keep}");
         RecoveryTime time = writes(ran, "m");
         if (time.seconds() != null) { // A burst made the pool open one more connection, which reached green.
             assertThat(time.parts().get("read-only-connection")).isGreaterThan(30);
@@ -197,6 +224,7 @@ class MaintenanceTest {
         Ran ran = Ran.of(
                 GLOBAL,
                 "aurora-global.failover-time=10s",
+                "aurora-global.fence-time=0s",
                 "faults=[{id: m, at: 20s, blue-green: {}}]",
                 "operations=[{at: 25s, switchover: {to: us-east-2}}, {at: 30s, failover: {to: us-east-2}}]");
         assertWarns(ran, "was rejected: maintenance is in progress");

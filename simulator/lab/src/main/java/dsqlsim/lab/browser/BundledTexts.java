@@ -12,6 +12,7 @@ public final class BundledTexts implements ResourceSupplier {
     private static final List<String> OTHERS = List.of(
             "dsqlsim/ledger/ledger.yaml",
             "dsqlsim/ledger/regions.yaml",
+            "dsqlsim/ledger/prices.yaml",
             "dsqlsim/ledger/region-sets.yaml",
             "dsqlsim/ledger/round-trips.yaml",
             "dsqlsim/report/page.css",

@@ -30,6 +30,16 @@ final class ClusterErrors {
         };
     }
 
+    /** The error of a new connection during the FIS action. */
+    static SqlError refusedByDrill() {
+        return SqlError.fatal("08006", "unable to accept connection");
+    }
+
+    /** The error of an open connection during the FIS action. */
+    static SqlError brokenByDrill() {
+        return SqlError.fatal("XX000", "internal error");
+    }
+
     static SqlError catalogConflict() {
         return new SqlError("40001", "schema has been updated by another transaction (OC001)");
     }

@@ -64,6 +64,9 @@ final class ClusterLink implements Client {
             if (outcome == Outcome.ABORTED_LIMIT) {
                 throw SqlError.fatal("53400", "unable to accept connection, rate or connection limit exceeded");
             }
+            if (outcome != Outcome.COMMITTED && cluster.run.drillRefuses(connection)) {
+                throw ClusterErrors.refusedByDrill();
+            }
             if (outcome != Outcome.COMMITTED) {
                 throw SqlError.fatal("57P03", "unable to accept connection, server unavailable")
                         .withHint(
@@ -298,7 +301,26 @@ final class ClusterLink implements Client {
     }
 
     @Override
+    public void lostWithError(Connection broken) {
+        boolean waits = waiting != null && !closed;
+        abandonRequest();
+        if (waits) {
+            session.resume(() -> {
+                throw ClusterErrors.brokenByDrill();
+            });
+        }
+        session.disconnect();
+        disconnect();
+    }
+
+    @Override
     public void lost(Connection broken) {
+        abandonRequest();
+        session.disconnect();
+        disconnect();
+    }
+
+    private void abandonRequest() {
         if (askedAt >= 0) {
             cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
         }
@@ -307,8 +329,6 @@ final class ClusterLink implements Client {
             noteUnknown(transaction, "connection lost", truthOf(transaction));
             endCommit(Outcome.UNKNOWN);
         }
-        session.disconnect();
-        disconnect();
     }
 
     @Override

@@ -1,0 +1,75 @@
+package dsqlsim.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The faults that AWS FIS can cause for DSQL, and the placement of the clients that they affect. */
+class ClientFaultsTest {
+    private static final String TEXT = """
+            dsqlsim: 1
+            duration: 40s
+            settings: {adjudicator.promise-interval: 50ms}
+            workload:
+              - {name: app, arrivals: 5/s, transactions: {writes: 1}, retry: none, timeout: 1s}
+            """;
+
+    private static RunResult run(String... overrides) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("test.yaml", TEXT, List.of(overrides));
+        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
+    }
+
+    private static Double writeRto(RunResult result) {
+        return result.metrics().get("rto(us-east-1, write)");
+    }
+
+    @Test
+    void theFisActionBreaksOpenConnectionsAfterItsOnset() throws InvalidScenario {
+        RunResult result = run(
+                "settings.faults.connection-failure-onset=8s",
+                "faults=[{at: 5s, for: 25s, connection-failure: {share: 100%}}]");
+        assertThat(writeRto(result)).isBetween(16.0, 18.0);
+        assertThat(result.workloads().get(0).errors())
+                .extracting(ErrorCount::sqlstate)
+                .contains("XX000", "08006");
+    }
+
+    @Test
+    void aDrillThatEndsBeforeItsOnsetIsExplained() throws InvalidScenario {
+        RunResult result = run("duration=12s", "faults=[{at: 5s, for: 3s, connection-failure: {share: 100%}}]");
+        assertThat(result.warnings()).anyMatch(each -> each.contains("only new connections were refused"));
+    }
+
+    @Test
+    void aPartitionOfClientsAffectsOnlyThoseThatCrossIt() throws InvalidScenario {
+        String fault = "faults=[{at: 5s, for: 20s, partition: {between: [[us-east-1], [us-east-2]], clients: only}}]";
+        assertThat(writeRto(run(fault))).isZero();
+        RunResult remote = run(fault, "workload.app.routing={home: us-east-2}");
+        assertThat(writeRto(remote)).isBetween(19.0, 23.0);
+        assertThat(remote.events()).extracting(SystemEvent::type).doesNotContain("eviction-proposed");
+    }
+
+    @Test
+    void clientsInTheWritersZoneSaveTheHopsBetweenZones() throws InvalidScenario {
+        String aurora = "topology={architecture: aurora-multi-az, regions: [us-east-1]}";
+        double near = run(aurora, "workload.app.zone=us-east-1a").metrics().get("latency.statement.p50");
+        double far = run(aurora, "workload.app.zone=us-east-1b").metrics().get("latency.statement.p50");
+        assertThat(far - near).isBetween(0.0004, 0.0007);
+    }
+
+    @Test
+    void aZoneMustBeInTheWorkloadsRegion() {
+        assertThatThrownBy(() -> run("workload.app.zone=us-east-2a", "workload.app.region=us-east-1"))
+                .hasMessageContaining("expected a zone of us-east-1");
+    }
+}
