@@ -96,9 +96,13 @@ class CompatibilityTest {
         Outcome baseline =
                 release.run("run scenario.yaml --baseline result.json --json now.json --history now-history.json");
         assertThat(baseline.status()).as(baseline.beside()).isLessThan(2);
-        assertThat(words(baseline)).contains("models differ", ModelId.current());
-        assertThat(succeeds(release, "diff result.json now.json --json diff.json"))
-                .contains("models differ");
+        String difference = succeeds(release, "diff result.json now.json --json diff.json");
+        if (JsonKeys.read(release.file("result.json")).at("/run/model").asText().equals(ModelId.current())) {
+            assertThat(words(baseline) + difference).doesNotContain("models differ");
+        } else {
+            assertThat(words(baseline)).contains("models differ", ModelId.current());
+            assertThat(difference).contains("models differ");
+        }
         assertThat(JsonKeys.read(release.file("diff.json"))
                         .path("metrics")
                         .valueStream()

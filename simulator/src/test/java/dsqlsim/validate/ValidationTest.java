@@ -20,11 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every case of the validation at its small size, and at full size with the three published seeds when {@code -Dvalidation.full=true}.
- * The page of the documentation is made of what was found at full size, and of this where a case has changed since; it must name the same cases,
- * expected values, tolerances and verdicts; {@code -Ddsqlsim.update=true} writes it anew.
+ * Runs validation cases at their small size: the first case of each group, or every case with {@code -Ddsqlsim.full}. With
+ * {@code -Dvalidation.full=true}, every case runs at full size with the three published seeds.
+ *
+ * <p>If every case ran at its small size, the manual's page must list the same cases, expected values, tolerances and verdicts.
+ * {@code -Ddsqlsim.update=true} runs every case and rewrites that page.
  */
-@Tag("slow")
+@Tag("campaign")
 class ValidationTest {
     private static final Path PAGE = Path.of("../docs/VALIDATION.md");
     /** What was found at full size. */
@@ -33,6 +35,8 @@ class ValidationTest {
     private static final String FIXED_CELLS = "^((?:\\| [^|]*){4}).*(\\| [^|]* \\|)$";
 
     private static final boolean FULL = Boolean.getBoolean("validation.full");
+    private static final boolean EVERY_CASE =
+            FULL || dsqlsim.testing.Campaign.isFull() || Boolean.getBoolean("dsqlsim.update");
     private static final long[] SEEDS = FULL ? new long[] {101, 202, 303} : new long[] {101};
     private static final List<Case> CASES = Case.all();
     private static final Map<Integer, CaseOutcome> OUTCOMES = new ConcurrentSkipListMap<>();
@@ -42,9 +46,16 @@ class ValidationTest {
         return Arrays.stream(SEEDS)
                 .boxed()
                 .flatMap(seed -> IntStream.range(0, CASES.size())
+                        .filter(i -> EVERY_CASE || startsGroup(i))
                         .mapToObj(i -> DynamicTest.dynamicTest(
                                 CASES.get(i).id() + " " + CASES.get(i).title() + ", seed " + seed,
                                 () -> holds(i, seed))));
+    }
+
+    private static boolean startsGroup(int number) {
+        return number == 0
+                || CASES.get(number).id().charAt(0)
+                        != CASES.get(number - 1).id().charAt(0);
     }
 
     private static void holds(int number, long seed) throws InterruptedException {
