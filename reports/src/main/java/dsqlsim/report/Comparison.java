@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -159,11 +158,7 @@ public record Comparison(
 
     /** Returns the architectures that meet all objectives, the cheapest first. */
     public List<WorstCase> passing() {
-        return worst.stream()
-                .filter(each -> each.verdict() == Verdict.MET)
-                .sorted(Comparator.comparingDouble(
-                        each -> each.costMonth() == null ? Double.MAX_VALUE : each.costMonth()))
-                .toList();
+        return Judge.passing(this);
     }
 
     /** The same with other rows of the headline. */
@@ -180,11 +175,16 @@ public record Comparison(
         return toBuilder().reproduce(command).results(runs).build();
     }
 
-    /** The result of a design with the region struck whose loss hurts it most; it must have run. */
-    public RunResult hardest(WorstCase design) {
-        List<RunResult> its = results.stream()
+    /** Returns the results of an architecture, one for each failed region. */
+    public List<RunResult> runsOf(WorstCase design) {
+        return results.stream()
                 .filter(each -> each.run().architecture().equals(design.architecture()))
                 .toList();
+    }
+
+    /** The result of a design with the region struck whose loss hurts it most; it must have run. */
+    public RunResult hardest(WorstCase design) {
+        List<RunResult> its = runsOf(design);
         return its.stream()
                 .filter(each -> Objects.equals(each.run().struck(), design.struck()))
                 .findFirst()
@@ -199,7 +199,7 @@ public record Comparison(
     /** True if objectives were stated, and no design meets them. */
     public boolean isOutOfReach() {
         return worst.stream().anyMatch(each -> each.verdict() != null)
-                && worst.stream().noneMatch(each -> each.verdict() == Verdict.MET);
+                && passing().isEmpty();
     }
 
     /** True if the faults did nothing to a design, which therefore proves nothing. */

@@ -69,8 +69,8 @@ final class ComparisonColumns {
         if (ran.stream().anyMatch(each -> each.verdict() != null)) {
             columns.add(new SummaryColumn(
                     "Result",
-                    ComparisonColumns::result,
-                    each -> PassStatus.of(each.verdict()).tone()));
+                    this::result,
+                    each -> PassStatus.of(Judge.verdict(comparison, each)).tone()));
         }
         if (isAboutRecovery()) {
             columns.add(new SummaryColumn("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
@@ -189,12 +189,12 @@ final class ComparisonColumns {
 
     // ---- cells
 
-    private static String result(WorstCase design) {
+    private String result(WorstCase design) {
         List<String> failed = design.failedObjectives();
         String which = failed.isEmpty() ? "" : " " + (failed.size() == 1 ? failed.get(0) : "both");
         return design.verdict() == null
                 ? Figures.NONE
-                : PassStatus.of(design.verdict()).label() + which;
+                : PassStatus.of(Judge.verdict(comparison, design)).label() + which;
     }
 
     /** Red marks a missed objective; without objectives, it marks harm. */
@@ -250,6 +250,10 @@ final class ComparisonColumns {
             parts.add(parts.isEmpty() ? "unknown*" : "rest unknown*");
         } else if (design.unavailable() > 0) {
             parts.add(Figures.count(design.unavailable()) + " unavailable");
+        }
+        RpoExposure exposure = DataLoss.of(design).exposure();
+        if (exposure != null) {
+            parts.add(exposure.label());
         }
         return parts.isEmpty() ? "none" : String.join(", ", parts);
     }

@@ -16,7 +16,7 @@ final class ComparisonPicture {
     static byte[] png(Comparison comparison) {
         ComparisonSummary summary = new ComparisonSummary(comparison, false);
         ComparisonColumns columns = new ComparisonColumns(comparison);
-        PassStatus status = summary.status();
+        PassStatus status = PassStatus.of(comparison);
         AnswerCanvas poster = new AnswerCanvas(
                 status.tone() == Tone.PLAIN ? "soft" : status.tone().style());
         String subject = ComparisonReport.headline(comparison).head().subject();

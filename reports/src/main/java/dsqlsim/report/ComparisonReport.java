@@ -83,7 +83,8 @@ public final class ComparisonReport {
     // ---- the worst result of each architecture
 
     private ReportHead head() {
-        PassStatus status = summary.status();
+        Judgement judgement = Judge.of(comparison);
+        PassStatus status = judgement.status();
         return new ReportHead(
                 summary.headline(),
                 status.tone(),
@@ -92,7 +93,7 @@ public final class ComparisonReport {
                         + Figures.counted(comparison.worst().size(), "architecture") + " (simulated)",
                 "", // The scenario's question names one failed region, but a comparison fails each in turn.
                 summary.objectives(),
-                summary.failures());
+                judgement.reasons());
     }
 
     private Section summary() {
@@ -123,7 +124,8 @@ public final class ComparisonReport {
     private List<WorstCase> ranked() {
         List<WorstCase> ranked = new ArrayList<>(comparison.passing());
         comparison.worst().stream()
-                .filter(each -> each.verdict() != Verdict.MET)
+                .filter(each -> !ranked.contains(each))
+                .toList()
                 .forEach(ranked::add);
         return ranked;
     }

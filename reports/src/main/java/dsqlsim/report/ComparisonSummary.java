@@ -2,15 +2,12 @@ package dsqlsim.report;
 
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.Replications.Scalar;
-import dsqlsim.report.RunResult.RunVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The first screen of a comparison: the status, the answer, and the worst figures of each architecture. */
 public final class ComparisonSummary {
@@ -53,7 +50,7 @@ public final class ComparisonSummary {
         String none = hasExpectations()
                 ? "No RTO or RPO objective is stated."
                 : "Nothing was expected: no RTO or RPO objective is stated.";
-        String expected = hasExpectations() && primary().isEmpty()
+        String expected = hasExpectations() && !primaryMisses()
                 ? " " + comparison.primary() + " meets the scenario's expectations."
                 : "";
         String load = comparison.load() == null ? "" : " Load: " + Figures.digits(comparison.load()) + " tx/s.";
@@ -111,54 +108,18 @@ public final class ComparisonSummary {
 
     // ---- the answer
 
-    /** The status, which agrees with the exit status: PASS if any architecture meets the objectives and there are no {@link #failures}. */
-    PassStatus status() {
-        if (comparison.results().stream().anyMatch(each -> each.verdict() == RunVerdict.VIOLATED)) {
-            return PassStatus.FAIL;
-        }
-        if (!primary().isEmpty()) {
-            return primary().stream().allMatch(each -> each.status() == PassStatus.UNKNOWN)
-                    ? PassStatus.UNKNOWN
-                    : PassStatus.FAIL;
-        }
-        PassStatus best = PassStatus.best(worst.stream().map(WorstCase::verdict).toList());
-        return best == PassStatus.NO_OBJECTIVES && hasExpectations() ? PassStatus.PASS : best;
-    }
-
     private boolean hasExpectations() {
         return comparison.results().stream()
                 .anyMatch(each -> each.run().architecture().equals(comparison.primary())
                         && !each.expectations().isEmpty());
     }
 
-    /** The safety violations of any architecture, and the checks that the scenario's own architecture did not pass. */
-    List<String> failures() {
-        Set<String> failures = new LinkedHashSet<>();
-        for (RunResult result : comparison.results()) {
-            Story.violations(result)
-                    .forEach(check -> failures.add(
-                            result.run().architecture() + " violated the safety check " + check.check() + "."));
-        }
-        for (PrimaryVerdict run : primary()) {
-            run.failures().forEach(each -> failures.add(comparison.primary() + where(run.result()) + ": " + each));
-        }
-        return List.copyOf(failures);
-    }
-
-    /** The runs that missed a check and determine the exit status. */
-    private List<PrimaryVerdict> primary() {
-        return PrimaryVerdict.failed(comparison);
-    }
-
     /** True if the scenario's own architecture misses an expectation or objective, or cannot verify one. */
     public boolean primaryMisses() {
-        return !primary().isEmpty();
-    }
-
-    private String where(RunResult result) {
-        return comparison.failedRegions().size() > 1
-                ? ", fault in " + result.run().struck()
-                : "";
+        return worst.stream()
+                .filter(each -> each.architecture().equals(comparison.primary()))
+                .map(each -> Judge.architecture(each.verdict(), comparison.runsOf(each), true))
+                .anyMatch(each -> each != null && each != Verdict.MET);
     }
 
     /** The sentence if there is one, else the title. */

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
  * @param allUnavailable true if no data could be read at the end of the run
  * @param seconds the RPO
  * @param damage the effect of bad writes and dropped tables at the end of the run
+ * @param exposure the data that could have been lost; null unless it exceeds the loss
  */
 record DataLoss(
         long lost,
@@ -22,7 +24,14 @@ record DataLoss(
         long diverged,
         boolean allUnavailable,
         double seconds,
-        MistakeDamage damage) {
+        MistakeDamage damage,
+        RpoExposure exposure) {
+
+    DataLoss {
+        boolean unbounded = allUnavailable || damage == MistakeDamage.LASTING;
+        exposure = exposure == null || unbounded || exposure.seconds() <= seconds ? null : exposure;
+    }
+
     /** The states of data after a mistake, from best to worst. */
     enum MistakeDamage {
         NONE,
@@ -47,8 +56,10 @@ record DataLoss(
         boolean unbounded = false;
         double seconds = 0;
         MistakeDamage damage = MistakeDamage.NONE;
+        RpoExposure exposure = null;
         for (FaultResult fault : faults) {
             RecoveryPoint rpo = fault.rpo();
+            exposure = RpoExposure.greater(exposure, fault.findings().exposure());
             lost += FigureOverRuns.highest(result, FigureOverRuns.during(result, fault, "lost"), (double) rpo.lost());
             Double own = rpo.seconds() == null ? (Double) 0.0 : rpo.seconds();
             seconds =
@@ -73,7 +84,7 @@ record DataLoss(
             overwritten = most;
         }
         return new DataLoss(
-                Math.round(lost), unavailable, overwritten - diverged, diverged, unbounded, seconds, damage);
+                Math.round(lost), unavailable, overwritten - diverged, diverged, unbounded, seconds, damage, exposure);
     }
 
     /** The worst loss of an architecture in a comparison. */
@@ -85,7 +96,8 @@ record DataLoss(
                 0,
                 design.allUnavailable(),
                 design.rpo(),
-                design.leavesDamage() ? MistakeDamage.LASTING : MistakeDamage.NONE);
+                design.leavesDamage() ? MistakeDamage.LASTING : MistakeDamage.NONE,
+                design.findingsOrNone().exposure());
     }
 
     boolean isNone() {
@@ -123,6 +135,18 @@ record DataLoss(
         return String.join(", ", parts);
     }
 
+    /** The counts with the exposure: {@code 0 commits lost; up to 900 ms at risk}. */
+    String countsAndExposure() {
+        return counts() + (exposure == null ? "" : "; " + exposure.label());
+    }
+
+    Tone tone() {
+        if (!isNone()) {
+            return Tone.BAD;
+        }
+        return exposure == null ? Tone.PLAIN : Tone.UNSURE;
+    }
+
     /** The same in full sentences. */
     String sentences() {
         List<String> sentences = new ArrayList<>();
@@ -148,7 +172,13 @@ record DataLoss(
             sentences.add("At least " + Figures.counted(diverged, "acknowledged write")
                     + " will be silently overwritten when replication resumes.");
         }
-        return sentences.isEmpty() ? "No data was lost." : String.join(" ", sentences);
+        if (sentences.isEmpty()) {
+            sentences.add(exposure == null ? "No data was lost." : "No data was lost in this run.");
+        }
+        if (exposure != null) {
+            sentences.add(exposure.sentence());
+        }
+        return String.join(" ", sentences);
     }
 
     private static String were(long count, String noun) {

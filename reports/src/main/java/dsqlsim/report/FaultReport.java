@@ -41,8 +41,7 @@ final class FaultReport {
         if (loss.isNone() && WorstOutage.hadNoEffect(result, List.of(fault))) {
             return section(fault, only, List.of(new ReportText(Tone.UNSURE, Story.untested(fault))));
         }
-        ReportText lost = new ReportText("RPO:")
-                .then(loss.isNone() ? Tone.PLAIN : Tone.BAD, loss.rpo() + " (" + loss.counts() + ")");
+        ReportText lost = new ReportText("RPO:").then(loss.tone(), loss.rpo() + " (" + loss.countsAndExposure() + ")");
         blocks.add(only ? lost.only(DETAIL) : lost);
         if (fault.objective() != null) {
             ReportText objective = objective(fault.disruption(), fault.objective());

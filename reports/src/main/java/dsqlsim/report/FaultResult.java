@@ -26,6 +26,7 @@ import java.util.function.Function;
  *     for that reason
  * @param mistake the state of a bad write or dropped table at the end of the run; null for other faults
  * @param noEffect the reason why the fault did not act on the architecture, as a lower-case clause; null if it did, and in older files
+ * @param detail findings that qualify the RTO and RPO; null if there are none, and in older files
  */
 @JsonPropertyOrder({
     "id",
@@ -45,7 +46,8 @@ import java.util.function.Function;
     "failing-before",
     "unjudged",
     "mistake",
-    "no-effect"
+    "no-effect",
+    "detail"
 })
 public record FaultResult(
         @JsonProperty(required = true) String id,
@@ -75,7 +77,9 @@ public record FaultResult(
         @JsonInclude(JsonInclude.Include.NON_NULL) MistakeResult mistake,
 
         @JsonProperty("no-effect") @JsonInclude(JsonInclude.Include.NON_NULL)
-        String noEffect) {
+        String noEffect,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) FaultDetail detail) {
 
     public FaultResult {
         windows = Frozen.list(windows);
@@ -83,6 +87,7 @@ public record FaultResult(
         endpointRto = Frozen.list(endpointRto);
         workloadRto = Frozen.list(workloadRto);
         degraded = Frozen.list(degraded);
+        detail = FaultDetail.NONE.equals(detail) ? null : detail;
     }
 
     /**
@@ -213,6 +218,54 @@ public record FaultResult(
                 null);
     }
 
+    /**
+     * A result without details.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
+    public FaultResult(
+            String id,
+            String kind,
+            String description,
+            String disruption,
+            double at,
+            Double healed,
+            List<FaultWindow> windows,
+            List<RecoveryTime> rto,
+            List<RecoveryTime> endpointRto,
+            RecoveryPoint rpo,
+            ObjectiveResult objective,
+            List<RecoveryTime> workloadRto,
+            List<RecoveryTime> degraded,
+            String rtoUnknown,
+            Double failingBefore,
+            String unjudged,
+            MistakeResult mistake,
+            String noEffect) {
+        this(
+                id,
+                kind,
+                description,
+                disruption,
+                at,
+                healed,
+                windows,
+                rto,
+                endpointRto,
+                rpo,
+                objective,
+                workloadRto,
+                degraded,
+                rtoUnknown,
+                failingBefore,
+                unjudged,
+                mistake,
+                noEffect,
+                null);
+    }
+
     /** Returns an empty builder. */
     public static FaultResultBuilder builder() {
         return new FaultResultBuilder();
@@ -235,22 +288,19 @@ public record FaultResult(
 
     /** The same fault if it never started. Its zero downtime then verifies no RTO objective. {@code reason} is a lower-case clause. */
     public FaultResult notStarted(String reason) {
-        ObjectiveResult unverified = objective == null || objective.rto() == null
-                ? objective
-                : new ObjectiveResult(
-                        objective.rto(),
-                        objective.rpo(),
-                        objective.within(),
-                        Verdict.UNKNOWN,
-                        Verdict.UNKNOWN,
-                        objective.rpoVerdict(),
-                        objective.served());
-        return toBuilder().objective(unverified).rtoUnknown(reason).build();
+        FaultDetail rejected =
+                new FaultDetail(findings().exposure(), reason, findings().failingLoad());
+        return Judge.qualified(toBuilder().rtoUnknown(reason).detail(rejected).build());
     }
 
     /** The same fault if it did not act on the architecture. {@code reason} is a lower-case clause. */
     public FaultResult withoutEffect(String reason) {
         return toBuilder().noEffect(reason).build();
+    }
+
+    /** Returns the {@link #detail}, or {@link FaultDetail#NONE} if there is none. */
+    public FaultDetail findings() {
+        return detail == null ? FaultDetail.NONE : detail;
     }
 
     /** True if the fault is a bad write or dropped table that no restore has undone. */

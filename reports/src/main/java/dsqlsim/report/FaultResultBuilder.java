@@ -26,6 +26,7 @@ public final class FaultResultBuilder {
     private String unjudged;
     private MistakeResult mistake;
     private String noEffect;
+    private FaultDetail detail;
 
     FaultResultBuilder() {}
 
@@ -48,6 +49,7 @@ public final class FaultResultBuilder {
         unjudged = original.unjudged();
         mistake = original.mistake();
         noEffect = original.noEffect();
+        detail = original.detail();
     }
 
     public FaultResultBuilder id(String value) {
@@ -140,6 +142,11 @@ public final class FaultResultBuilder {
         return this;
     }
 
+    public FaultResultBuilder detail(FaultDetail value) {
+        detail = value;
+        return this;
+    }
+
     public FaultResult build() {
         return new FaultResult(
                 id,
@@ -159,6 +166,7 @@ public final class FaultResultBuilder {
                 failingBefore,
                 unjudged,
                 mistake,
-                noEffect);
+                noEffect,
+                detail);
     }
 }

@@ -67,18 +67,19 @@ public final class JUnitReport {
             return List.of();
         }
         List<JUnitCase> cases = new ArrayList<>();
-        String story = Story.loss(fault) + " " + String.join(" ", Story.recovery(result, fault));
+        String unverified = Judge.whyUnverified(fault);
+        String story = (unverified == null ? "" : "Not verified: " + unverified + ". ") + Story.loss(fault) + " "
+                + String.join(" ", Story.recovery(result, fault));
         if (objective.rto() != null) {
-            cases.add(half(fault, "RTO", objective.rto(), objective.rtoVerdict(), story));
+            cases.add(half(fault, "RTO", objective.rto(), Judge.rtoVerdict(objective), story));
         }
         if (objective.rpo() != null) {
-            cases.add(half(fault, "RPO", objective.rpo(), objective.rpoVerdict(), story));
+            cases.add(half(fault, "RPO", objective.rpo(), Judge.rpoVerdict(objective), story));
         }
         return cases;
     }
 
-    private static JUnitCase half(FaultResult fault, String what, Double allowed, Verdict own, String story) {
-        Verdict verdict = own == null ? fault.objective().verdict() : own;
+    private static JUnitCase half(FaultResult fault, String what, Double allowed, Verdict verdict, String story) {
         String name =
                 what + " of " + fault.id() + " at most " + Figures.duration(allowed) + " (" + fault.disruption() + ")";
         return new JUnitCase("objectives", name, verdict == Verdict.MET ? Ending.PASSED : Ending.FAILED, story, "");

@@ -40,12 +40,7 @@ public enum PassStatus {
 
     /** The status of a run. It is UNKNOWN if every check that did not pass lacks evidence. */
     public static PassStatus of(RunResult result) {
-        return switch (RunStatus.of(result)) {
-            case PASS -> PASS;
-            case FAIL -> FAIL;
-            case UNKNOWN -> UNKNOWN;
-            case NOTHING_EXPECTED -> NO_OBJECTIVES;
-        };
+        return of(Judge.verdict(result));
     }
 
     /** The status of a choice between architectures: PASS if any passes. Verdicts are null where there is no objective. */
@@ -60,6 +55,6 @@ public enum PassStatus {
 
     /** The status of a comparison. */
     public static PassStatus of(Comparison comparison) {
-        return new ComparisonSummary(comparison, false).status();
+        return Judge.of(comparison).status();
     }
 }

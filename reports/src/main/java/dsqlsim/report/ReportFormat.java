@@ -98,7 +98,7 @@ public enum ReportFormat {
         static String render(Comparison comparison) {
             ComparisonSummary summary = new ComparisonSummary(comparison, false);
             String guesses = summary.guesses().isEmpty() ? "" : String.join(" ", summary.guesses()) + " ";
-            return "**" + MarkdownReport.escaped(summary.status().label() + ": " + summary.headline()) + "**\n"
+            return "**" + MarkdownReport.escaped(PassStatus.of(comparison).label() + ": " + summary.headline()) + "**\n"
                     + "![Worst result of each architecture](" + ReportFormat.PICTURE.fileName() + ")\n"
                     + "- " + MarkdownReport.escaped(summary.conditions()) + "\n"
                     + "- " + designs(comparison, summary) + "\n"

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */
@@ -43,6 +42,14 @@ final class RunFigures {
 
     /** RTO and RPO for each type of disruption that has an objective, and for other types if they did harm. */
     List<Headline> recovery() {
+        Map<String, List<FaultResult>> groups = groups();
+        List<Headline> figures = new ArrayList<>();
+        groups.forEach((group, faults) -> figures.addAll(recovery(groups.size() == 1 ? null : group, faults)));
+        return figures;
+    }
+
+    /** The faults by type of disruption, or all in one group if none has an objective. */
+    private Map<String, List<FaultResult>> groups() {
         Map<String, List<FaultResult>> groups = new LinkedHashMap<>();
         boolean judged = result.faults().stream().anyMatch(each -> each.objective() != null);
         for (FaultResult fault : result.faults()) {
@@ -50,18 +57,50 @@ final class RunFigures {
                     .add(fault);
         }
         groups.values().removeIf(faults -> judged && objective(faults) == null && isHarmless(faults));
-        List<Headline> figures = new ArrayList<>();
+        return groups;
+    }
+
+    /** Returns the RTO and the RPO of one group. {@code group} is null if it is the only one. */
+    private List<Headline> recovery(String group, List<FaultResult> faults) {
+        Headline rto = rto(group == null ? "RTO (downtime)" : "RTO (" + group + " faults)", faults);
+        Headline rpo = rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
+        ObjectiveResult objective = objective(faults);
+        return objective == null
+                ? List.of(rto, rpo)
+                : List.of(
+                        rto.against(objective.rto(), Judge.worst(faults, Judge::rtoVerdict)),
+                        rpo.against(objective.rpo(), Judge.worst(faults, Judge::rpoVerdict)));
+    }
+
+    /** Returns a line for each objective that is missed or not verified. */
+    List<String> failedObjectives() {
+        Map<String, List<FaultResult>> groups = groups();
+        List<String> lines = new ArrayList<>();
         groups.forEach((group, faults) -> {
-            boolean one = groups.size() == 1;
-            Headline rto = rto(one ? "RTO (downtime)" : "RTO (" + group + " faults)", faults);
-            Headline rpo = rpo(one ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
-            ObjectiveResult objective = objective(faults);
-            figures.add(
-                    objective == null ? rto : rto.against(objective.rto(), worst(faults, ObjectiveResult::rtoVerdict)));
-            figures.add(
-                    objective == null ? rpo : rpo.against(objective.rpo(), worst(faults, ObjectiveResult::rpoVerdict)));
+            List<Headline> figures = recovery(groups.size() == 1 ? null : group, faults);
+            DataLoss loss = DataLoss.of(result, faults);
+            String atRisk = loss.exposure() == null
+                    ? ""
+                    : " in this run, but " + loss.exposure().label();
+            addFailure(lines, figures.get(0), "", faults);
+            addFailure(lines, figures.get(1), atRisk, faults);
         });
-        return figures;
+        return lines;
+    }
+
+    private static void addFailure(List<String> lines, Headline figure, String atRisk, List<FaultResult> faults) {
+        if (figure.status() == null || figure.status() == PassStatus.PASS) {
+            return;
+        }
+        boolean missed = figure.status() == PassStatus.FAIL;
+        String unverified = faults.stream()
+                .map(Judge::whyUnverified)
+                .filter(each -> each != null && !figure.value().equals("unknown"))
+                .findFirst()
+                .map(each -> ", but " + each)
+                .orElse("");
+        lines.add("Objective " + (missed ? "missed" : "not verified") + ": " + figure.label() + " at most "
+                + figure.objective() + ". Result: " + figure.value() + (missed ? atRisk : unverified) + ".");
     }
 
     /** Faults of one type share their objective; null if they have none. */
@@ -76,14 +115,6 @@ final class RunFigures {
     private boolean isHarmless(List<FaultResult> faults) {
         return DataLoss.of(result, faults).isNone()
                 && WorstOutage.of(result, faults).map(WorstOutage::seconds).orElse(0.0) == 0;
-    }
-
-    /** Older result files have only the verdict on RTO and RPO together. */
-    private static Verdict worst(List<FaultResult> faults, Function<ObjectiveResult, Verdict> part) {
-        return Verdict.worst(faults.stream()
-                .map(FaultResult::objective)
-                .filter(Objects::nonNull)
-                .map(each -> part.apply(each) == null ? each.verdict() : part.apply(each)));
     }
 
     private Headline rto(String label, List<FaultResult> faults) {
@@ -103,9 +134,8 @@ final class RunFigures {
             return new Headline(
                     label, "rto", "unknown", WorstOutage.reason(unknown.orElse(faults.get(0))), Tone.UNSURE);
         }
-        boolean unknownElsewhere = !open
-                && worst(faults, ObjectiveResult::rtoVerdict) == Verdict.UNKNOWN
-                && FigureOverRuns.isRepeated(result);
+        boolean unknownElsewhere =
+                !open && Judge.worst(faults, Judge::rtoVerdict) == Verdict.UNKNOWN && FigureOverRuns.isRepeated(result);
         String bound = (open || unknownElsewhere)
                         && objective(faults) != null
                         && !Double.isInfinite(worst.get().seconds())
@@ -137,7 +167,7 @@ final class RunFigures {
         if (loss.isNone() && WorstOutage.hadNoEffect(result, faults)) {
             return untested(label, "rpo", faults);
         }
-        return new Headline(label, "rpo", loss.rpo(), loss.counts(), loss.isNone() ? Tone.PLAIN : Tone.BAD);
+        return new Headline(label, "rpo", loss.rpo(), loss.countsAndExposure(), loss.tone());
     }
 
     // ---- figures of workloads
@@ -159,7 +189,8 @@ final class RunFigures {
 
     /** The availability by time of a workload in its worst run; null without samples. */
     private static Double availability(RunResult result, WorkloadResult workload) {
-        return FigureOverRuns.lowest(result, "availability-time(" + workload.name() + ")", workload.availabilityTime());
+        return FigureOverRuns.lowest(
+                result, scalar(result, "availability-time", workload), workload.availabilityTime());
     }
 
     private Optional<Headline> failed() {
@@ -210,7 +241,7 @@ final class RunFigures {
 
     /** The abort rate of a workload in its worst run; null without samples. */
     private static Double abortRate(RunResult result, WorkloadResult workload) {
-        return FigureOverRuns.highest(result, "abort-rate(" + workload.name() + ")", workload.abortRate());
+        return FigureOverRuns.highest(result, scalar(result, "abort-rate", workload), workload.abortRate());
     }
 
     private Optional<Headline> commit() {
@@ -229,7 +260,7 @@ final class RunFigures {
     private Double commit(WorkloadResult workload) {
         return FigureOverRuns.highest(
                 result,
-                "latency.commit.p50(" + workload.name() + ")",
+                scalar(result, "latency.commit.p50", workload),
                 CommitTimes.calm(result, workload).p50());
     }
 
@@ -239,6 +270,11 @@ final class RunFigures {
         }
         Double during = CommitTimes.disturbed(result, workload).p50();
         return "before the fault" + (during == null ? "" : ", " + Figures.duration(during) + " during");
+    }
+
+    /** Returns the name of a workload's metric. A result with one workload lists it only without an argument. */
+    private static String scalar(RunResult result, String metric, WorkloadResult workload) {
+        return result.workloads().size() == 1 ? metric : metric + "(" + workload.name() + ")";
     }
 
     private String where(WorkloadResult workload) {

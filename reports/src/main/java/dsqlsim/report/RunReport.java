@@ -75,16 +75,8 @@ public final class RunReport {
     }
 
     private ReportHead head(List<Requirement> requirements) {
-        List<String> failures = new ArrayList<>(Story.failures(result));
-        List<Requirement> missed =
-                requirements.stream().filter(each -> !each.isMet()).toList();
-        missed.forEach(each -> failures.add("Requirement missed: " + each.name() + "."));
-        PassStatus status = PassStatus.of(result);
-        if (!missed.isEmpty()) {
-            status = PassStatus.FAIL;
-        } else if (status == PassStatus.NO_OBJECTIVES && !requirements.isEmpty()) {
-            status = PassStatus.PASS;
-        }
+        Judgement judgement = Judge.of(result, requirements);
+        PassStatus status = judgement.status();
         String statistic = FigureOverRuns.statistic(result);
         return new ReportHead(
                 Gist.of(result),
@@ -94,7 +86,7 @@ public final class RunReport {
                         + (statistic.isEmpty() ? "" : ", " + statistic) + ")",
                 result.scenario().question(),
                 Story.verdict(result),
-                failures);
+                judgement.reasons());
     }
 
     private Section answer(List<Requirement> requirements) {

@@ -1,9 +1,6 @@
 package dsqlsim.report;
 
-import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult.RunVerdict;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The word that leads a report. It refines {@link RunVerdict}, which determines the exit status. */
 public enum RunStatus {
@@ -18,21 +15,11 @@ public enum RunStatus {
 
     /** The status of a run, or of all its replications. */
     public static RunStatus of(RunResult result) {
-        List<Verdict> verdicts = new ArrayList<>();
-        result.expectations().forEach(each -> verdicts.add(each.verdict()));
-        for (FaultResult fault : result.faults()) {
-            ObjectiveResult objective = fault.objective();
-            if (objective != null && (objective.rto() != null || objective.rpo() != null)) {
-                verdicts.add(objective.verdict());
-            } else if (fault.unjudged() != null) {
-                verdicts.add(Verdict.MISSED);
-            }
-        }
-        OutageWithoutFault.failure(result).ifPresent(reason -> verdicts.add(Verdict.MISSED));
-        if (result.verdict() == RunVerdict.MET) {
-            return verdicts.isEmpty() ? NOTHING_EXPECTED : PASS;
-        }
-        boolean unknown = result.verdict() == RunVerdict.MISSED && Verdict.worst(verdicts.stream()) == Verdict.UNKNOWN;
-        return unknown ? UNKNOWN : FAIL;
+        return switch (PassStatus.of(result)) {
+            case PASS -> PASS;
+            case FAIL -> FAIL;
+            case UNKNOWN -> UNKNOWN;
+            case NO_OBJECTIVES -> NOTHING_EXPECTED;
+        };
     }
 }

@@ -6,7 +6,6 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.FaultResult.Slower;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.FailoverGap;
-import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import java.util.ArrayList;
@@ -76,35 +75,7 @@ public final class Story {
 
     /** One line for each safety check, objective and expectation that failed or could not be judged; empty if the run passed. */
     public static List<String> failures(RunResult result) {
-        List<String> failures = new ArrayList<>();
-        violations(result).forEach(check -> failures.add("Safety check violated: " + check.check() + "."));
-        for (Headline each : new RunFigures(result).recovery()) {
-            if (each.status() != null && each.status() != PassStatus.PASS) {
-                failures.add((each.status() == PassStatus.FAIL ? "Objective missed: " : "Objective not verified: ")
-                        + each.label() + " at most " + each.objective() + ". Result: " + each.value() + ".");
-            }
-        }
-        result.faults().stream()
-                .map(FaultResult::unjudged)
-                .filter(Objects::nonNull)
-                .forEach(failures::add);
-        OutageWithoutFault.failure(result).ifPresent(failures::add);
-        failures.addAll(failedExpectations(result));
-        if (failures.isEmpty() && result.verdict() != RunVerdict.MET) {
-            failures.addAll(result.warnings().stream()
-                    .map(each -> capitalized(each) + ".")
-                    .toList());
-        }
-        return failures;
-    }
-
-    /** One line for each expectation that failed or could not be judged. */
-    static List<String> failedExpectations(RunResult result) {
-        return result.expectations().stream()
-                .filter(each -> each.verdict() != Verdict.MET)
-                .map(each -> (each.verdict() == Verdict.MISSED ? "Expectation missed: " : "Expectation not verified: ")
-                        + each.text() + ". Result: " + found(result, each) + ".")
-                .toList();
+        return Judge.of(result).reasons();
     }
 
     static String capitalized(String text) {
@@ -294,10 +265,14 @@ public final class Story {
 
     /** The losses, or that there were none, in one sentence. */
     public static String loss(FaultResult fault) {
-        return loss(fault.rpo(), DataLoss.MistakeDamage.of(fault)).sentences();
+        return loss(
+                        fault.rpo(),
+                        DataLoss.MistakeDamage.of(fault),
+                        fault.findings().exposure())
+                .sentences();
     }
 
-    private static DataLoss loss(RecoveryPoint rpo, DataLoss.MistakeDamage damage) {
+    private static DataLoss loss(RecoveryPoint rpo, DataLoss.MistakeDamage damage, RpoExposure exposure) {
         return new DataLoss(
                 rpo.lost(),
                 rpo.stillUnavailable(),
@@ -305,7 +280,8 @@ public final class Story {
                 rpo.diverged(),
                 rpo.allUnavailable(),
                 rpo.seconds() == null ? 0 : rpo.seconds(),
-                damage);
+                damage,
+                exposure);
     }
 
     /** Advice that would shorten the longest outage that ended; empty when that is not known. */
@@ -390,7 +366,7 @@ public final class Story {
 
     /** The RPO with its counts: {@code 0 s (0 commits lost)}. */
     public static String rpo(RecoveryPoint rpo) {
-        DataLoss loss = loss(rpo, DataLoss.MistakeDamage.NONE);
+        DataLoss loss = loss(rpo, DataLoss.MistakeDamage.NONE, null);
         return loss.rpo() + " (" + loss.counts() + ")";
     }
 

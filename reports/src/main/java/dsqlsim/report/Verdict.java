@@ -1,9 +1,6 @@
 package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.EnumSet;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The verdict on an expectation or an objective. */
@@ -18,7 +15,7 @@ public enum Verdict {
 
     /** Missed if any is, else unknown if any is. */
     static Verdict worst(Stream<Verdict> verdicts) {
-        Set<Verdict> all = verdicts.collect(Collectors.toCollection(() -> EnumSet.noneOf(Verdict.class)));
-        return all.contains(MISSED) ? MISSED : all.contains(UNKNOWN) ? UNKNOWN : MET;
+        Verdict worst = Judge.worst(verdicts.toList());
+        return worst == null ? MET : worst;
     }
 }

@@ -31,6 +31,7 @@ import java.util.function.DoubleBinaryOperator;
  * @param range the RTO over the plausible range of unpublished parameters; omitted unless requested
  * @param error the reason why the architecture has no figures; omitted if it has
  * @param detail further figures; null if the simulation failed, and in older files
+ * @param findings findings that qualify the RTO and RPO; null if there are none, and in older files
  */
 @JsonPropertyOrder({
     "architecture",
@@ -50,7 +51,8 @@ import java.util.function.DoubleBinaryOperator;
     "minutes-away",
     "range",
     "error",
-    "detail"
+    "detail",
+    "findings"
 })
 public record WorstCase(
         @JsonProperty(required = true) String architecture,
@@ -79,12 +81,15 @@ public record WorstCase(
 
         @JsonInclude(JsonInclude.Include.NON_NULL) RecoveryRange range,
         @JsonInclude(JsonInclude.Include.NON_NULL) String error,
-        @JsonInclude(JsonInclude.Include.NON_NULL) CaseDetail detail) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) CaseDetail detail,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) CaseFindings findings) {
 
     public WorstCase {
         parts = Frozen.map(parts);
         commitP50 = Frozen.map(commitP50);
         commitP50Struck = Frozen.map(commitP50Struck);
+        findings = CaseFindings.NONE.equals(findings) ? null : findings;
     }
 
     /**
@@ -130,6 +135,54 @@ public record WorstCase(
                 minutesAway,
                 range,
                 error,
+                null);
+    }
+
+    /**
+     * Creates the figures without findings.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
+    public WorstCase(
+            String architecture,
+            String struck,
+            Verdict verdict,
+            Long lost,
+            Long unavailable,
+            Boolean allUnavailable,
+            Double rpo,
+            Double rto,
+            Boolean recovered,
+            Map<String, Double> parts,
+            Long overwritten,
+            Map<String, Double> commitP50,
+            Map<String, Double> commitP50Struck,
+            Double costMonth,
+            Double minutesAway,
+            RecoveryRange range,
+            String error,
+            CaseDetail detail) {
+        this(
+                architecture,
+                struck,
+                verdict,
+                lost,
+                unavailable,
+                allUnavailable,
+                rpo,
+                rto,
+                recovered,
+                parts,
+                overwritten,
+                commitP50,
+                commitP50Struck,
+                costMonth,
+                minutesAway,
+                range,
+                error,
+                detail,
                 null);
     }
 
@@ -215,8 +268,8 @@ public record WorstCase(
                 longest.put(region, known == null || seconds == null ? null : Double.valueOf(Math.max(known, seconds)));
             });
             return new CaseDetail(
-                    worst(rtoVerdict, other.rtoVerdict),
-                    worst(rpoVerdict, other.rpoVerdict),
+                    Judge.worst(rtoVerdict, other.rtoVerdict),
+                    Judge.worst(rpoVerdict, other.rpoVerdict),
                     either(availabilityTime, other.availabilityTime, Math::min),
                     longest,
                     extended || other.extended,
@@ -234,6 +287,11 @@ public record WorstCase(
     /** True if no restore undid a bad write or dropped table. */
     public boolean leavesDamage() {
         return detail != null && detail.damaged;
+    }
+
+    /** Returns the {@link #findings}, or {@link CaseFindings#NONE} if there are none. */
+    public CaseFindings findingsOrNone() {
+        return findings == null ? CaseFindings.NONE : findings;
     }
 
     /** True if there are figures. */
@@ -269,7 +327,7 @@ public record WorstCase(
         return WorstCase.builder()
                 .architecture(architecture)
                 .struck(worse(other).struck)
-                .verdict(worst(verdict, other.verdict))
+                .verdict(Judge.worst(verdict, other.verdict))
                 .lost(Math.max(lost, other.lost))
                 .unavailable(Math.max(unavailable, other.unavailable))
                 .allUnavailable(allUnavailable || other.allUnavailable)
@@ -285,6 +343,7 @@ public record WorstCase(
                         detail == null || other.detail == null
                                 ? null
                                 : detail.orWorse(other.detail, worse(other).detail))
+                .findings(findingsOrNone().orWorse(other.findingsOrNone()))
                 .build();
     }
 
@@ -311,16 +370,6 @@ public record WorstCase(
         int byOutage = Double.compare(outage(), other.outage());
         int worse = byOutage != 0 ? byOutage : Long.compare(lost + unavailable, other.lost + other.unavailable);
         return worse >= 0 ? this : other;
-    }
-
-    /** Missed before unknown before met; null only if both are. */
-    private static Verdict worst(Verdict one, Verdict other) {
-        for (Verdict each : List.of(Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET)) {
-            if (one == each || other == each) {
-                return each;
-            }
-        }
-        return null;
     }
 
     private static Double either(Double one, Double other, DoubleBinaryOperator worse) {

@@ -24,6 +24,7 @@ public final class WorstCaseBuilder {
     private RecoveryRange range;
     private String error;
     private CaseDetail detail;
+    private CaseFindings findings;
 
     WorstCaseBuilder() {}
 
@@ -46,6 +47,7 @@ public final class WorstCaseBuilder {
         range = original.range();
         error = original.error();
         detail = original.detail();
+        findings = original.findings();
     }
 
     public WorstCaseBuilder architecture(String value) {
@@ -138,6 +140,11 @@ public final class WorstCaseBuilder {
         return this;
     }
 
+    public WorstCaseBuilder findings(CaseFindings value) {
+        findings = value;
+        return this;
+    }
+
     public WorstCase build() {
         return new WorstCase(
                 architecture,
@@ -157,6 +164,7 @@ public final class WorstCaseBuilder {
                 minutesAway,
                 range,
                 error,
-                detail);
+                detail,
+                findings);
     }
 }

@@ -7,10 +7,8 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
-import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
-import dsqlsim.report.RunResult;
-import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.Judge;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -39,12 +37,12 @@ import picocli.CommandLine.Spec;
             "  dsqlsim compare staged-region-event --as-written    fail only the region that the file names",
             "  dsqlsim compare mine.yaml --json comparison.json --markdown comparison.md",
             "",
-            "Exit status: 0 success; 1 the scenario's own architecture misses an expectation or objective; 2 invalid usage or"
+            "Exit status: 0 success; 1 the scenario's own architecture misses an expectation or objective (if it is not"
+                    + " compared: no architecture passes); 2 invalid usage or"
                     + " scenario; 3 an architecture unexpectedly violated a guarantee; 70 no architecture could be simulated.",
         })
 public final class CompareCommand implements Callable<Integer> {
-    private static final int MISSED = 1;
-    private static final int VIOLATED = 3;
+
     private static final int REPEAT_MAX = 100_000;
 
     @Spec
@@ -111,7 +109,7 @@ public final class CompareCommand implements Callable<Integer> {
             progress.close();
         }
         tell(scenario, full ? comparison.reproducedBy(comparison.reproduce() + " --full") : comparison);
-        return status(comparison);
+        return Judge.of(comparison).exitStatus();
     }
 
     private void tell(Scenario scenario, Comparison comparison) throws UnwritableOutputException {
@@ -120,13 +118,5 @@ public final class CompareCommand implements Callable<Integer> {
             out.report(ComparisonReport.of(comparison), scenario);
         }
         files.write(comparison, LabAddress.link(scenario, options.seed(scenario)), out);
-    }
-
-    private static int status(Comparison comparison) {
-        List<RunResult> results = comparison.results();
-        if (results.stream().anyMatch(each -> each.verdict() == RunVerdict.VIOLATED)) {
-            return VIOLATED;
-        }
-        return new ComparisonSummary(comparison, false).primaryMisses() ? MISSED : 0;
     }
 }

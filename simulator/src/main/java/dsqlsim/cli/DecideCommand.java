@@ -13,6 +13,7 @@ import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.Figures;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.report.Judge;
 import dsqlsim.report.WorstCase;
 import dsqlsim.risk.LostRegions;
 import dsqlsim.run.Options;
@@ -53,7 +54,6 @@ import picocli.CommandLine.Spec;
             "Exit status: 0 success; 1 no architecture meets the objectives; 2 invalid usage; 70 no architecture could be simulated.",
         })
 public final class DecideCommand implements Callable<Integer> {
-    private static final int MISSED = 1;
 
     @Spec
     private CommandSpec spec;
@@ -156,7 +156,7 @@ public final class DecideCommand implements Callable<Integer> {
         if (save != null) {
             out.wrote(save);
         }
-        return comparison.isOutOfReach() ? MISSED : 0;
+        return Judge.of(comparison).exitStatus();
     }
 
     /** Prints the table before the parameter ranges are computed, because they take longer and do not change it. */

@@ -1,14 +1,17 @@
 package dsqlsim.compare;
 
 import dsqlsim.architecture.Outlook.BackupAge;
+import dsqlsim.report.CaseFindings;
 import dsqlsim.report.ComparisonSummary;
+import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Judge;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
-import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.WorstCase.CaseDetail;
@@ -18,8 +21,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
 
 /**
  * The headline figures of one run. Verdicts are those of the run itself, so a comparison judges by the same rules as {@code run}.
@@ -30,7 +31,6 @@ import java.util.function.Function;
  * @param fromBackup true if the loss reaches back to a backup that is older than the run
  */
 record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolean fromBackup) {
-    private static final List<Verdict> WORST_FIRST = List.of(Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET);
 
     /**
      * The figures of a run apart from its faults.
@@ -38,7 +38,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
      * @param region the failed region; null if the faults name none
      * @param affected false if the scenario has faults and none of them hit the architecture
      * @param downAtEnd true if the database was down when the run ended
-     * @param unjudgedOutage true if an outage without a fault fails the run
+     * @param workloads the workloads that had an outage without a fault
      * @param loadReducedAt seconds; null if the whole run had the full load
      */
     record Base(
@@ -47,7 +47,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
             boolean affected,
             boolean rtoKnown,
             boolean downAtEnd,
-            boolean unjudgedOutage,
+            List<WorkloadResult> workloads,
             Double loadReducedAt,
             Map<String, Double> commitP50,
             Map<String, Double> commitP50Struck,
@@ -60,7 +60,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                     affected,
                     rtoKnown,
                     downAtEnd,
-                    unjudgedOutage,
+                    workloads,
                     seconds,
                     commitP50,
                     commitP50Struck,
@@ -81,7 +81,9 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 affected,
                 ComparisonSummary.knowsOutages(result),
                 run.down(),
-                result.hasUnjudgedOutage(),
+                result.workloads().stream()
+                        .filter(each -> each.outageWithoutFault() != null)
+                        .toList(),
                 Double.isFinite(run.reducedFromSeconds()) ? (Double) run.reducedFromSeconds() : null,
                 commitMedians(result, "before"),
                 commitMedians(result, regionFault),
@@ -110,32 +112,19 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
 
     /** Returns the figures of a database that never recovers. It misses an RTO objective even if the run is shorter than that. */
     CaseFigures downForGood() {
-        List<FaultResult> judged = new ArrayList<>();
-        for (FaultResult each : faults) {
-            ObjectiveResult objective = each.objective();
-            boolean open = objective != null && objective.rtoVerdict() == Verdict.UNKNOWN;
-            judged.add(open ? each.judged(missed(objective, Verdict.MISSED, objective.rpoVerdict())) : each);
-        }
-        return new CaseFigures(base, judged, extended, fromBackup);
+        return new CaseFigures(base, faults.stream().map(Judge::neverRecovers).toList(), extended, fromBackup);
     }
 
     /** Replaces the loss within the run by the loss of a system in service that fails just before its next backup completes. */
     private static FaultResult backToBackup(FaultResult fault, BackupAge age, double writesPerSecond) {
         double seconds = Math.max(age.maxSeconds(), fault.rpo().seconds());
         long lost = Math.max(fault.rpo().lost(), Math.round(writesPerSecond * age.maxSeconds()));
-        ObjectiveResult objective = fault.objective();
-        if (objective != null && objective.rpo() != null && seconds > objective.rpo()) {
-            objective = missed(objective, objective.rtoVerdict(), Verdict.MISSED);
-        }
-        return fault.toBuilder()
+        FaultDetail detail = fault.findings();
+        RpoExposure exposure = new RpoExposure(age.maxSeconds(), RpoExposure.BACKUP_AGE, "self-managed.backup-every");
+        return Judge.qualified(fault.toBuilder()
                 .rpo(new RecoveryPoint(lost, 0, seconds, false, List.of()))
-                .objective(objective)
-                .build();
-    }
-
-    private static ObjectiveResult missed(ObjectiveResult objective, Verdict rto, Verdict rpo) {
-        return new ObjectiveResult(
-                objective.rto(), objective.rpo(), objective.within(), Verdict.MISSED, rto, rpo, objective.served());
+                .detail(new FaultDetail(exposure, detail.notCompleted(), detail.failingLoad()))
+                .build());
     }
 
     /** False if an outage had not ended, or if the run was too short to measure one and ended with the database down. */
@@ -162,11 +151,16 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
         if (base.region != null && (known || !recovered)) {
             rtoByRegion.put(base.region, rto);
         }
-        boolean unjudged = base.unjudgedOutage || faults.stream().anyMatch(each -> each.unjudged() != null);
+        List<FaultResult> judged =
+                tested ? faults : faults.stream().map(Judge::untested).toList();
+        RpoExposure exposure = null;
+        for (FaultResult each : faults) {
+            exposure = RpoExposure.greater(exposure, each.findings().exposure());
+        }
         return WorstCase.builder()
                 .architecture(base.architecture)
                 .struck(base.affected ? base.region : null)
-                .verdict(unjudged ? Verdict.MISSED : verdict(ObjectiveResult::verdict, tested))
+                .verdict(Judge.objectives(judged, base.workloads))
                 .lost(faults.stream().mapToLong(each -> each.rpo().lost()).sum())
                 .unavailable(faults.stream()
                         .mapToLong(each -> each.rpo().stillUnavailable())
@@ -187,27 +181,16 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 .commitP50Struck(base.commitP50Struck)
                 .costMonth(base.costMonth)
                 .detail(new CaseDetail(
-                        verdict(ObjectiveResult::rtoVerdict, tested),
-                        verdict(ObjectiveResult::rpoVerdict, tested),
+                        Judge.worst(judged, Judge::rtoVerdict),
+                        Judge.worst(judged, Judge::rpoVerdict),
                         base.availabilityTime,
                         rtoByRegion,
                         extended,
                         fromBackup,
                         base.loadReducedAt,
                         faults.stream().anyMatch(FaultResult::leavesDamage)))
+                .findings(new CaseFindings(exposure))
                 .build();
-    }
-
-    /** Returns the worst verdict over all faults; null if no objective applies. */
-    private Verdict verdict(Function<ObjectiveResult, Verdict> part, boolean tested) {
-        return faults.stream()
-                .map(FaultResult::objective)
-                .filter(Objects::nonNull)
-                .map(part)
-                .filter(Objects::nonNull)
-                .map(each -> each == Verdict.MET && !tested ? Verdict.UNKNOWN : each)
-                .min(Comparator.comparingInt(WORST_FIRST::indexOf))
-                .orElse(null);
     }
 
     /** Returns the median commit latency in a phase, by client region. */

@@ -6,6 +6,7 @@ import dsqlsim.report.Comparison;
 import dsqlsim.report.Comparison.ComparedDesign;
 import dsqlsim.report.Contention;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Judge;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorstCase;
@@ -137,7 +138,18 @@ final class Composition {
                         first.kept().first().idle()));
             }
         }
-        return new DesignRuns(fit, struck, worst(runs));
+        WorstCase worst = worst(runs);
+        if (worst.verdict() != null) {
+            boolean own = fit.architecture()
+                    .name()
+                    .equals(scenario.topology().design().name());
+            List<RunResult> results =
+                    struck.stream().map(DesignRuns.Struck::result).toList();
+            worst = worst.toBuilder()
+                    .verdict(Judge.architecture(worst.verdict(), results, own))
+                    .build();
+        }
+        return new DesignRuns(fit, struck, worst);
     }
 
     /** Returns the offered transactions per second; null unless all workloads are open loops. */

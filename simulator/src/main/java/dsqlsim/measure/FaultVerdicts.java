@@ -2,13 +2,16 @@ package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Judge;
+import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.OutageWithoutFault;
-import dsqlsim.report.Verdict;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.txn.RestoredCluster.Damage;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Judges faults by the objectives of a scenario. */
+/** Hands the measurements of each fault to {@link Judge}, and finds outages that no objective covers. */
 final class FaultVerdicts {
     private final MeasurePlan plan;
     private final List<ObjectiveTarget> objectives;
@@ -24,20 +27,13 @@ final class FaultVerdicts {
         if (target == null) {
             return null;
         }
-        Verdict rto = target.rtoSeconds() == null ? null : rto(recovery, loss, target.rtoSeconds());
-        Verdict rpo = target.rpoSeconds() == null ? null : rpo(recovery, loss, target.rpoSeconds());
-        Verdict both = rto == Verdict.MISSED || rpo == Verdict.MISSED
-                ? Verdict.MISSED
-                : rto == Verdict.UNKNOWN || rpo == Verdict.UNKNOWN ? Verdict.UNKNOWN : Verdict.MET;
         MeasurePlan.FaultEntry entry = plan.faults().get(fault);
-        return new ObjectiveResult(
-                target.rtoSeconds(),
-                target.rpoSeconds(),
+        return Judge.objective(
+                new StatedObjective(target.disruption(), target.rtoSeconds(), target.rpoSeconds()),
                 entry.withinNanos() / 1e9,
-                both,
-                rto,
-                rpo,
-                entry.servedShare());
+                entry.servedShare(),
+                rto(recovery, loss),
+                rpo(recovery, loss));
     }
 
     /** The explanation if the scenario has objectives and none of them covers the fault's outage or data loss; else null. */
@@ -87,23 +83,23 @@ final class FaultVerdicts {
                 .orElse(null);
     }
 
-    private static Verdict rto(FaultRecovery recovery, Loss loss, double allowed) {
-        if (recovery.provenSeconds() > allowed || loss.damage() == Damage.LASTING) {
-            return Verdict.MISSED;
+    private static MeasuredRange rto(FaultRecovery recovery, Loss loss) {
+        if (loss.damage() == Damage.LASTING) {
+            return MeasuredRange.exactly(Double.POSITIVE_INFINITY);
         }
+        double seconds = recovery.provenSeconds();
         if (recovery.unknown() != null || loss.damage() == Damage.RESTORING) {
-            return Verdict.UNKNOWN;
+            return MeasuredRange.atLeast(seconds);
         }
-        boolean met = recovery.ofRegions.stream().allMatch(each -> each.recovered() && each.seconds() <= allowed);
-        return met ? Verdict.MET : Verdict.MISSED;
+        for (RecoveryTime each : recovery.ofRegions) {
+            seconds = Math.max(seconds, each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY);
+        }
+        return MeasuredRange.exactly(seconds);
     }
 
     /** Commits that are only unavailable may return, so they prove nothing if the run ended at the start of a recovery. */
-    private static Verdict rpo(FaultRecovery recovery, Loss loss, double allowed) {
-        if (loss.rpoSeconds() <= allowed) {
-            return Verdict.MET;
-        }
+    private static MeasuredRange rpo(FaultRecovery recovery, Loss loss) {
         boolean open = loss.damage() == Damage.NONE ? recovery.endedEarly() : loss.damage() == Damage.RESTORING;
-        return open && loss.secondsGone() <= allowed ? Verdict.UNKNOWN : Verdict.MISSED;
+        return new MeasuredRange(open ? loss.secondsGone() : loss.rpoSeconds(), loss.rpoSeconds());
     }
 }

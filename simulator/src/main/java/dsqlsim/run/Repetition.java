@@ -5,6 +5,7 @@ import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Judge;
 import dsqlsim.report.Replications;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -201,15 +202,15 @@ public final class Repetition {
         }
         List<String> warnings = new ArrayList<>(first.warnings());
         warnings.addAll(violations);
-        RunVerdict verdict = violated == 0 ? first.verdict() : RunVerdict.VIOLATED;
+
         if (missed > 0) {
             warnings.add(missed + " of the other " + (verdicts.size() - 1)
                     + " replications missed an expectation or objective. Reproduce the first of them with --seed "
                     + all.seed(firstMissed) + " --set repeat=1");
-            verdict = verdict == RunVerdict.MET ? RunVerdict.MISSED : verdict;
         }
         RunResult judged = verdicts.size() == 1 ? first : judged(first, all);
-        return judged.with(first.run(), verdict, WorstReplications.of(first.faults(), all), warnings);
+        return judged.with(
+                first.run(), Judge.replications(verdicts), WorstReplications.of(first.faults(), all), warnings);
     }
 
     /** Judges all replications by the questions that are asked of a run. */

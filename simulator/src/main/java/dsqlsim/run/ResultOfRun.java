@@ -15,6 +15,7 @@ import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
+import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.RegionResult;
@@ -22,8 +23,6 @@ import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.SafetyResult;
-import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
@@ -85,11 +84,11 @@ final class ResultOfRun {
                 .map(each -> of.restores == null ? each : each.withMistake(of.restores.result(each.id())))
                 .map(of.faults::markIfIdle)
                 .toList();
-        List<FaultResult> faults = standsAlone ? UntestedObjectives.withhold(measured) : measured;
+        List<FaultResult> faults = standsAlone ? Judge.withoutUntested(measured) : measured;
         List<WorkloadResult> workloads = builder.workloads(objectives());
         List<RegionResult> regions = builder.regions();
         Map<String, Double> scalars = Scalars.of(measures, of.plan);
-        RunVerdict verdict = verdict(safety, expectations, faults, workloads);
+        RunVerdict verdict = Judge.run(safety, expectations, faults, workloads);
         return new Trial(
                 Trial.Judgements.of(verdict, expectations, faults, safety),
                 of.simulation.seed(),
@@ -140,27 +139,6 @@ final class ResultOfRun {
                         each.rtoNanos() < 0 ? null : (Double) (each.rtoNanos() / 1e9),
                         each.rpoNanos() < 0 ? null : (Double) (each.rpoNanos() / 1e9)))
                 .toList();
-    }
-
-    private static RunVerdict verdict(
-            List<SafetyResult> safety,
-            List<ExpectationResult> expectations,
-            List<FaultResult> faults,
-            List<WorkloadResult> workloads) {
-        boolean violated =
-                safety.stream().anyMatch(each -> each.verdict() == SafetyVerdict.VIOLATED && !each.expected());
-        if (violated) {
-            return RunVerdict.VIOLATED;
-        }
-        boolean expectationsMet = expectations.stream().allMatch(each -> each.verdict() == Verdict.MET);
-        boolean objectivesMet = faults.stream()
-                .allMatch(each -> each.objective() == null
-                        ? each.unjudged() == null
-                        : each.objective().verdict() == Verdict.MET);
-        boolean unjudged = workloads.stream()
-                .map(WorkloadResult::outageWithoutFault)
-                .anyMatch(each -> each != null && each.unjudged() != null);
-        return expectationsMet && objectivesMet && !unjudged ? RunVerdict.MET : RunVerdict.MISSED;
     }
 
     private ScenarioSource source() {

@@ -1,0 +1,42 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+
+/**
+ * Findings that qualify the measured RTO and RPO of a fault. Each is null, and left out of the file, if it does not apply.
+ *
+ * @param exposure the data that the fault could have cost at another moment or with another seed
+ * @param notCompleted a lower-case clause that says how and why an operation was rejected or rolled back
+ * @param failingLoad present if too many requests failed before the first fault to verify an RTO
+ */
+@JsonPropertyOrder({"exposure", "not-completed", "failing-load"})
+public record FaultDetail(
+        @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
+
+        @JsonProperty("not-completed") @JsonInclude(JsonInclude.Include.NON_NULL)
+        String notCompleted,
+
+        @JsonProperty("failing-load") @JsonInclude(JsonInclude.Include.NON_NULL)
+        FailingLoad failingLoad) {
+    /** The detail of a fault without findings. */
+    public static final FaultDetail NONE = new FaultDetail(null, null, null);
+
+    /**
+     * A load that misses the required share of served requests in normal operation.
+     *
+     * @param unserved the share of requests that were not served before the first fault
+     * @param required the share that must be served
+     */
+    public record FailingLoad(
+            @JsonProperty(required = true) double unserved,
+            @JsonProperty(required = true) double required) {
+
+        /** Returns the finding as a clause. */
+        String clause() {
+            return Figures.coarseShare(unserved) + " of requests already failed before the fault, although "
+                    + Figures.share(required) + " must be served";
+        }
+    }
+}

@@ -1,0 +1,334 @@
+package dsqlsim.report;
+
+import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.RunResult.RunVerdict;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Turns measurements and objectives into verdicts. No other class decides or changes a verdict, and all methods are pure.
+ *
+ * <p>There are four levels: a measurement against a limit, a fault, a run, and a choice between architectures. Each level combines the
+ * verdicts below it with {@link #worst}. A null verdict means that there is nothing to judge.
+ */
+public final class Judge {
+    private static final List<Verdict> WORST_FIRST = List.of(Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET);
+
+    private Judge() {}
+
+    /** Combines verdicts: missed if any is, else unknown if any is, else met. Nulls are ignored, and the result is null if all are. */
+    public static Verdict worst(Collection<Verdict> verdicts) {
+        for (Verdict each : WORST_FIRST) {
+            if (verdicts.contains(each)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /** Combines two verdicts, either of which may be null. */
+    public static Verdict worst(Verdict one, Verdict other) {
+        return worst(Arrays.asList(one, other));
+    }
+
+    // ---- measurements
+
+    /** Judges a duration against a limit in seconds. It is unknown if the limit lies within the range, and null without a limit. */
+    public static Verdict limit(Double allowed, MeasuredRange measured) {
+        if (allowed == null) {
+            return null;
+        }
+        if (measured.least() > allowed) {
+            return Verdict.MISSED;
+        }
+        return measured.most() <= allowed ? Verdict.MET : Verdict.UNKNOWN;
+    }
+
+    /**
+     * Judges the downtime and the data loss of a fault.
+     *
+     * @param withinSeconds the latency margin with which the downtime was measured, or null
+     * @param servedShare the required share with which it was measured, or null
+     */
+    public static ObjectiveResult objective(
+            StatedObjective stated, Double withinSeconds, Double servedShare, MeasuredRange rto, MeasuredRange rpo) {
+        return objective(
+                stated.rto(),
+                stated.rpo(),
+                withinSeconds,
+                servedShare,
+                limit(stated.rto(), rto),
+                limit(stated.rpo(), rpo));
+    }
+
+    private static ObjectiveResult objective(
+            Double rto, Double rpo, Double within, Double served, Verdict rtoVerdict, Verdict rpoVerdict) {
+        Verdict both = worst(rtoVerdict, rpoVerdict);
+        return new ObjectiveResult(rto, rpo, within, both == null ? Verdict.MET : both, rtoVerdict, rpoVerdict, served);
+    }
+
+    /** Returns an objective whose stated halves are no better than the given verdicts. Null leaves a half as it is. */
+    private static ObjectiveResult atBest(ObjectiveResult objective, Verdict rto, Verdict rpo) {
+        return objective(
+                objective.rto(),
+                objective.rpo(),
+                objective.within(),
+                objective.served(),
+                objective.rto() == null ? null : worst(rtoVerdict(objective), rto),
+                objective.rpo() == null ? null : worst(rpoVerdict(objective), rpo));
+    }
+
+    /** Returns the verdict on the RTO alone; null if none is stated. Older files have only the verdict on both halves. */
+    public static Verdict rtoVerdict(ObjectiveResult objective) {
+        return objective.rto() != null && objective.rtoVerdict() == null ? objective.verdict() : objective.rtoVerdict();
+    }
+
+    /** Returns the verdict on the RPO alone; null if none is stated. */
+    public static Verdict rpoVerdict(ObjectiveResult objective) {
+        return objective.rpo() != null && objective.rpoVerdict() == null ? objective.verdict() : objective.rpoVerdict();
+    }
+
+    // ---- faults
+
+    /**
+     * Applies a fault's {@link FaultDetail} to its measured verdict. The RPO objective must also cover the exposure. An operation that
+     * did not complete verifies no objective, and a load that already fails verifies no RTO.
+     */
+    public static FaultResult qualified(FaultResult fault) {
+        ObjectiveResult objective = fault.objective();
+        if (objective == null) {
+            return fault;
+        }
+        FaultDetail detail = fault.findings();
+        if (detail.exposure() != null) {
+            objective = atBest(
+                    objective,
+                    null,
+                    limit(
+                            objective.rpo(),
+                            MeasuredRange.exactly(detail.exposure().seconds())));
+        }
+        if (detail.notCompleted() != null) {
+            objective = atBest(objective, Verdict.UNKNOWN, Verdict.UNKNOWN);
+        }
+        if (detail.failingLoad() != null) {
+            objective = atBest(objective, Verdict.UNKNOWN, null);
+        }
+        return fault.judged(objective);
+    }
+
+    /** Keeps a fault without effect from passing. It is not judged if another fault tests its objective, and unknown otherwise. */
+    public static List<FaultResult> withoutUntested(List<FaultResult> faults) {
+        List<FaultResult> judged = new ArrayList<>();
+        for (FaultResult fault : faults) {
+            if (fault.noEffect() == null || fault.objective() == null) {
+                judged.add(fault);
+                continue;
+            }
+            boolean tested = faults.stream()
+                    .anyMatch(each -> each.noEffect() == null
+                            && each.objective() != null
+                            && each.disruption().equals(fault.disruption()));
+            judged.add(tested ? fault.judged(null) : untested(fault));
+        }
+        return judged;
+    }
+
+    /** Returns a fault whose objective, if it has one, is at best unknown. */
+    public static FaultResult untested(FaultResult fault) {
+        return fault.objective() == null
+                ? fault
+                : fault.judged(atBest(fault.objective(), Verdict.UNKNOWN, Verdict.UNKNOWN));
+    }
+
+    /** Returns a fault after which the database stays down. It misses an RTO objective that the run was too short to decide. */
+    public static FaultResult neverRecovers(FaultResult fault) {
+        ObjectiveResult objective = fault.objective();
+        boolean open = objective != null
+                && objective.rtoVerdict() == Verdict.UNKNOWN
+                && (fault.rtoUnknown() != null || fault.leavesDamage());
+        return open ? fault.judged(atBest(objective, Verdict.MISSED, null)) : fault;
+    }
+
+    /** Returns an expectation that the run cannot verify, although its value may comply. {@code reason} is a clause. */
+    public static ExpectationResult unverified(ExpectationResult expectation, String reason) {
+        if (expectation.verdict() != Verdict.MET) {
+            return expectation;
+        }
+        return new ExpectationResult(
+                expectation.text(),
+                expectation.value(),
+                Verdict.UNKNOWN,
+                expectation.line(),
+                expectation.unit(),
+                Figures.value(expectation.value(), expectation.unit()) + ", but " + reason);
+    }
+
+    /** Returns the reason why a fault's RTO verifies nothing, as a clause; null if there is none. */
+    public static String whyUnverified(FaultResult fault) {
+        FaultDetail detail = fault.findings();
+        return detail.notCompleted() != null || detail.failingLoad() == null
+                ? detail.notCompleted()
+                : detail.failingLoad().clause();
+    }
+
+    /** Combines one half of the objectives of some faults, such as {@link #rtoVerdict}. */
+    public static Verdict worst(List<FaultResult> faults, Function<ObjectiveResult, Verdict> half) {
+        Verdict verdict = null;
+        for (FaultResult each : faults) {
+            if (each.objective() != null) {
+                verdict = worst(verdict, half.apply(each.objective()));
+            }
+        }
+        return verdict;
+    }
+
+    // ---- runs
+
+    /** Judges all objectives of a run. If the scenario has objectives, an outage or a data loss that none covers is a miss. */
+    public static Verdict objectives(List<FaultResult> faults, List<WorkloadResult> workloads) {
+        boolean uncovered = faults.stream().anyMatch(each -> each.unjudged() != null)
+                || workloads.stream()
+                        .map(WorkloadResult::outageWithoutFault)
+                        .anyMatch(each -> each != null && each.unjudged() != null);
+        return uncovered ? Verdict.MISSED : worst(worst(faults, Judge::rtoVerdict), worst(faults, Judge::rpoVerdict));
+    }
+
+    private static Verdict expectations(List<ExpectationResult> expectations) {
+        return worst(expectations.stream().map(ExpectationResult::verdict).toList());
+    }
+
+    /** Returns the verdict that the result file of one execution stores. */
+    public static RunVerdict run(
+            List<SafetyResult> safety,
+            List<ExpectationResult> expectations,
+            List<FaultResult> faults,
+            List<WorkloadResult> workloads) {
+        return runVerdict(
+                safety.stream().anyMatch(Story::isFailure),
+                worst(expectations(expectations), objectives(faults, workloads)));
+    }
+
+    static RunVerdict runVerdict(boolean violated, Verdict verdict) {
+        if (violated) {
+            return RunVerdict.VIOLATED;
+        }
+        return verdict == null || verdict == Verdict.MET ? RunVerdict.MET : RunVerdict.MISSED;
+    }
+
+    /** Combines the verdicts of replications. */
+    public static RunVerdict replications(List<RunVerdict> verdicts) {
+        return runVerdict(
+                verdicts.contains(RunVerdict.VIOLATED), verdicts.contains(RunVerdict.MISSED) ? Verdict.MISSED : null);
+    }
+
+    /** Judges a run with all its replications. */
+    public static Judgement of(RunResult result) {
+        return of(result, List.of());
+    }
+
+    /** Judges a run together with the requirements of the command line. */
+    public static Judgement of(RunResult result, List<Requirement> requirements) {
+        Verdict verdict = verdict(result);
+        List<String> reasons = new ArrayList<>(VerdictReasons.of(result));
+        for (Requirement each : requirements) {
+            verdict = worst(verdict, each.isMet() ? Verdict.MET : Verdict.MISSED);
+            if (!each.isMet()) {
+                reasons.add("Requirement missed: " + each.name() + ".");
+            }
+        }
+        return new Judgement(result.run().architecture(), PassStatus.of(verdict), isViolated(result), reasons);
+    }
+
+    /** The stored verdict has the last word, because it also covers findings of later replications that the result does not list. */
+    static Verdict verdict(RunResult result) {
+        Verdict listed = worst(expectations(result.expectations()), objectives(result.faults(), result.workloads()));
+        return switch (result.verdict()) {
+            case MET -> listed == null ? null : Verdict.MET;
+            case MISSED -> listed == Verdict.UNKNOWN ? Verdict.UNKNOWN : Verdict.MISSED;
+            case VIOLATED -> Verdict.MISSED;
+        };
+    }
+
+    private static boolean isViolated(RunResult result) {
+        return result.verdict() == RunVerdict.VIOLATED;
+    }
+
+    // ---- choices between architectures
+
+    /**
+     * Judges one architecture of a comparison.
+     *
+     * @param objectives the verdict on its objectives, over all runs
+     * @param own true for the scenario's own architecture. The expectations were written for it, so they judge no other.
+     */
+    public static Verdict architecture(Verdict objectives, List<RunResult> runs, boolean own) {
+        Verdict verdict = objectives;
+        for (RunResult each : runs) {
+            verdict = worst(verdict, isViolated(each) ? Verdict.MISSED : null);
+            verdict = worst(verdict, own ? expectations(each.expectations()) : null);
+        }
+        return verdict;
+    }
+
+    /**
+     * Returns the architecture whose verdict is the badge of a choice: the scenario's own if it is a candidate, else the first with the
+     * best verdict. Null if there is neither.
+     *
+     * @param verdicts the verdict of each candidate, in order of preference
+     * @param own the scenario's own architecture; null if the user named none
+     */
+    public static String subject(Map<String, Verdict> verdicts, String own) {
+        if (own != null && verdicts.containsKey(own)) {
+            return own;
+        }
+        String best = null;
+        int bestRank = -1;
+        for (Map.Entry<String, Verdict> each : verdicts.entrySet()) {
+            int rank = each.getValue() == null ? -1 : WORST_FIRST.indexOf(each.getValue());
+            if (rank > bestRank) {
+                best = each.getKey();
+                bestRank = rank;
+            }
+        }
+        return best;
+    }
+
+    /** Returns the architectures that may be recommended, the cheapest first. Only a verdict of met qualifies. */
+    public static List<WorstCase> passing(Comparison comparison) {
+        return comparison.worst().stream()
+                .filter(each -> verdict(comparison, each) == Verdict.MET)
+                .sorted(Comparator.comparingDouble(
+                        each -> each.costMonth() == null ? Double.MAX_VALUE : each.costMonth()))
+                .toList();
+    }
+
+    /** Returns the verdict in an architecture's row; null if no objective applies. Older files store the objectives' verdict alone. */
+    public static Verdict verdict(Comparison comparison, WorstCase design) {
+        return design.verdict() == null ? null : withRuns(comparison, design);
+    }
+
+    private static Verdict withRuns(Comparison comparison, WorstCase design) {
+        return architecture(
+                design.verdict(),
+                comparison.runsOf(design),
+                design.architecture().equals(comparison.primary()));
+    }
+
+    /** Judges a comparison by its {@link #subject}. A safety violation of any architecture fails it. */
+    public static Judgement of(Comparison comparison) {
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        passing(comparison).forEach(each -> verdicts.put(each.architecture(), Verdict.MET));
+        comparison.worst().forEach(each -> verdicts.put(each.architecture(), withRuns(comparison, each)));
+        String subject = subject(verdicts, comparison.primary());
+        boolean violated = comparison.results().stream().anyMatch(Judge::isViolated);
+        Verdict verdict = violated ? Verdict.MISSED : verdicts.get(subject);
+        return new Judgement(subject, PassStatus.of(verdict), violated, VerdictReasons.of(comparison));
+    }
+}
