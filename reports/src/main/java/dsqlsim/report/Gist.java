@@ -1,6 +1,8 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,13 +28,37 @@ public final class Gist {
         if (WorstOutage.hadNoEffect(result, result.faults())
                 && DataLoss.of(result, result.faults()).isNone()) {
             String untested = "No fault was tested: " + result.faults().get(0).noEffect() + ".";
-            return OutageWithoutFault.sentence(result)
+            return notCompleted(result)
+                    + OutageWithoutFault.sentence(result)
                     + untested
                     + overwrittenWithoutFault(result, true)
                     + violation(result);
         }
         String outcome = result.faults().isEmpty() ? withoutFaults(result) : failingBefore(result) + outage(result);
-        return OutageWithoutFault.sentence(result) + outcome + loss(result) + violation(result);
+        return notCompleted(result) + OutageWithoutFault.sentence(result) + outcome + loss(result) + violation(result);
+    }
+
+    /** Returns a sentence on the first operation that was rejected or rolled back, followed by a space; empty without one. */
+    private static String notCompleted(RunResult result) {
+        List<String> clauses = new ArrayList<>();
+        result.faults().stream()
+                .map(each -> each.findings().notCompleted())
+                .filter(Objects::nonNull)
+                .forEach(clauses::add);
+        boolean stated = result.faults().stream()
+                .anyMatch(Story::wasRejected); // Older files state it as the reason of an unknown RTO.
+        for (SystemEvent event : result.events()) {
+            if (clauses.isEmpty() && !stated && event.type().equals(EventTypes.OPERATION_REFUSED)) {
+                clauses.add(event.subject() + " at " + Figures.moment(event.at()) + " was rejected: " + event.detail());
+            }
+        }
+        if (clauses.isEmpty()) {
+            return "";
+        }
+        String others = clauses.size() == 1
+                ? ""
+                : Figures.counted(clauses.size() - 1, "more operation") + " did not complete. ";
+        return Story.capitalized(clauses.get(0)) + FigureOverRuns.firstRun(result) + ". " + others;
     }
 
     private static String loss(RunResult result) {
@@ -107,7 +133,8 @@ public final class Gist {
         List<String> sentences = new ArrayList<>();
 
         result.faults().stream()
-                .filter(WorstOutage::isUnknown)
+                .filter(each -> WorstOutage.isUnknown(each)
+                        && !WorstOutage.reason(each).equals(each.findings().notCompleted()))
                 .findFirst()
                 .ifPresent(fault -> sentences.add("The RTO" + (result.faults().size() > 1 ? " of " + fault.id() : "")
                         + " is unknown: " + WorstOutage.reason(fault) + "."));

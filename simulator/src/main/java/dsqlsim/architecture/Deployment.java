@@ -39,6 +39,19 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /**
+     * Describes the acknowledged commits that may exist only on components that are down or cut off now. The answer follows from the
+     * replication mechanism, not from the commits of this run. Empty if a surviving copy has every acknowledged commit.
+     */
+    default Optional<UnsafeCommits> unsafeCommits() {
+        return Optional.empty();
+    }
+
+    /** Counts the failovers and restores so far. Each gives up the {@link #unsafeCommits} of its moment. */
+    default long takeovers() {
+        return 0;
+    }
+
     /** The start times of the backups that can be read now, if the architecture simulates its own backups. */
     default List<Long> backupTimes() {
         return List.of();
@@ -85,6 +98,35 @@ public interface Deployment {
     /** Returns its upgrade procedures; empty if the model has none for the architecture. */
     default Optional<Maintenance> maintenance() {
         return Optional.empty();
+    }
+
+    /**
+     * The newest acknowledged commits, which no surviving copy is sure to have.
+     *
+     * @param seconds the time span of these commits
+     * @param setting the model parameter that determines the span
+     */
+    record UnsafeCommits(SafetyGap gap, double seconds, String setting, LossCondition lostIf) {
+        /** The percentile of a replication lag that counts as its span. */
+        public static final double LAG_QUANTILE = 0.99;
+
+        /** The reasons why commits are not safe. */
+        public enum SafetyGap {
+            REPLICATION_LAG,
+            BACKUP_AGE,
+            /** Regions that are cut off from each other accept writes. The span is the lag, and grows while the partition lasts. */
+            DIVERGENCE
+        }
+
+        /** The conditions under which the commits count as lost. */
+        public enum LossCondition {
+            /** Their holder is running, so only a takeover loses them. */
+            TAKEOVER,
+            /** Their holder is down. They return with it, unless another copy takes over first. */
+            TAKEOVER_OR_STILL_DOWN,
+            /** They can be lost even if the fault ends. */
+            ALWAYS
+        }
     }
 
     /**

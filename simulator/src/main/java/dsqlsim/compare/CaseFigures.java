@@ -3,7 +3,6 @@ package dsqlsim.compare;
 import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.report.CaseFindings;
 import dsqlsim.report.ComparisonSummary;
-import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -119,12 +118,9 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
     private static FaultResult backToBackup(FaultResult fault, BackupAge age, double writesPerSecond) {
         double seconds = Math.max(age.maxSeconds(), fault.rpo().seconds());
         long lost = Math.max(fault.rpo().lost(), Math.round(writesPerSecond * age.maxSeconds()));
-        FaultDetail detail = fault.findings();
-        RpoExposure exposure = new RpoExposure(age.maxSeconds(), RpoExposure.BACKUP_AGE, "self-managed.backup-every");
-        return Judge.qualified(fault.toBuilder()
+        return fault.toBuilder()
                 .rpo(new RecoveryPoint(lost, 0, seconds, false, List.of()))
-                .detail(new FaultDetail(exposure, detail.notCompleted(), detail.failingLoad()))
-                .build());
+                .build();
     }
 
     /** False if an outage had not ended, or if the run was too short to measure one and ended with the database down. */

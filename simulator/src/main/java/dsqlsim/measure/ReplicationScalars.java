@@ -111,8 +111,18 @@ public final class ReplicationScalars {
                 quantile(sorted, 0.90),
                 quantile(sorted, 0.95),
                 quantile(sorted, 0.99),
-                interval(statistics),
+                possible(interval(statistics), MetricCatalog.unit(name), sorted[0]),
                 values);
+    }
+
+    /** Cuts an interval to the values that a metric can have: none below 0 if no sample is, and no share above 1. */
+    private static Interval possible(Interval interval, String unit, double leastSample) {
+        if (interval.low() == null) {
+            return interval;
+        }
+        return new Interval(
+                leastSample < 0 ? interval.low() : Math.max(0, interval.low()),
+                "share".equals(unit) ? Math.min(1, interval.high()) : interval.high());
     }
 
     /** The interval that holds the mean with 95 % confidence, by Student's t; none with fewer than two values. */

@@ -15,6 +15,7 @@ final class BackupPolicy {
     static final long NO_BACKUP = -1;
 
     private static final long NEVER = Long.MAX_VALUE;
+    private static final double YEAR_SECONDS = 365 * 86_400.0;
     /** Limits the duration of a copy, so that sums of durations cannot overflow. */
     private static final double MAX_COPY_NANOS = 1e18;
 
@@ -36,6 +37,9 @@ final class BackupPolicy {
     private final Deployment deployment;
     private final long firstNanos;
     private final long durationNanos;
+    /** The mean time from the start of a backup until it is usable, also if the architecture simulates its own backups. */
+    private final long completionNanos;
+
     private final long retentionNanos;
     private final long copyNanos;
     /** The steps of a restore apart from copying the data. */
@@ -56,6 +60,9 @@ final class BackupPolicy {
         windowNanos = selfManaged || !pointInTime ? NEVER : settings.nanos("backup.point-in-time-window");
         firstNanos = selfManaged ? 0 : settings.nanos("backup.first");
         durationNanos = selfManaged ? 0 : settings.nanos("backup.duration");
+        completionNanos = selfManaged
+                ? (long) settings.distribution("self-managed.backup-duration").mean()
+                : durationNanos;
         retentionNanos = selfManaged ? NEVER : settings.nanos("backup.retention");
         dataBytes = dataBytes(settings, rows);
         double bandwidth = settings.number(selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth");
@@ -105,6 +112,11 @@ final class BackupPolicy {
         }
         long start = latestStart - (latestStart - firstNanos) % intervalNanos;
         return now - start > retentionNanos ? NO_BACKUP : start;
+    }
+
+    /** Returns the greatest age, at a mistake, of the newest backup that is complete some time after it. A single backup counts as a year. */
+    double greatestAgeSeconds(long waitNanos) {
+        return Math.min(YEAR_SECONDS, intervalNanos / 1e9 + Math.max(0, completionNanos - waitNanos) / 1e9);
     }
 
     /** Samples the time from the start of a restore until the new cluster can serve. */

@@ -11,6 +11,7 @@ import dsqlsim.fault.RunningSystem;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.MistakeResult;
 import dsqlsim.report.MistakeResult.RestoreResult;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.restore.ClusterCopy.CommittedMistake;
 import dsqlsim.txn.RestoredCluster;
 import dsqlsim.workload.Keyspace;
@@ -199,6 +200,24 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
         }
         boolean deciding = openRestores.values().stream().anyMatch(order -> order > world.now());
         return deciding || (running() != null && !running().copy.holds(mistake)) ? Damage.RESTORING : Damage.LASTING;
+    }
+
+    /**
+     * Returns the data that a mistake costs if it comes just before the next backup; null unless a backup undoes it.
+     *
+     * @param lostSeconds the time span of the commits that this run lost
+     */
+    public RpoExposure exposure(int fault, double lostSeconds) {
+        CommittedMistake mistake = find(fault);
+        RestoreJob job = mistake == null ? null : decisive(mistake, damage(fault));
+        if (job == null || !job.point.fromBackup() || job.copy.holds(mistake)) {
+            return null;
+        }
+        double age = policy.greatestAgeSeconds(job.orderedNanos - mistake.atNanos());
+        // The restore also discards what clients committed after the mistake.
+        boolean committedSince = job.isDone() && lostSeconds > (mistake.atNanos() - job.point.nanos()) / 1e9;
+        double since = committedSince ? (job.stepEndNanos() - mistake.atNanos()) / 1e9 : 0;
+        return new RpoExposure(age + since, RpoExposure.BACKUP_AGE, policy.intervalSetting);
     }
 
     private CommittedMistake find(int fault) {

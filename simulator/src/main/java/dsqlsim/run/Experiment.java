@@ -103,7 +103,7 @@ public final class Experiment {
         RunningSystem system = new RunningSystem(
                 world, deployment, clients, operators::actAfter, surroundings.hasNames() ? surroundings::dns : null);
         system.recoverWith(restores);
-        faults = new FaultTimeline(scenario, architecture, system, deployment.maintenance());
+        faults = new FaultTimeline(scenario, architecture, system, deployment);
         places = new PlaceStates(world);
         faults.schedule(simulation, observer, this::faultsChanged);
         if (listeners.recorder != null) {

@@ -1,7 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
-import dsqlsim.architecture.Maintenance;
+import dsqlsim.architecture.Deployment;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.FaultSchedule.Occurrence;
@@ -28,6 +28,7 @@ final class FaultTimeline {
     private final Architecture architecture;
     private final RunningSystem system;
     private final MaintenanceTimeline maintenance;
+    final FaultExposures exposures;
 
     /** By fault: how often it was injected, whether it was meant for nodes or links, and whether there were any. */
     private final long[] injections;
@@ -38,8 +39,9 @@ final class FaultTimeline {
     /** The times at which faults will begin or end. */
     private final PriorityQueue<Long> changes = new PriorityQueue<>();
 
-    FaultTimeline(Scenario scenario, Architecture architecture, RunningSystem system, Optional<Maintenance> upgrades) {
-        this.maintenance = new MaintenanceTimeline(scenario.faults(), upgrades);
+    FaultTimeline(Scenario scenario, Architecture architecture, RunningSystem system, Deployment deployment) {
+        this.exposures = new FaultExposures(scenario, deployment);
+        this.maintenance = new MaintenanceTimeline(scenario.faults(), deployment.maintenance());
         this.scenario = scenario;
         this.architecture = architecture;
         this.system = system;
@@ -65,14 +67,18 @@ final class FaultTimeline {
             simulation.at(each.at, new FaultEvent(each.fault, () -> {
                 changes.remove();
                 observer.injected(each.fault, simulation.now());
+                exposures.settle(simulation.now());
                 begin(each);
+                exposures.began(each);
                 changed.run();
             }));
             if (each.until != Occurrence.NEVER) {
                 changes.add(each.until);
                 simulation.at(each.until, new FaultEvent(each.fault, () -> {
                     changes.remove();
+                    exposures.settle(simulation.now());
                     end(each);
+                    exposures.ended(each);
                     changed.run();
                     observer.healed(each.fault, simulation.now());
                 }));
@@ -94,25 +100,33 @@ final class FaultTimeline {
     }
 
     /**
-     * Marks a fault that did nothing. Rejected maintenance gets an unknown RTO, so that it cannot pass an RTO objective. Any other such
-     * fault gets the reason why it had no effect. A fault with downtime or loss in its window stays as measured.
+     * Marks a fault that did nothing. Rejected maintenance gets an unknown RTO, and any other such fault gets the reason why it had no
+     * effect. A fault with downtime or loss in its window stays as measured.
      */
     FaultResult markIfIdle(FaultResult result) {
+        int index = indexOf(result.id());
         boolean harmless = result.rto().stream().allMatch(each -> each.seconds() != null && each.seconds() == 0)
                 && result.rpo().lost() == 0
                 && (result.objective() == null || result.objective().verdict() != Verdict.MISSED);
-        for (int i = 0; harmless && i < scenario.faults().size(); i++) {
-            if (!scenario.faults().get(i).id().equals(result.id())) {
-                continue;
-            }
-            if (maintenance.rejection(i).isPresent()) {
-                return result.notStarted(maintenance.rejection(i).get());
-            }
-            return result.rpo().seconds() != null && result.rpo().seconds() > 0
-                    ? result
-                    : idleReason(i).map(result::withoutEffect).orElse(result);
+        if (index < 0 || !harmless) {
+            return result;
         }
-        return result;
+        if (maintenance.rejection(index).isPresent()) {
+            return result.notStarted(maintenance.rejection(index).get());
+        }
+        return result.rpo().seconds() != null && result.rpo().seconds() > 0
+                ? result
+                : idleReason(index).map(result::withoutEffect).orElse(result);
+    }
+
+    /** Returns the index of a fault in the scenario, or -1 for an operation that is measured like a fault. */
+    int indexOf(String id) {
+        return scenario.faults().stream().map(Fault::id).toList().indexOf(id);
+    }
+
+    /** Returns the first rejection or rollback of planned maintenance. */
+    Optional<String> maintenanceProblem(int fault) {
+        return maintenance.problem(fault);
     }
 
     /** Returns a warning for each maintenance that was rolled back, rejected or not finished. */

@@ -83,6 +83,11 @@ final class MaintenanceTimeline {
         return own.started ? Optional.empty() : own.problems.stream().findFirst();
     }
 
+    /** Returns the first rejection or rollback of a fault. */
+    Optional<String> problem(int fault) {
+        return progress.get(fault).problems.stream().findFirst();
+    }
+
     /** Returns the rollbacks, rejections and unfinished work of the faults that started at least once. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();

@@ -79,12 +79,15 @@ final class ResultOfRun {
                 scenario.settings(),
                 of.world.geography().regionName(0));
         Measures measures = new Measures(of.listeners.recorder, safety, cost == null ? null : (Double) cost.total());
-        List<ExpectationResult> expectations = new ExpectationEvaluator(measures).evaluate(expected);
+        QualifiedVerdicts qualified = new QualifiedVerdicts(of, builder::events);
         List<FaultResult> measured = builder.faults(objectives()).stream()
                 .map(each -> of.restores == null ? each : each.withMistake(of.restores.result(each.id())))
                 .map(of.faults::markIfIdle)
+                .map(qualified::fault)
                 .toList();
         List<FaultResult> faults = standsAlone ? Judge.withoutUntested(measured) : measured;
+        List<ExpectationResult> expectations =
+                qualified.expectations(new ExpectationEvaluator(measures).evaluate(expected), faults);
         List<WorkloadResult> workloads = builder.workloads(objectives());
         List<RegionResult> regions = builder.regions();
         Map<String, Double> scalars = Scalars.of(measures, of.plan);

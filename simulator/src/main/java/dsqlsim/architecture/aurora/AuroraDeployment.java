@@ -2,6 +2,8 @@ package dsqlsim.architecture.aurora;
 
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Footprint;
+import dsqlsim.architecture.Deployment.UnsafeCommits.LossCondition;
+import dsqlsim.architecture.Deployment.UnsafeCommits.SafetyGap;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.Maintenance;
@@ -146,6 +148,35 @@ final class AuroraDeployment implements Deployment, Survivors {
             }
         }
         return false;
+    }
+
+    @Override
+    public Optional<UnsafeCommits> unsafeCommits() {
+        AuroraCluster primary = primary();
+        if (global == null || primary.control.closing().underWay()) {
+            return Optional.empty();
+        }
+        boolean readable = primary.volume.holds(0, false);
+        long lagNanos = config.lag.quantile(UnsafeCommits.LAG_QUANTILE);
+        for (AuroraCluster each : clusters) {
+            if (each != primary) {
+                if (readable && replicates(primary.server, each.agent)) {
+                    return Optional.empty();
+                }
+                lagNanos = Math.max(lagNanos, world.nominalDelay(primary.server, each.agent));
+            }
+        }
+        LossCondition lostIf = readable ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
+        return Optional.of(new UnsafeCommits(SafetyGap.REPLICATION_LAG, lagNanos / 1e9, "aurora-global.lag", lostIf));
+    }
+
+    private boolean replicates(Node from, Node to) {
+        return from.up() && !from.paused() && to.up() && !to.paused() && world.reachable(from, to);
+    }
+
+    @Override
+    public long takeovers() {
+        return global == null ? 0 : global.orders();
     }
 
     // ---- faults

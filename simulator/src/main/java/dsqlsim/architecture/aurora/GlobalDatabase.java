@@ -79,6 +79,11 @@ final class GlobalDatabase {
                 || primary.control.closing().underWay();
     }
 
+    /** Returns the number of failovers and switchovers that were ordered. */
+    long orders() {
+        return orders;
+    }
+
     long epochAbove() {
         return timelines.count() * EPOCHS;
     }

@@ -16,6 +16,7 @@ import dsqlsim.architecture.lww.Store.DottedVersion;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** The design at work: what the audit and faults ask of it. */
@@ -118,6 +119,11 @@ final class LwwDeployment implements Deployment, Survivors {
         return replica.up()
                 && replica.replication.log(entry.origin).last() < entry.sequence
                 && replica.store.wouldLose(item);
+    }
+
+    @Override
+    public Optional<UnsafeCommits> unsafeCommits() {
+        return new UnreplicatedWrites(world, layout).worst();
     }
 
     // ---- faults

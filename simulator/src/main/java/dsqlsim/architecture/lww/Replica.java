@@ -131,6 +131,11 @@ final class Replica extends Node {
         }
     }
 
+    /** True from the loss of its disk until it has copied another replica. */
+    boolean isRebuilding() {
+        return rebuilding;
+    }
+
     private void beginRebuilding() {
         rebuilt.set(config.rebuildTime.sample(draw(7, now())));
     }

@@ -97,11 +97,11 @@ final class Repair {
         return restoredEmptyBackup;
     }
 
-    private boolean working() {
+    boolean working() {
         return desk.sees(site.primary) && site.primary.state() == Machine.MachineUse.PRIMARY;
     }
 
-    private boolean standbyFit() {
+    boolean standbyFit() {
         Machine standby = site.standby;
         return standby != null && standby.state() == Machine.MachineUse.STANDBY && desk.sees(standby);
     }

@@ -2,6 +2,8 @@ package dsqlsim.architecture.selfmanaged;
 
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Footprint;
+import dsqlsim.architecture.Deployment.UnsafeCommits.LossCondition;
+import dsqlsim.architecture.Deployment.UnsafeCommits.SafetyGap;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.Outlook;
@@ -70,6 +72,30 @@ final class SelfManagedDeployment implements Deployment, Survivors {
                 .filter(each -> each.usable && site.store.up())
                 .map(each -> each.startedAtNanos)
                 .toList();
+    }
+
+    @Override
+    public Optional<UnsafeCommits> unsafeCommits() {
+        SelfManagedConfig config = site.config;
+        if (repair.working() || (repair.standbyFit() && config.synchronous)) {
+            return Optional.empty();
+        }
+        boolean running = site.primary.up() && site.primary.state() == Machine.MachineUse.PRIMARY;
+        LossCondition lostIf = running ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
+        if (repair.standbyFit()) {
+            long lagNanos = world.nominalDelay(site.primary, site.standby)
+                    + config.persist.quantile(UnsafeCommits.LAG_QUANTILE);
+            return Optional.of(
+                    new UnsafeCommits(SafetyGap.REPLICATION_LAG, lagNanos / 1e9, "self-managed.standby", lostIf));
+        }
+        String setting = config.logEvery < config.backupEvery ? "self-managed.log-every" : "self-managed.backup-every";
+        return Optional.of(
+                new UnsafeCommits(SafetyGap.BACKUP_AGE, config.backupAge().maxSeconds(), setting, lostIf));
+    }
+
+    @Override
+    public long takeovers() {
+        return site.timelines.count() - 1L;
     }
 
     // ---- audit

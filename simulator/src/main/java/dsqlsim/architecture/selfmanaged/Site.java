@@ -106,6 +106,10 @@ final class Site {
             return all.size() - 1;
         }
 
+        int count() {
+            return all.size();
+        }
+
         /** True if what has a timeline up to a place has a commit of another, or the same, in it. */
         boolean holds(int timeline, long lsn, int ofTimeline, long ofLsn) {
             long reaches = lsn;

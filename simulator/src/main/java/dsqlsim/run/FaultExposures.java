@@ -1,0 +1,141 @@
+package dsqlsim.run;
+
+import dsqlsim.architecture.Deployment;
+import dsqlsim.architecture.Deployment.UnsafeCommits;
+import dsqlsim.architecture.Deployment.UnsafeCommits.LossCondition;
+import dsqlsim.architecture.Deployment.UnsafeCommits.SafetyGap;
+import dsqlsim.fault.DiskFault;
+import dsqlsim.fault.FaultSchedule.Occurrence;
+import dsqlsim.fault.Operate;
+import dsqlsim.fault.Partition;
+import dsqlsim.report.RpoExposure;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the data that each fault could have cost. It asks the deployment for its unsafe commits before and after every change of the
+ * faults. The fault that made commits unsafe is charged if they are given up, or if they are still out of reach when the run ends.
+ */
+final class FaultExposures {
+    /** A fault that ends after the run must have lasted this long before its unreachable commits count. */
+    private static final long EVIDENCE_NANOS = 10_000_000_000L;
+
+    private final Scenario scenario;
+    private final Deployment deployment;
+    /** By fault; null without an exposure. */
+    private final RpoExposure[] charged;
+    /** The injections that have not ended, oldest first. */
+    private final List<Occurrence> active = new ArrayList<>();
+
+    /** The deployment's last answer; null if all commits were safe. */
+    private UnsafeCommits unsafe;
+    /** The injection that is responsible for {@link #unsafe}; null if none is. */
+    private Occurrence cause;
+
+    private long takeovers;
+
+    FaultExposures(Scenario scenario, Deployment deployment) {
+        this.scenario = scenario;
+        this.deployment = deployment;
+        charged = new RpoExposure[scenario.faults().size()];
+    }
+
+    /** Must be called before a fault begins or ends. It charges what was given up since the last change. */
+    void settle(long now) {
+        boolean takenOver = deployment.takeovers() != takeovers;
+        takeovers = deployment.takeovers();
+        UnsafeCommits current = deployment.unsafeCommits().orElse(null);
+        if (cause != null && (takenOver || unsafe.lostIf() == LossCondition.ALWAYS)) {
+            charge(unsafe, now);
+        }
+        if (takenOver) {
+            cause = null;
+        } else if (current != null && current.lostIf() == LossCondition.ALWAYS) {
+            // Clients may have begun to write on a second side since the last change.
+            cause = cause == null ? widestSince(0) : cause;
+            charge(current, now);
+        }
+        update(current);
+    }
+
+    void began(Occurrence injection) {
+        active.add(injection);
+        UnsafeCommits current = deployment.unsafeCommits().orElse(null);
+        if (current != null && !current.equals(unsafe)) {
+            cause = injection;
+        }
+        update(current);
+    }
+
+    /** If commits stay unsafe after their fault has ended, a later fault keeps them so. A lost disk stays lost by itself. */
+    void ended(Occurrence injection) {
+        active.remove(injection);
+        if (cause == injection && !(injection.action instanceof DiskFault)) {
+            Occurrence successor = widestSince(injection.at);
+            cause = successor == null ? cause : successor;
+        }
+        update(deployment.unsafeCommits().orElse(null));
+    }
+
+    private void update(UnsafeCommits current) {
+        unsafe = current;
+        if (current == null) {
+            cause = null;
+        }
+    }
+
+    /** Returns the first active injection since a time that has the widest type of disruption; operator actions do not count. */
+    private Occurrence widestSince(long nanos) {
+        Occurrence widest = null;
+        for (Occurrence each : active) {
+            boolean wider = widest == null || each.action.disruption().compareTo(widest.action.disruption()) > 0;
+            if (each.at >= nanos && wider && !(each.action instanceof Operate)) {
+                widest = each;
+            }
+        }
+        return widest;
+    }
+
+    /** Returns the exposure of each fault when the run has ended; an entry is null without one. */
+    RpoExposure[] finish(long now) {
+        settle(now);
+        if (cause != null
+                && unsafe.lostIf() == LossCondition.TAKEOVER_OR_STILL_DOWN
+                && (scenario.faults().get(cause.fault).lasts() || now - cause.at >= EVIDENCE_NANOS)) {
+            charge(unsafe, now);
+        }
+        return charged.clone();
+    }
+
+    private void charge(UnsafeCommits commits, long now) {
+        if (cause != null) {
+            charged[cause.fault] = RpoExposure.greater(charged[cause.fault], exposure(commits, now));
+        }
+    }
+
+    private RpoExposure exposure(UnsafeCommits commits, long now) {
+        boolean clientsCut = cause.action instanceof Partition partition && partition.clients();
+        if (commits.gap() == SafetyGap.DIVERGENCE && !clientsCut) {
+            double seconds = commits.seconds() + (now - cause.at) / 1e9;
+            return regionsShareATable()
+                    ? new RpoExposure(seconds, RpoExposure.WRITE_CONFLICTS, commits.setting())
+                    : null;
+        }
+        String why = commits.gap() == SafetyGap.BACKUP_AGE ? RpoExposure.BACKUP_AGE : RpoExposure.REPLICATION_LAG;
+        return commits.seconds() == 0 ? null : new RpoExposure(commits.seconds(), why, commits.setting());
+    }
+
+    private boolean regionsShareATable() {
+        for (WorkloadSpec one : scenario.workloads()) {
+            for (WorkloadSpec other : scenario.workloads()) {
+                if (!one.region().equals(other.region())
+                        && one.keys().table().equals(other.keys().table())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

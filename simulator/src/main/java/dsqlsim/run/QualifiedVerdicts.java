@@ -1,0 +1,146 @@
+package dsqlsim.run;
+
+import dsqlsim.event.EventTypes;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Operate;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.FaultDetail;
+import dsqlsim.report.FaultDetail.FailingLoad;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.Judge;
+import dsqlsim.report.RpoExposure;
+import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Expectation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Collects the findings of a finished run that limit what its measurements prove, and lets {@link Judge} apply them. */
+final class QualifiedVerdicts {
+    /** Unless the scenario states the share to be served, a load verifies nothing only if it fails as much as an outage does. */
+    private static final double FAILING_SHARE = 0.1;
+
+    private static final double SAME_MOMENT_SECONDS = 1e-6;
+    private static final List<String> DOWNTIME_METRICS = List.of("rto", "endpoint-rto");
+    private static final List<String> LOSS_METRICS = List.of("rpo", "lost", "unavailable", "overwritten");
+    /** A scenario that expects one of these events tests the failure of an operation on purpose. */
+    private static final List<String> FAILURE_EVENTS = List.of(
+            EventTypes.OPERATION_REFUSED,
+            EventTypes.SWITCHOVER_ABANDONED,
+            EventTypes.UPGRADE_ROLLED_BACK,
+            EventTypes.BLUE_GREEN_ROLLED_BACK);
+
+    private final Experiment run;
+    private final Scenario scenario;
+    private final Supplier<List<SystemEvent>> events;
+    private final RpoExposure[] exposures;
+
+    QualifiedVerdicts(Experiment run, Supplier<List<SystemEvent>> events) {
+        this.run = run;
+        this.scenario = run.scenario;
+        this.events = events;
+        this.exposures = run.faults.exposures.finish(run.simulation.now());
+    }
+
+    /** Returns a fault with its {@link FaultDetail} and the verdict that follows from it. */
+    FaultResult fault(FaultResult measured) {
+        int index = run.faults.indexOf(measured.id());
+        FaultDetail detail =
+                new FaultDetail(exposure(index, measured), notCompleted(index, measured), failingLoad(measured));
+        return Judge.qualified(measured.toBuilder().detail(detail).build());
+    }
+
+    private RpoExposure exposure(int index, FaultResult measured) {
+        if (index < 0 || run.listeners.audit().examined() == 0) {
+            return null;
+        }
+        RpoExposure ofRestore = run.restores == null
+                ? null
+                : run.restores.exposure(index, measured.rpo().seconds());
+        return RpoExposure.greater(exposures[index], ofRestore);
+    }
+
+    private String notCompleted(int index, FaultResult measured) {
+        Fault fault = index < 0 ? null : scenario.faults().get(index);
+        if (fault != null && fault.action() instanceof Operate order) {
+            return failedOrder(measured.kind(), measured.at() + order.decisionNanos() / 1e9);
+        }
+        return fault == null
+                ? failedOrder(measured.kind(), measured.at())
+                : run.faults.maintenanceProblem(index).orElse(null);
+    }
+
+    /** Returns a clause if the order that an operator gave at a time was rejected, or began a switchover that was abandoned. */
+    private String failedOrder(String action, double orderedAt) {
+        String subject = action + " at " + Figures.moment(orderedAt);
+        boolean switching = false;
+        for (SystemEvent event : events.get()) {
+            boolean now = Math.abs(event.at() - orderedAt) < SAME_MOMENT_SECONDS;
+            if (now
+                    && event.type().equals(EventTypes.OPERATION_REFUSED)
+                    && event.subject().startsWith(action)) {
+                return subject + " was rejected: " + event.detail();
+            }
+            if (event.type().equals(EventTypes.SWITCHOVER_ORDERED)) {
+                switching = now && action.equals("switchover");
+            } else if (switching && event.type().equals(EventTypes.SWITCHOVER_ABANDONED)) {
+                return subject + " was abandoned: the secondary region did not catch up in time";
+            }
+        }
+        return null;
+    }
+
+    private FailingLoad failingLoad(FaultResult measured) {
+        if (measured.failingBefore() == null) {
+            return null;
+        }
+        double required = scenario.settings().number("measure.served-share");
+        boolean stated = scenario.settings().overridden("measure.served-share");
+        for (Scenario.Objective each : scenario.objectives()) {
+            if (each.disruption().label().equals(measured.disruption()) && each.servedShare() >= 0) {
+                required = each.servedShare();
+                stated = true;
+            }
+        }
+        double tolerated = stated ? 1 - required : FAILING_SHARE;
+        return measured.failingBefore() > tolerated ? new FailingLoad(measured.failingBefore(), required) : null;
+    }
+
+    /** Withholds the verdict of each expectation on downtime or loss that covers a fault which verifies nothing. */
+    List<ExpectationResult> expectations(List<ExpectationResult> measured, List<FaultResult> faults) {
+        List<Expectation> stated = scenario.expectations();
+        boolean intended = false;
+        for (int i = 0; i < stated.size(); i++) {
+            Double count = measured.get(i).value();
+            intended |= count != null
+                    && count > 0
+                    && stated.get(i).arguments().stream().anyMatch(FAILURE_EVENTS::contains);
+        }
+        List<ExpectationResult> judged = new ArrayList<>();
+        for (int i = 0; i < stated.size(); i++) {
+            String reason = whyUnverified(stated.get(i), faults, intended);
+            judged.add(reason == null ? measured.get(i) : Judge.unverified(measured.get(i), reason));
+        }
+        return judged;
+    }
+
+    private static String whyUnverified(Expectation expectation, List<FaultResult> faults, boolean failureIntended) {
+        boolean downtime = DOWNTIME_METRICS.contains(expectation.metric());
+        for (FaultResult fault : faults) {
+            boolean covered = expectation.phase().equals(Expectation.WHOLE)
+                    || expectation.phase().equals(fault.id());
+            // The fault that an operation responds to shows what its failure cost.
+            boolean response = fault.rto().isEmpty() && fault.rtoUnknown() == null;
+            FaultDetail detail = fault.findings();
+            boolean failed = detail.notCompleted() != null
+                    && !failureIntended
+                    && (downtime || LOSS_METRICS.contains(expectation.metric()));
+            if (covered && !response && (failed || (downtime && detail.failingLoad() != null))) {
+                return Judge.whyUnverified(fault);
+            }
+        }
+        return null;
+    }
+}
