@@ -162,6 +162,11 @@ final class ClientSockets implements AutoCloseable {
             session = cluster.open(region, region, this);
         }
 
+        @Override
+        public boolean isEncrypted() {
+            return channel.isEncrypted();
+        }
+
         void start(byte[] first) {
             clients.put(session.processId(), this);
             try {

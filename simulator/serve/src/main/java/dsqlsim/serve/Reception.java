@@ -138,7 +138,9 @@ final class Reception implements AutoCloseable {
                 waiting.remove(this);
                 sessions.admit(channel, region, received);
             } else if (received.length >= CANCEL_BYTES) {
-                sessions.cancel(input.getInt(8), input.getInt(12));
+                if (input.getInt(0) == CANCEL_BYTES) { // PostgreSQL ignores a request of any other length.
+                    sessions.cancel(input.getInt(8), input.getInt(12));
+                }
                 close();
             }
         }

@@ -96,6 +96,13 @@ final class ServeFlags {
             description = "Turn off rules that refuse SQL, by name or with 'all'.")
     List<String> allowed = new ArrayList<>();
 
+    @Option(
+            names = "--strict-login",
+            description = "Require TLS, the database postgres, a role with an IAM mapping, supported startup settings,"
+                    + " and an IAM token with the right action that has not expired. The signature is not checked."
+                    + " Also refuses SELECT sys.wait_for_job.")
+    boolean strictLogin;
+
     @Option(names = "--list-rules", description = "List the rules that refuse SQL, and exit.")
     boolean listRules;
 

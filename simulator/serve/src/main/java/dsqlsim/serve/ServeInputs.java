@@ -40,7 +40,8 @@ final class ServeInputs {
         Library.Text text = flags.scenario == null ? ServeScenario.DEFAULT : Library.open(flags.scenario);
         scenario = withSupportedFaults(ServeScenario.read(text, flags.overrides), text.path(), flags.without);
         try {
-            rules = SqlRules.bundled().without(flags.allowed);
+            SqlRules relaxed = SqlRules.bundled().without(flags.allowed);
+            rules = flags.strictLogin ? relaxed.withStrictLogin() : relaxed;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--allow: " + e.getMessage() + ". See --list-rules.", e);
         }

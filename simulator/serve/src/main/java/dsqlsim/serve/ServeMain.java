@@ -89,17 +89,20 @@ public final class ServeMain {
             return help;
         }
         if (flags.listRules) {
-            SqlRules.bundled().all().forEach(this::print);
+            SqlRules rules = SqlRules.bundled();
+            rules.all().forEach(rule -> print(rule, rules.needsStrictLogin(rule)));
             return 0;
         }
         return serving.run(flags);
     }
 
-    private void print(SqlRule rule) {
+    private void print(SqlRule rule, boolean strict) {
         String lifted =
                 rule.lifted() == null ? "" : " (not in force: DSQL has accepted this since " + rule.lifted() + ")";
-        out.println(rule.id() + (rule.fixed() ? " (cannot be turned off)" : lifted));
-        out.println("  " + rule.state() + ": " + rule.messageFor(null));
+        out.println(rule.id()
+                + (rule.fixed() ? " (cannot be turned off)" : lifted)
+                + (strict ? " (with --strict-login)" : ""));
+        out.println("  " + (rule.changesResult() ? "Effect" : rule.state()) + ": " + rule.messageFor(null));
         out.println("  Source: " + rule.source() + ". Checked " + rule.checked() + ".");
     }
 }

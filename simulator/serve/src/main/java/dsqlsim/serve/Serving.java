@@ -229,6 +229,8 @@ final class Serving implements ClusterListener {
     public void ruleBroken(SqlRule rule, String message, boolean refused) {
         if (rule.fixed()) {
             warn(message + ". " + SqlRule.LIMIT_HINT);
+        } else if (rule.changesResult()) {
+            warn("a result differs from DSQL, where " + message + " (rule " + rule.id() + ")");
         } else if (refused) {
             warn("refused as DSQL would: " + message + " (--allow " + rule.id() + " accepts it)");
         } else {

@@ -108,7 +108,7 @@ begin
   if builds and built is null then
     return; -- IF NOT EXISTS found the index.
   end if;
-  job_id = left(md5(concat(ddl, extract(epoch from now()), (select count(*) from information_schema.dsqlsim_job))), 26);
+  job_id = dsqlsim.base32(md5(concat(ddl, extract(epoch from now()), (select count(*) from information_schema.dsqlsim_job))));
   perform dsqlsim.start_job(job_id, built, failure);
   if current_setting('dsqlsim.budget', true) is null then -- No cluster runs yet.
     perform dsqlsim.finish_job(job_id, now());
@@ -151,7 +151,9 @@ declare
 begin
   select failure is null, status = 'processing' and age(xmin) > 0 into succeeded, running
     from information_schema.dsqlsim_job j where j.job_id = wait_for_job.job_id;
-  if not found then
+  if job_id !~ '^[a-z2-7]{26}$' then
+    raise invalid_text_representation using message = format('invalid job id "%s"', job_id);
+  elsif not found then
     raise invalid_parameter_value using message = format('job "%s" does not exist', job_id);
   elsif running then
     raise assert_failure using message = 'dsqlsim: wait'; -- See session.sql.

@@ -1,38 +1,99 @@
-# SQL that dsqlsim serve refuses. The first matching rule applies. The messages are dsqlsim's own.
+# The differences between DSQL and PostgreSQL that dsqlsim serve enforces. The first broken rule applies.
+# A rule may have several entries, one for each error text. The texts are DSQL's, unless "text: own" marks them.
 #
-# match:   a regular expression over the statement's tokens. They are in lower case, and each is followed by one space.
-#          A quoted name becomes ", and a string becomes ' unless it is one short word.
-#          The group "name" replaces {name} in the message.
-# catalog: a query that counts offending objects. DDL that raises the count is refused. With match, only matching DDL is.
-# lifted:  DSQL has accepted such statements since this date, so the rule is not in force.
-# The session enforces the rules that have neither match nor catalog.
+# match:     a regular expression over tokens. They are in lower case, and each is followed by one space.
+#            A quoted name becomes ", and a string becomes ' unless it is one short word.
+#            The group "name" replaces {name}, {Name} or {NAME} in the message.
+# part:      what match and allow see; see StatementPart. Default: the whole statement.
+# allow:     makes the entry an allow list. It refuses a part that starts with none of these expressions,
+#            unless another entry covers that part. Turning off the more specific rule is then enough.
+# catalog:   a query that counts offending objects. DDL that raises the count is refused. With match, only matching DDL is.
+# offenders: the same, but the query returns a name for each object.
+# lifted:    DSQL has accepted such statements since this date, so the rule is not in force.
+# strict:    the rule is in force only with --strict-login.
+# all:       false if the name "all" does not include the rule.
+# The session enforces the rules that have no match or query. The SQLSTATE 00000 marks a rule that changes a result.
 # Rules with the source dsqlsim are limits of dsqlsim, not of DSQL. They come last and cannot be turned off.
 sources:
+  guide:
+    name: the Aurora DSQL User Guide of November 2026, docs.aws.amazon.com/aurora-dsql/latest/userguide
+    checked: "2026-12-26"
+  limits:
+    name: github.com/awslabs/agent-plugins, limits-and-error-codes.md, measured by AWS in October 2026
+    checked: "2026-12-26"
   recordings:
     name: github.com/Dreamescaper/dsql-emulator, recordings of a real cluster from September 2026
-    checked: "2026-12-25"
+    checked: "2026-12-26"
   floci:
     name: github.com/floci-io/floci, docs/services/dsql.md and its code, measured on AWS in October 2026
-    checked: "2026-12-25"
+    checked: "2026-12-26"
   lint:
-    name: github.com/awslabs/aurora-dsql-tools, dsql-lint's rules and grammar from August 2026 (the SQLSTATE is assumed)
-    checked: "2026-12-25"
-  guide:
-    name: the Aurora DSQL User Guide, as quoted by its users (second hand)
-    checked: "2026-12-25"
-  parameters:
-    name: docs.aws.amazon.com/aurora-dsql/latest/userguide/accessing.html, as listed in github.com/awslabs/aurora-dsql-tools (pgdump-proxy)
+    name: github.com/awslabs/aurora-dsql-tools, dsql-lint's cluster tests and grammar from August 2026 (the SQLSTATE is assumed)
+    checked: "2026-12-26"
+  reports:
+    name: errors that public application repositories quote from real clusters (second hand)
     checked: "2026-12-26"
   savepoints:
     name: docs.aws.amazon.com/aurora-dsql/latest/userguide/savepoint-syntax-support.html
-    checked: "2026-12-25"
-  plpgsql:
-    name: docs.aws.amazon.com/aurora-dsql/latest/userguide/working-with-plpgsql.html (the date is second hand)
     checked: "2026-12-25"
   dsqlsim:
     name: a limit of dsqlsim, not of DSQL
     checked: "2026-12-25"
 rules:
+  # ---- logins and roles
+  - id: login-tls
+    sqlstate: "08P01"
+    message: unable to accept connection, SSL is mandatory. AWS Authentication is required.
+    strict: true
+    all: false
+    source: floci
+  - id: login-token
+    sqlstate: "08006"
+    message: unable to accept connection, access denied
+    strict: true
+    all: false
+    source: floci
+  - id: login-role
+    sqlstate: "28000"
+    message: unable to accept connection, access denied
+    strict: true
+    all: false
+    source: floci
+  - id: login-database
+    sqlstate: "55000"
+    message: database "{name}" is not currently accepting connections
+    text: own
+    strict: true
+    all: false
+    source: floci
+  - id: login-settings
+    sqlstate: "0A000"
+    message: setting configuration parameter "{name}" not supported
+    strict: true
+    all: false
+    source: guide
+  - id: roles
+    sqlstate: "00000"
+    message: a connection has only the privileges of its role, and AWS IAM statements change the mappings
+    text: own
+    source: guide
+  - id: role-passwords
+    sqlstate: "0A000"
+    message: roles cannot have passwords
+    text: own
+    match: '^(create|alter) (role|user|group) \S+ (.* )?password (''|null )'
+    source: lint
+  - id: system-grants
+    sqlstate: "0A000"
+    message: feature not supported on system entity
+    part: names
+    match: '^(grant|revoke) .* on schema (\S+ , )*(public|sys|pg_catalog|information_schema) '
+    source: reports
+  - id: system-grants
+    sqlstate: "0A000"
+    message: unsupported object type in GRANT
+    match: '^(grant|revoke) .* on (database|language|tablespace|parameter|large object|foreign) (?!(to|from|,|\.) )'
+    source: reports
   # ---- transactions and sessions
   - id: ddl-with-dml
     sqlstate: "0A000"
@@ -45,78 +106,139 @@ rules:
   - id: savepoints
     sqlstate: "0A000"
     message: savepoints are not supported
-    source: savepoints
+    text: own
     lifted: "2026-12-16"
+    source: savepoints
+  - id: transaction-blocks
+    sqlstate: "25001"
+    message: '{name} cannot run inside a transaction block'
+    text: own
+    source: guide
   - id: isolation-levels
     sqlstate: "0A000"
-    message: isolation levels other than REPEATABLE READ are not supported
-    match: '^(begin|start|set) .*isolation level (serializable|read) '
+    message: 'Unsupported isolation level: {NAME}'
+    match: '^(begin|start|set) .*isolation level (?<name>serializable|read \w+) '
     source: recordings
   - id: set-transaction
     sqlstate: "0A000"
-    message: SET TRANSACTION is not supported
+    message: setting configuration parameter "TRANSACTION" not supported
     match: '^set( local| session)? transaction '
     source: recordings
-  # AWS's samples for Sequelize and Rails (github.com/aws-samples/aurora-dsql-samples) suppress the SET statements that break this rule.
   # A return to DEFAULT is accepted. No source covers it, and psycopg2 sends it when it leaves autocommit mode.
-  # Startup parameters and set_config only cause a warning, because the sources cover just one parameter for each.
   - id: settings
     sqlstate: "0A000"
     message: setting configuration parameter "{name}" not supported
-    match: "^set (local |session )?+(?!(transaction|characteristics|constraints|authorization|time|schema|names|role\
-      |application_name|client_encoding|datestyle|extra_float_digits|intervalstyle|timezone|search_path\
-      |enable_\\w+|disable_sync_create_index) )(?<name>\\w+) (?!\\. |(to|=) default )"
-    source: parameters
-  # UNLISTEN, CLOSE and pg_advisory_unlock_all are accepted, because connection pools send them to reset a session.
+    part: names
+    match: "^(alter (role|user) \\S+ (in database \\S+ )?)?set (local |session )?+\
+      (?!(transaction|characteristics|constraints|authorization|time|schema|names|role|application_name\
+      |client_encoding|datestyle|extra_float_digits|intervalstyle|timezone|search_path|disable_sync_create_index\
+      |enable_(bitmapscan|hashjoin|indexonlyscan|indexscan|material|mergejoin|nestloop|seqscan)) )\
+      (?<name>\\w+) (?!\\. |(to|=) default )"
+    source: guide
+  - id: set-role
+    sqlstate: "0A000"
+    message: setting configuration parameter "role" not supported
+    match: '^set (session )?role (?!(to |= )?(none|default) |\. )'
+    source: guide
+  - id: set-config
+    sqlstate: "0A000"
+    message: setting configuration parameter "{name}" not supported
+    source: floci
+  - id: reserved-settings
+    sqlstate: "42602"
+    message: invalid configuration parameter name "dsql.{name}"
+    part: names
+    match: '^(alter (role|user) \S+ )?(re)?set (local |session )?dsql \. (?!enable_batched_nestloop )(?<name>\S+)'
+    source: floci
+  - id: prepare
+    sqlstate: "0A000"
+    message: 'unsupported statement: {Name}'
+    text: own
+    match: '^(?<name>prepare(?! transaction )|execute|deallocate(?!( prepare)? all )) '
+    source: lint
+  - id: discard
+    sqlstate: "0A000"
+    message: 'unsupported statement: Discard'
+    text: own
+    match: '^discard '
+    source: lint
   - id: listen-notify
     sqlstate: "0A000"
-    message: LISTEN and NOTIFY are not supported
-    match: '^(listen|notify|select .*pg_notify \() '
+    message: 'unsupported statement: {Name}'
+    match: '^(?<name>listen|unlisten|notify) '
+    source: recordings
+  - id: listen-notify
+    sqlstate: "0A000"
+    message: function pg_notify not supported
+    text: own
+    match: '^select .*pg_notify \( '
     source: recordings
   - id: advisory-locks
     sqlstate: "0A000"
-    message: advisory locks are not supported
-    match: ' pg_(try_)?advisory_(xact_)?lock(_shared)? \('
+    message: function {name} not supported
+    text: own
+    match: ' (?<name>pg_(try_)?advisory_(xact_)?lock(_shared)?) \('
     source: floci
   - id: lock-table
     sqlstate: "0A000"
-    message: LOCK is not supported
+    message: 'unsupported statement: Lock'
+    text: own
     match: '^lock '
     source: lint
   - id: cursors
     sqlstate: "0A000"
-    message: DECLARE, FETCH and MOVE are not supported
-    match: '^(declare|fetch|move) '
+    message: 'unsupported statement: DeclareCursor'
+    text: own
+    match: '^declare '
     source: lint
+  - id: cursors
+    sqlstate: "0A000"
+    message: 'unsupported statement: {Name}'
+    text: own
+    match: '^(?<name>fetch|move|close) '
+    source: lint
+  - id: cursors
+    sqlstate: "0A000"
+    message: cursors are not supported in PL/pgSQL
+    text: own
+    part: plpgsql
+    match: "(^|; |\\b(begin|then|else|loop) )(open|fetch|move|close) \\w+ (?![:=.])\
+      |(^|; |\\bdeclare )\\S+ (constant )?(((no )?scroll )?cursor (for|is|\\()|refcursor) "
+    source: guide
+  - id: message-size
+    sqlstate: "08P01"
+    message: invalid message length
+    source: guide
   # ---- queries and maintenance
   - id: truncate
     sqlstate: "0A000"
-    message: TRUNCATE is not supported
+    message: 'unsupported statement: Truncate'
     match: '^truncate '
     source: recordings
   - id: merge
     sqlstate: "0A000"
-    message: MERGE is not supported
+    message: 'unsupported statement type: MERGE'
     match: '^(with .*\) )?merge into '
     source: recordings
   - id: vacuum
     sqlstate: "0A000"
-    message: VACUUM is not supported
+    message: unsupported VACUUM statement
     match: '^vacuum '
     source: recordings
   - id: maintenance
     sqlstate: "0A000"
-    message: CHECKPOINT, CLUSTER and REINDEX are not supported
-    match: '^(checkpoint|cluster|reindex) '
+    message: 'unsupported statement: {Name}'
+    text: own
+    match: '^(?<name>checkpoint|cluster|reindex) '
     source: lint
   - id: tablesample
     sqlstate: "0A000"
-    message: TABLESAMPLE is not supported
+    message: TABLESAMPLE clause not supported
     match: ' tablesample '
     source: recordings
   - id: lock-modes
     sqlstate: "0A000"
-    message: FOR SHARE and FOR NO KEY UPDATE are not supported
+    message: locking clauses other than FOR UPDATE/FOR KEY SHARE are not supported
     match: ' for (share|no key update) '
     source: recordings
   - id: english-text-search
@@ -124,68 +246,221 @@ rules:
     message: text search configuration "english" does not exist
     match: '_ts(vector|query) \( ''english'' '
     source: recordings
-  # ---- objects
+  - id: geometry
+    sqlstate: "0A000"
+    message: datatype {name} not supported
+    match: '^select (.*[,(] |.* (?=: : ))?(: : |(?=\w+ \( ))(?<name>box|circle|line|lseg|path|polygon) (?!\( [^()]*\) as \()'
+    source: recordings
+  # dsqlsim 0.1.0 documented this call, so it only causes a warning by default.
+  - id: select-wait-for-job
+    sqlstate: "42809"
+    message: sys.wait_for_job(text) is a procedure
+    strict: true
+    match: '^select .*\bsys \. wait_for_job \('
+    source: recordings
+  # ---- PL/pgSQL
   - id: plpgsql
     sqlstate: "0A000"
     message: PL/pgSQL is not supported
-    source: plpgsql
+    text: own
     lifted: "2026-11-19"
+    source: guide
   - id: do-blocks
     sqlstate: "0A000"
     message: DO is not supported
-    source: plpgsql
+    text: own
     lifted: "2026-11-19"
+    source: guide
+  - id: plpgsql-exceptions
+    sqlstate: "0A000"
+    message: EXCEPTION blocks are not supported in PL/pgSQL
+    text: own
+    part: plpgsql
+    match: '(; |\bbegin )exception when '
+    source: guide
+  - id: plpgsql-raise
+    sqlstate: "0A000"
+    message: RAISE {NAME} is not supported
+    text: own
+    part: plpgsql
+    match: '\braise (?<name>log|debug) '
+    source: guide
+  - id: plpgsql-raise
+    sqlstate: "0A000"
+    message: RAISE with the reserved error code {NAME} is not supported
+    text: own
+    part: plpgsql
+    match: "\\braise (exception )?([^;]*\\berrcode (: )?= |sqlstate )?'?\
+      (?<name>xx00[012]|58030|internal_error|data_corrupted|index_corrupted|io_error)'? (;|,|using )"
+    source: guide
+  # ---- objects
+  - id: triggers
+    sqlstate: "0A000"
+    message: CREATE TRIGGER not supported
+    match: '^create( or replace)?( constraint| event)? trigger '
+    source: recordings
   - id: triggers
     sqlstate: "0A000"
     message: triggers are not supported
-    match: '^(create( or replace)?( constraint| event)? trigger|alter trigger|drop trigger|alter table .* (enable|disable)( always| replica)? trigger) '
-    source: recordings
+    text: own
+    match: '^(alter trigger|drop trigger(?! if exists \S+ on )) '
+    source: lint
+  - id: triggers
+    sqlstate: "0A000"
+    message: unsupported ALTER TABLE {NAME} TRIGGER statement
+    text: own
+    part: action
+    match: '^(?<name>enable|disable)( always| replica)? trigger (?!(all|user) )'
+    source: lint
   - id: temporary-tables
     sqlstate: "0A000"
-    message: temporary tables are not supported
+    message: TEMPORARY or TEMP table not supported for CREATE TABLE
     match: &temporary '^(create( or replace)?( global| local)? (temp|temporary)|create .* pg_temp \.|select .* into (temp|temporary)) '
     source: recordings
   - id: unlogged-tables
     sqlstate: "0A000"
-    message: unlogged tables are not supported
+    message: UNLOGGED table not supported for CREATE TABLE
     match: '^create unlogged '
     source: recordings
+  - id: unlogged-tables
+    sqlstate: "0A000"
+    message: unsupported ALTER TABLE SET {NAME} statement
+    text: own
+    part: action
+    match: '^set (?<name>(un)?logged) '
+    source: guide
   - id: partitions
     sqlstate: "0A000"
-    message: table partitioning and inheritance are not supported
-    match: '^(create table .*(\) partition by|\) inherits| partition of)|alter table .* (inherit|(at|de)tach partition)) '
+    message: '{NAME} clause not supported for CREATE TABLE'
+    part: outline
+    match: '^create table .*(\) (?=partition by|inherits)| (?=partition of))(?<name>partition \w+|inherits) '
     source: floci
+  - id: partitions
+    sqlstate: "0A000"
+    message: unsupported ALTER TABLE {NAME} statement
+    text: own
+    part: action
+    match: '^(?<name>(no )?inherit|(at|de)tach partition) '
+    source: guide
   - id: extensions
     sqlstate: "0A000"
-    message: extensions are not supported
-    match: '^create extension '
+    message: 'unsupported statement: {Name}Extension'
+    match: '^(?<name>create|alter|drop|comment on) extension '
     source: recordings
   - id: create-type
     sqlstate: "0A000"
-    message: CREATE TYPE, ALTER TYPE and DROP TYPE are not supported
-    match: '^(create|alter|drop) type '
+    message: CREATE TYPE not supported
+    match: '^create type (?!.* as (range )?\( )'
+    source: recordings
+  - id: create-type
+    sqlstate: "0A000"
+    message: 'unsupported statement: CompositeType'
+    match: '^create type .* as \( '
+    source: recordings
+  - id: create-type
+    sqlstate: "0A000"
+    message: 'unsupported statement: CreateRange'
+    match: '^create type .* as range \( '
+    source: recordings
+  - id: create-type
+    sqlstate: "0A000"
+    message: unsupported object in RENAME statement
+    match: '^alter type .* rename to '
+    source: recordings
+  - id: create-type
+    sqlstate: "0A000"
+    message: ALTER TYPE not supported
+    match: '^alter type '
+    source: recordings
+  - id: create-type
+    sqlstate: "0A000"
+    message: unsupported object in DROP statement
+    match: '^drop type '
+    source: recordings
+  - id: materialized-views
+    sqlstate: "0A000"
+    message: 'unsupported statement: CreateTableAs'
+    match: '^create materialized view '
     source: recordings
   - id: materialized-views
     sqlstate: "0A000"
     message: materialized views are not supported
-    match: '^(create|refresh) materialized view '
-    source: recordings
+    text: own
+    match: '^(refresh|alter|drop) materialized view '
+    source: lint
   - id: create-table-as
     sqlstate: "0A000"
-    message: CREATE TABLE AS is not supported
+    message: 'unsupported statement: CreateTableAs'
     match: '^(create table (if not exists )?\S+( \. \S+)?( \( [^()]*\))? as|select (.* )?(?<! as | \. )into) '
     source: recordings
   - id: databases
     sqlstate: "0A000"
-    message: other databases, tablespaces, foreign tables and ALTER SYSTEM are not supported
-    match: &databases '^((create|alter|drop) (database|tablespace|foreign table)|alter system) '
+    message: 'unsupported statement: Createdb'
+    match: '^create database '
     source: recordings
+  - id: databases
+    sqlstate: "0A000"
+    message: 'unsupported statement: CreateTableSpace'
+    match: '^create tablespace '
+    source: recordings
+  - id: databases
+    sqlstate: "0A000"
+    message: 'unsupported statement: CreateForeignTable'
+    match: '^create foreign table '
+    source: recordings
+  - id: databases
+    sqlstate: "0A000"
+    message: 'unsupported statement: AlterSystem'
+    match: '^alter system (?!((re)?set dsql \. enable_batched_nestloop|reset all) )'
+    source: recordings
+  - id: databases
+    sqlstate: "0A000"
+    message: other databases, tablespaces and foreign tables are not supported
+    text: own
+    match: '^(alter|drop) (database|tablespace|foreign table) '
+    source: floci
   - id: row-security
     sqlstate: "0A000"
-    message: row-level security is not supported
-    match: '^((create|alter) policy|alter table .* row level security) '
+    message: 'unsupported statement: {Name}Policy'
+    text: own
+    match: '^(?<name>create|alter|drop) policy '
     source: lint
+  - id: row-security
+    sqlstate: "0A000"
+    message: unsupported ALTER TABLE {NAME} ROW SECURITY statement
+    text: own
+    part: action
+    match: '^(?<name>enable|disable|(no )?force) row level security '
+    source: lint
+  # Text that PostgreSQL does not know either is left to it, so that it reports the syntax error.
+  - id: statements
+    sqlstate: "0A000"
+    message: 'unsupported statement: {NAME}'
+    text: own
+    match: "^(?<name>(create( or replace)?|alter|drop|comment on) (access method|aggregate|cast|collation|(default )?conversion\
+      |database|foreign data wrapper|function|index|language|large object|operator|owned|procedure|routine|rule|server\
+      |text search|transform|trigger|type|user mapping(?= (for|if) ))) "
+    allow:
+      - '(create( or replace)?|drop|comment on) (function|procedure|routine|index) '
+      - 'alter (function|procedure|routine) .* (owner to|rename to|set schema|depends on) '
+      - 'alter index .* rename to '
+      - 'drop trigger if exists '
+    source: guide
   # ---- columns and sequences
+  - id: numeric-default
+    sqlstate: "00000"
+    message: a numeric column without a precision is numeric(18,6)
+    text: own
+    source: guide
+  - id: numeric-default
+    sqlstate: "0A000"
+    message: dsqlsim cannot make the column "{name}" numeric(18,6) in dynamic SQL; write the precision
+    text: own
+    match: '^(do|call|select(?!.* into )) '
+    offenders: >-
+      select attname from pg_attribute join pg_class c on c.oid = attrelid
+      where attrelid >= 16384 and atttypid = 'numeric'::regtype and atttypmod < 0 and relkind = 'r'
+    source: guide
   - id: serial
     sqlstate: "42704"
     message: type "{name}" does not exist
@@ -193,8 +468,13 @@ rules:
     source: recordings
   - id: sequence-cache
     sqlstate: "0A000"
-    message: sequences and identity columns need an explicit CACHE of 1 or at least 65536
-    match: '^(create sequence (?!.* cache )|(create|alter) table .* as identity (?!\( [^()]*cache ))'
+    message: CREATE SEQUENCE is not supported without an explicit cache size. please define CACHE greater than or equal to 65536 or equal to 1
+    match: '^create sequence (?!.* cache )'
+    source: recordings
+  - id: sequence-cache
+    sqlstate: "0A000"
+    message: identity column is not supported without an explicit cache size. please define CACHE greater than or equal to 65536 or equal to 1
+    match: '^(create|alter) table .* as identity (?!\( [^()]*cache )'
     source: recordings
   - id: sequence-cache-size
     sqlstate: "22023"
@@ -202,89 +482,223 @@ rules:
     catalog: >-
       select count(*) from pg_sequence where seqcache between 2 and 65535
     source: floci
+  - id: sequence-type
+    sqlstate: "0A000"
+    message: datatype {name} not supported, sequence type must be bigint
+    text: own
+    match: '^(create|alter) sequence .* as (?<name>smallint|int2|integer|int4|int) '
+    source: lint
   - id: identity-type
     sqlstate: "0A000"
-    message: identity columns must have the type bigint
-    catalog: >-
-      select count(*) from pg_attribute where attrelid >= 16384 and attidentity <> ''
+    message: datatype {name} not supported, identity column type must be bigint
+    offenders: >-
+      select format_type(atttypid, null) from pg_attribute where attrelid >= 16384 and attidentity <> ''
       and not attisdropped and atttypid <> 'bigint'::regtype
     source: recordings
+  # Types that the client has created fall under create-type or extensions.
   - id: column-types
     sqlstate: "0A000"
-    message: columns of arrays, ranges, bits, money, xml and network, geometric or text search types are not supported
-    catalog: >-
-      select count(*) from pg_attribute a join pg_class c on c.oid = attrelid join pg_type t on t.oid = atttypid
-      where attrelid >= 16384 and relkind = 'r' and attnum > 0 and (typcategory in ('A', 'R', 'G', 'I', 'V')
-      or typname in ('money', 'xml', 'macaddr', 'macaddr8', 'tsvector', 'tsquery', 'pg_lsn'))
-    source: recordings
+    message: datatype {name} not supported
+    offenders: >-
+      select format_type(atttypid, null) from pg_attribute
+      where attrelid >= 16384 and attnum > 0 and not attisdropped and not dsqlsim.is_column_type(atttypid)
+      and exists (select from pg_class where oid = attrelid and relkind = 'r')
+    source: guide
+  - id: declared-size
+    sqlstate: "54000"
+    message: Datatype limit greater than {name}
+    offenders: >-
+      select case atttypid when 'bpchar'::regtype then '4096 bytes not supported for char'
+      else '65535 bytes not supported for varchar' end from pg_attribute
+      where attrelid >= 16384 and (atttypid = 'bpchar'::regtype and atttypmod - 4 > 4096
+      or atttypid = 'varchar'::regtype and atttypmod - 4 > 65535)
+      and exists (select from pg_class where oid = attrelid and relkind = 'r')
+    source: limits
   - id: collations
     sqlstate: "0A000"
-    message: a COLLATE clause on a column is not supported
+    message: COLLATE clause not supported
+    text: own
     match: '^(create|alter) table .* collate '
     source: lint
+  - id: table-options
+    sqlstate: "0A000"
+    message: '{NAME} clause not supported for CREATE TABLE'
+    text: own
+    part: outline
+    match: '^create (unlogged )?table [^(]*\( \) (?<name>with|using|tablespace|on commit) '
+    source: guide
+  - id: column-options
+    sqlstate: "0A000"
+    message: COMPRESSION clause not supported
+    text: own
+    match: '^(create|alter) table .* compression (pglz|lz4) '
+    source: guide
+  - id: deferrable-keys
+    sqlstate: "0A000"
+    message: DEFERRABLE is supported for foreign keys only
+    text: own
+    catalog: >-
+      select count(*) from pg_index where indexrelid >= 16384 and not indimmediate
+    source: guide
   # ---- indexes
   - id: synchronous-index
     sqlstate: "0A000"
     message: unsupported mode. please use CREATE INDEX ASYNC.
-    match: '^create( unique)? index (?!async )'
+    match: '^create( unique)? index (?!async |concurrently )'
     source: recordings
+  - id: synchronous-index
+    sqlstate: "0A000"
+    message: CONCURRENTLY not supported for CREATE INDEX
+    match: '^create( unique)? index (async )?concurrently '
+    source: limits
   - id: index-methods
     sqlstate: "0A000"
-    message: index methods other than btree are not supported
-    match: '^create( unique)? index .* using (?!btree)'
-    source: lint
+    message: USING not supported for CREATE INDEX
+    part: outline
+    match: '^create( unique)? index [^(]* using (?!btree_index )'
+    source: reports
   - id: index-order
     sqlstate: "0A000"
     message: specifying sort order not supported for index keys
-    match: '^create( unique)? index .* (asc|desc) '
+    part: key
+    match: ' (asc|desc) '
+    source: limits
+  - id: index-options
+    sqlstate: "0A000"
+    message: opclass not supported for index keys
+    part: key
+    match: '^(\( \)|[^(]\S*+( \. \S+)?+( \( \))?+) (?!(nulls|asc|desc|collate) )\S'
+    source: limits
+  - id: index-options
+    sqlstate: "0A000"
+    message: COLLATE not supported for index keys
+    text: own
+    part: key
+    match: ' collate '
     source: guide
+  - id: index-options
+    sqlstate: "0A000"
+    message: '{NAME} not supported for CREATE INDEX'
+    text: own
+    part: outline
+    match: '^create( unique)? index [^(]*\( \) (include \( \) )?(nulls (not )?distinct )?(?<name>with|tablespace) '
+    source: guide
+  - id: index-options
+    sqlstate: "0A000"
+    message: '{NAME} not supported for a key'
+    text: own
+    match: "^(create|alter) table .* (unique|primary key)( nulls( not)? distinct)?( \\( [^()]*\\))?( include \\( [^()]*\\))? \
+      (?<name>with|using index tablespace) "
+    source: guide
+  # The column chunk_id is the key of a TOAST table.
   - id: key-types
     sqlstate: "0A000"
-    message: jsonb and bytea are not supported in a key
-    catalog: >-
-      select count(*) from pg_index join pg_attribute on attrelid = indexrelid
-      where indexrelid >= 16384 and attnum <= indnkeyatts and atttypid in ('jsonb'::regtype, 'bytea'::regtype)
-    source: floci
+    message: datatype {name} is not supported in a key
+    offenders: >-
+      select format_type(atttypid, null) from pg_index join pg_attribute on attrelid = indexrelid
+      where indexrelid >= 16384 and attnum <= indnkeyatts and not dsqlsim.is_key_type(atttypid)
+      and (attname, atttypid) <> ('chunk_id', 'oid'::regtype)
+    source: limits
+  - id: failed-unique-index
+    sqlstate: "23505"
+    message: duplicate key value violates unique constraint "{name}"
+    source: guide
   # ---- ALTER TABLE
   - id: add-column-constraint
     sqlstate: "0A000"
     message: ALTER TABLE ADD COLUMN with constraint not supported
-    match: "^alter table .* add (?!(constraint|primary|unique|check|foreign|exclude|generated) )[^,()]*(\\([^()]*\\)[^,()]*)?\
-      (?<! storage| column) (default|null|check|unique|primary|references|generated|constraint) "
-    source: floci
+    part: action
+    match: "^add (?!(constraint|primary|unique|check|foreign|exclude) )(column )?+(if not exists )?+\\S+ .*\
+      (?<! storage) (default|null|check|unique|primary|references|generated|constraint) "
+    source: limits
   - id: alter-column-type
     sqlstate: "0A000"
-    message: ALTER COLUMN TYPE is not supported
-    match: '^alter table .* alter( column)? (?!column )\S+ (set data )?type '
-    source: recordings
+    message: unsupported ALTER TABLE ALTER COLUMN ... SET DATA TYPE statement
+    part: action
+    match: '^alter( column)?+ \S+ (set data )?type '
+    source: limits
   - id: set-not-null
     sqlstate: "0A000"
-    message: ALTER COLUMN SET NOT NULL is not supported
-    match: '^alter table .* set not null '
+    message: unsupported ALTER TABLE ALTER COLUMN ... SET NOT NULL statement
+    text: own
+    part: action
+    match: '^alter .* set not null '
     source: lint
   - id: add-key
     sqlstate: "0A000"
-    message: adding a primary key or unique constraint is not supported
-    match: '^alter table .* add( constraint \S+)? (primary key|unique(?! using index )) '
+    message: unsupported ALTER TABLE ADD CONSTRAINT statement
+    part: action
+    match: '^add( constraint \S+)? (primary key|unique(?! using index )) '
     source: recordings
   - id: drop-key
     sqlstate: "0A000"
     message: dropping the primary key or one of its columns is not supported
+    text: own
     match: '^alter table '
     catalog: >-
       select -count(*) from pg_index where indexrelid >= 16384 and indisprimary
-    source: recordings
+    source: guide
   - id: add-validated-constraint
     sqlstate: "0A000"
-    message: adding a CHECK or foreign key constraint needs NOT VALID
-    match: '^alter table .* add( constraint \S+)? (check|foreign key) (?!.* not valid )'
-    source: recordings
+    message: unsupported ALTER TABLE ADD CONSTRAINT statement
+    part: action
+    match: '^add( constraint \S+)? (check|foreign key) (?!.* not valid )'
+    source: limits
   - id: synchronous-validation
     sqlstate: "0A000"
-    message: VALIDATE CONSTRAINT needs ALTER TABLE ASYNC
+    message: unsupported ALTER TABLE VALIDATE CONSTRAINT statement
     match: '^alter table (?!async ).* validate constraint '
-    source: recordings
-  # ---- quotas
+    source: limits
+  - id: alter-actions
+    sqlstate: "0A000"
+    message: unsupported ALTER TABLE ALTER COLUMN ... SET STATISTICS statement
+    part: action
+    match: '^alter( column)?+ \S+ set statistics '
+    source: limits
+  - id: alter-actions
+    sqlstate: "0A000"
+    message: unsupported ALTER TABLE {NAME} statement
+    text: own
+    part: action
+    match: '^(?<name>add|alter|cluster|disable|enable|not of|of|options|replica|reset|set) '
+    allow:
+      - 'add (?!(constraint \S+ )?exclude (using|\() )'
+      - 'alter constraint '
+      - 'alter (column )?\S+ (set (default|storage|generated)|drop|add generated|restart) '
+      - 'alter (column )?\S+ set (cache|cycle|increment|maxvalue|minvalue|no|start) '
+      - '(enable|disable) trigger (all|user) '
+      - 'set schema '
+    source: guide
+  # ---- sizes and quotas
+  - id: value-size
+    sqlstate: "54000"
+    message: datatype limit greater than {name}
+    source: limits
+  - id: row-size
+    sqlstate: "54000"
+    message: maximum row size exceeded
+    source: limits
+  - id: key-size
+    sqlstate: "54000"
+    message: key size too large
+    source: limits
+  - id: declared-key-size
+    sqlstate: "54000"
+    message: key size greater than 2000 bytes not supported
+    catalog: >-
+      select count(*) from (select from pg_index join pg_attribute on attrelid = indexrelid
+      where indexrelid >= 16384 and attnum <= indnkeyatts and atttypid in ('varchar'::regtype, 'bpchar'::regtype)
+      and atttypmod > 0 group by indexrelid having sum(atttypmod - 4) > 2000) t
+    source: limits
+  - id: transaction-overhead
+    sqlstate: "00000"
+    message: rows and index entries add to the size of a transaction
+    text: own
+    source: limits
+  - id: view-size
+    sqlstate: "54000"
+    message: view definition too large
+    source: limits
   - id: index-count
     sqlstate: "54000"
     message: more than 24 indexes per table are not allowed
@@ -298,20 +712,63 @@ rules:
     catalog: >-
       select count(*) from pg_index where indexrelid >= 16384 and indnkeyatts > 8
     source: guide
+  # DSQL accepts 256 columns, although its message and the guide say 255.
   - id: column-count
     sqlstate: "54011"
     message: tables can have at most 255 columns
     catalog: >-
-      select coalesce(sum(greatest(0, (select count(*) - 255 from pg_attribute
+      select coalesce(sum(greatest(0, (select count(*) - 256 from pg_attribute
       where attrelid = c.oid and attnum > 0 and not attisdropped))), 0)
-      from pg_class c where oid >= 16384 and relkind = 'r' and relnatts > 255
-    source: guide
+      from pg_class c where oid >= 16384 and relkind = 'r' and relnatts > 256
+      and not exists (select from pg_index where indrelid = c.oid and indisprimary)
+    source: limits
+  - id: column-count
+    sqlstate: "54011"
+    message: cannot use more than 256 columns in an index
+    catalog: >-
+      select coalesce(sum(greatest(0, (select count(*) - 256 from pg_attribute
+      where attrelid = c.oid and attnum > 0 and not attisdropped))), 0)
+      from pg_class c where oid >= 16384 and relkind = 'r' and relnatts > 256
+      and exists (select from pg_index where indrelid = c.oid and indisprimary)
+    source: limits
   - id: schema-count
     sqlstate: "54000"
     message: more than 10 schemas not allowed
     catalog: >-
       select greatest(0, count(*) - 10) from pg_namespace
       where oid >= 16384 and nspname !~ '^(pg_.*|public|sys|dsqlsim)$'
+    source: guide
+  - id: relation-count
+    sqlstate: "54000"
+    message: creating more than {name} not allowed
+    offenders: >-
+      select label from (select relkind, count(*) as n from pg_class where oid >= 16384 and relname !~ '^dsqlsim_'
+      and relnamespace not in ('dsqlsim'::regnamespace, 'sys'::regnamespace) group by 1) c
+      join (values ('r', 1000, '1000 tables'), ('v', 5000, '5000 views'), ('S', 5000, '5000 sequences is'))
+      q (kind, quota, label) on kind = relkind::text, generate_series(quota + 1, n)
+    source: guide
+  - id: statistics-count
+    sqlstate: "54000"
+    message: more than 5 extended statistics per table are not allowed
+    catalog: >-
+      select coalesce(sum(n - 5), 0) from (select count(*) as n from pg_statistic_ext group by stxrelid) t where n > 5
+    source: guide
+  - id: statistics-target
+    sqlstate: "22023"
+    message: statistics target {name} exceeds maximum allowed value of 100
+    match: '^alter statistics .* set statistics (?!100 )(?<name>[1-9]\d\d+) '
+    source: limits
+  # ---- the catalog
+  - id: catalog
+    sqlstate: "00000"
+    message: indexes use btree_index, a primary key includes all columns, and version() and EXPLAIN have their own texts
+    text: own
+    source: guide
+  - id: hidden-engine
+    sqlstate: "00000"
+    message: the catalog does not list the objects of dsqlsim
+    text: own
+    all: false
     source: guide
   # ---- limits of dsqlsim
   - id: no-temporary-tables
@@ -322,7 +779,7 @@ rules:
   - id: one-database
     sqlstate: "0A000"
     message: dsqlsim simulates one database, without tablespaces, foreign tables or ALTER SYSTEM
-    match: *databases
+    match: '^((create|alter|drop) (database|tablespace|foreign table)|alter system(?! ((re)?set dsql \. enable_batched_nestloop|reset all) )) '
     source: dsqlsim
   - id: no-row-security
     sqlstate: "0A000"
@@ -368,7 +825,7 @@ rules:
     sqlstate: "0A000"
     message: dsqlsim does not simulate this statement
     match: "^(import|load|reassign|security|prepare transaction|(commit|rollback) prepared\
-      |(create|alter|drop) (publication|subscription|event trigger)|alter (role|user) .* (set|password)\
+      |(create|alter|drop) (publication|subscription|event trigger)|alter (role|user) .* password\
       |declare .* for (update|share|no key update|key share)|explain .*create (table|materialized)\
       |(create|alter|drop) .*dsqlsim \\.) "
     source: dsqlsim

@@ -116,7 +116,8 @@ class ConflictsTest {
         assertThat(east.sql("commit")).isEqualTo("ROLLBACK");
         assertThat(east.sql("insert into keyless select generate_series(1, 7000)"))
                 .isEqualTo("54000");
-        east.run("begin; insert into keyless select g, repeat('x', 1000000) from generate_series(1, 11) g");
+        east.run("begin; insert into keyless select g, (select string_agg(md5(h::text), '')"
+                + " from generate_series(1, 31250) h) from generate_series(1, 12) g");
         assertThat(east.sql("commit")).isEqualTo("54000");
         assertThat(west.sql("select count(*) from keyless")).isEqualTo("3");
     }

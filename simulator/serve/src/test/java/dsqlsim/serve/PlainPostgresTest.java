@@ -2,6 +2,7 @@ package dsqlsim.serve;
 
 import static dsqlsim.serve.protocol.PgMessage.EXECUTE;
 import static dsqlsim.serve.protocol.PgMessage.SYNC;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +12,8 @@ import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.BodyReader;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.StartupCodes;
+import dsqlsim.serve.sql.SqlRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -66,7 +69,8 @@ class PlainPostgresTest {
         PostgresAddress address =
                 new PostgresAddress(admin.host(), admin.port(), "plain", admin.user(), admin.password());
         try (SqlBackend plain = new PostgresConnection(address, Map.of("timezone", "UTC"), pid -> {});
-                VirtualCluster served = new VirtualCluster("")) {
+                VirtualCluster served = new VirtualCluster(
+                        "", SqlRules.bundled().without(List.of("set-config", "prepare", "discard")))) {
             VirtualClient client = served.connect(0);
             for (List<PgMessage> messages : exchanges()) {
                 List<PgMessage> replies = client.exchange(messages.toArray(PgMessage[]::new));
@@ -129,6 +133,7 @@ class PlainPostgresTest {
                 PgMessage.bind("", "99"),
                 EXECUTE,
                 SYNC));
+        addPortalExchanges(all);
         PgMessage copy = PgMessage.of('Q', "copy line from stdin; select * from line order by 1, 2");
         all.add(List.of(copy, data("2\tone\n2\tt"), data("wo\n"), PgMessage.of('c')));
         all.add(List.of(copy, data("x\ty\n"), PgMessage.of('c')));
@@ -136,6 +141,52 @@ class PlainPostgresTest {
         all.add(List.of(PgMessage.of('Q', "discard all")));
         all.add(List.of(PgMessage.of('Q', "select * from line order by 1, 2")));
         return all;
+    }
+
+    private static void addPortalExchanges(List<List<PgMessage>> all) {
+        PgMessage begin = PgMessage.of('Q', "begin");
+        PgMessage rollback = PgMessage.of('Q', "rollback");
+        PgMessage bindNamed = PgMessage.of('B', "early", "", 0, (short) 0);
+        PgMessage names = PgMessage.parse("", "select name from item order by id");
+        PgMessage update = PgMessage.parse("", "update item set name = name || '?'");
+        PgMessage returning = PgMessage.parse("", "update item set ratio = 1 returning ratio");
+        PgMessage bind = PgMessage.bind("");
+        for (List<PgMessage> messages : List.of(
+                List.of(names, bindNamed, update, bind, EXECUTE, PgMessage.of('E', "early", 0), SYNC),
+                List.of(update, bind, EXECUTE, EXECUTE, SYNC),
+                List.of(names, bindNamed, bindNamed, SYNC),
+                List.of(returning, bind, PgMessage.of('E', "", 1), EXECUTE, EXECUTE, SYNC))) {
+            all.addAll(List.of(List.of(begin), messages, List.of(rollback)));
+        }
+        all.add(List.of(names, SYNC));
+        all.add(List.of(PgMessage.of('Q', "select 1")));
+        all.add(List.of(bind, EXECUTE, SYNC));
+        int int4pl = 177;
+        all.add(List.of(PgMessage.of('F', int4pl, (short) 1, (short) 1, (short) 2, 4, 2, 4, 3, (short) 1)));
+        all.add(List.of(PgMessage.of('F', int4pl, (short) 0, (short) 2, 1, '2', -1, (short) 0)));
+        all.add(List.of(PgMessage.of('F', 1, (short) 0, (short) 0, (short) 0)));
+    }
+
+    @Test
+    void aLatin1ClientExchangesLatin1AndHearsOfSettingsLast() {
+        try (VirtualCluster served = new VirtualCluster("")) {
+            VirtualClient client = served.new VirtualClient(0);
+            assertThat(client.exchange(
+                            PgMessage.of(PgMessage.STARTUP, StartupCodes.PROTOCOL_3, "client_encoding", "LATIN1", "")))
+                    .filteredOn(reply -> reply.type() == 'S')
+                    .anyMatch(reply -> new String(reply.reader().rest(), UTF_8).equals("client_encoding\0LATIN1\0"));
+            List<PgMessage> replies = client.exchange(
+                    PgMessage.of('P', "", "select $1 || ascii('é')\0".getBytes(ISO_8859_1), (short) 0),
+                    PgMessage.of('B', "", "", (short) 0, (short) 1, 1, 'ü', (short) 0),
+                    EXECUTE,
+                    SYNC);
+            assertThat(new String(replies.get(2).reader().rest(), ISO_8859_1)).endsWith("\4ü233");
+            assertThat(client.sql("select chr(8364)")).isEqualTo("22P05");
+            assertThat(client.sql("copy (select 1) to stdout")).isEqualTo("0A000");
+            assertThat(client.exchange(PgMessage.of('Q', "set timezone = 'Asia/Tokyo'")))
+                    .extracting(PgMessage::type)
+                    .containsExactly('C', 'S', 'Z');
+        }
     }
 
     private static PgMessage data(String text) {

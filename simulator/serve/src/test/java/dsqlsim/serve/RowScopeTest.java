@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.sql.SqlRules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +113,8 @@ class RowScopeTest {
 
     @Test
     void changesThatAnExceptionBlockUndoesAreNotCommitted() {
-        try (VirtualCluster cluster = new VirtualCluster(SCHEMA)) {
+        try (VirtualCluster cluster =
+                new VirtualCluster(SCHEMA, SqlRules.bundled().without(List.of("plpgsql-exceptions")))) {
             VirtualClient writer = cluster.connect(0);
             VirtualClient rival = cluster.connect(0);
             rival.run("begin; insert into t values (2, 0), (4, 0)");

@@ -10,6 +10,7 @@ import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.sql.SqlRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ class SqlRulesTest {
     private static final String SCHEMA = """
             create table t (id int primary key, n int);
             alter table t add constraint positive check (n > 0) not valid;
+            create table notes (id int primary key, padded bpchar storage plain, tag text unique);
             create function nothing() returns trigger language plpgsql as 'begin return new; end';
             """;
 
@@ -36,6 +38,31 @@ class SqlRulesTest {
             isolation-levels | | begin isolation level read committed
             set-transaction | | set transaction read only
             settings | | set local statement_timeout = 0
+            set-config | | select set_config('app.tenant', '1', true)
+            reserved-settings | | set local dsql.anything = 1
+            transaction-blocks | | analyze t
+            prepare | | prepare a as select 1; execute a; deallocate a
+            discard | | discard plans
+            system-grants | | grant usage on schema public to public
+            geometry | | select 1, '(1,1),(2,2)'::box
+            plpgsql-exceptions | | create function a() returns int as 'begin return 1; exception when others then return 2; end' language plpgsql
+            plpgsql-raise | | do 'begin raise log ''a''; end'
+            cursors | | do 'declare c refcursor; begin end'
+            statements | | create aggregate a (int) (sfunc = int4pl, stype = int)
+            statements | | alter function nothing() stable
+            sequence-type | | create sequence a as integer cache 1
+            declared-size | | create table a (v varchar(65536))
+            declared-key-size | | create table a (v varchar(1000), w char(1001), unique (v, w))
+            table-options | | create table a (id int) using heap
+            column-options | | create table a (v text compression pglz)
+            deferrable-keys | | create table a (id int primary key deferrable)
+            index-options | | create index async on t (n) with (fillfactor = 70)
+            index-options | | create index async on t ((n + 1) int4_ops)
+            index-options | | create table a (id int primary key with (fillfactor = 70))
+            alter-actions | | alter table t cluster on t_pkey
+            statistics-target | | alter statistics if exists a set statistics 101
+            value-size | | insert into notes values (1, repeat('a', 4097))
+            key-size | | insert into notes values (1, null, repeat('a', 1982))
             listen-notify | | listen a
             advisory-locks | | select pg_advisory_xact_lock(1)
             lock-table | | lock table t in access share mode
@@ -61,7 +88,7 @@ class SqlRulesTest {
             sequence-cache | | create sequence a
             sequence-cache-size | | create sequence a cache 100
             identity-type | | create table a (id int generated always as identity (cache 1))
-            column-types | | create table a (address cidr)
+            column-types | | create table a (price money)
             collations | | create table a (name text collate "C")
             synchronous-index | | create index concurrently on t (n)
             index-methods | | create index async on t using hash (n)
@@ -79,9 +106,20 @@ class SqlRulesTest {
             column-count | | create table a (%s)
             schema-count | | do 'begin for i in 1 .. 11 loop execute ''create schema s'' || i; end loop; end'
             | no-exclusion-constraints | create table a (id int, exclude (id with =))
-            | no-replica-triggers | do 'begin create trigger a before insert on t execute function nothing(); alter table t enable always trigger a; end'
+            triggers | no-replica-triggers | do 'begin create trigger a before insert on t execute function nothing(); alter table t enable always trigger a; end'
             | not-simulated | prepare transaction 'a'
-            """.formatted(columns(25, "int unique"), columns(256, "int"));
+            """.formatted(columns(25, "int unique"), columns(257, "int"));
+
+    /** The examples of these rules need roles, several transactions or megabytes. See ConformanceTest and the tests below. */
+    private static final Set<String> TESTED_ELSEWHERE = Set.of(
+            "role-passwords",
+            "set-role",
+            "failed-unique-index",
+            "row-size",
+            "statistics-count",
+            "message-size",
+            "view-size",
+            "relation-count");
 
     private static VirtualCluster served;
     private static VirtualClient client;
@@ -133,8 +171,9 @@ class SqlRulesTest {
     void everyRestrictionOfDsqlHasAnExample() {
         assertThat(examples().map(example -> example[0]))
                 .containsAll(RULES.all().stream()
-                        .filter(rule -> !rule.fixed() && RULES.isEnforced(rule))
+                        .filter(rule -> !rule.fixed() && !rule.changesResult() && RULES.isEnforced(rule))
                         .map(SqlRule::id)
+                        .filter(id -> !TESTED_ELSEWHERE.contains(id))
                         .toList());
     }
 
@@ -148,15 +187,37 @@ class SqlRulesTest {
                 "alter table async t validate constraint positive",
                 "drop table t",
                 "set default_transaction_isolation to default; set disable_sync_create_index = on",
-                "create index async on t using btree (n nulls first) where n > 0",
+                "create index async on t using btree_index (n nulls first, (n + 1), abs(n)) include (id) where n > 0",
+                "alter table t rename n to \"set\"",
+                "alter table t disable trigger user, alter n set storage plain, owner to current_user",
+                "alter function nothing() rename to other",
+                "comment on column t.n is 'a'",
+                "select 1 as line, path.n from (with path (n) as (select 1) select * from path) path",
+                "do 'declare lock int; begin lock = case when true then 1 end; raise notice ''log''; end'",
                 "set session time zone 'UTC'; set local search_path = public; set app.tenant = 7; set role none",
                 "set session characteristics as transaction isolation level repeatable read",
-                "select pg_advisory_unlock_all(); close all; unlisten *; reset all",
+                "select pg_advisory_unlock_all(); deallocate all; reset all",
                 "select 1 as into; savepoint a; release a; do 'begin end'",
                 "create procedure p() language plpgsql as 'begin end'"
             })
     void similarStatementsThatDsqlAcceptsAreNotRefused(String sql) {
         assertThat(failure(sql)).isEmpty();
+    }
+
+    @Test
+    void hugeViewsAndMessagesAreRefused() {
+        assertThat(failure("create view a as select '" + "a".repeat(600_000) + "'"))
+                .startsWith("54000 view definition too large");
+        VirtualClient other = served.connect(0);
+        assertThat(other.sql("select 1 -- " + "a".repeat(10 << 20))).isEqualTo("08P01");
+        assertThat(other.disconnected).isTrue();
+    }
+
+    @Test
+    void theQuotaOfTablesCountsOnlyThoseOfTheClient() {
+        String query = RULES.get("relation-count").catalogCount().replace("5000", "1");
+        assertThat(client.sql(query)).isEqualTo("0");
+        assertThat(client.sql(query.replace("1000", "1"))).isEqualTo("1");
     }
 
     @Test
@@ -173,7 +234,7 @@ class SqlRulesTest {
         try (VirtualCluster own = new VirtualCluster("")) {
             List<String> warnings = new ArrayList<>();
             InitScript.run(own.database, "a.sql", "create table a (tags text[])", RULES, warnings::add);
-            assertThat(warnings).singleElement().asString().contains("a.sql", "columns of arrays");
+            assertThat(warnings).singleElement().asString().contains("a.sql", "datatype text[] not supported");
             assertThatThrownBy(() -> InitScript.run(
                             own.database,
                             "b.sql",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.sql.SqlRules;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +37,8 @@ class TransactionFeaturesTest {
 
     @BeforeAll
     static void start() {
-        served = new VirtualCluster(SCHEMA);
+        served = new VirtualCluster(
+                SCHEMA, SqlRules.bundled().without(List.of("plpgsql-exceptions", "prepare", "truncate")));
     }
 
     @AfterAll

@@ -23,7 +23,7 @@ final class VirtualCluster implements AutoCloseable {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1000 * MILLI;
 
-    final ScratchDatabase database = ScratchDatabase.create(SharedPostgres.address());
+    final ScratchDatabase database;
     final ServedCluster cluster;
 
     VirtualCluster(String schema, String... overrides) {
@@ -31,6 +31,11 @@ final class VirtualCluster implements AutoCloseable {
     }
 
     VirtualCluster(String schema, SqlRules rules, String... overrides) {
+        this(ScratchDatabase.create(SharedPostgres.address()), schema, rules, overrides);
+    }
+
+    VirtualCluster(ScratchDatabase database, String schema, SqlRules rules, String... overrides) {
+        this.database = database;
         InitScript.run(database, "schema.sql", schema, rules, warning -> {});
         try {
             cluster = new ServedCluster(
@@ -81,6 +86,7 @@ final class VirtualCluster implements AutoCloseable {
     final class VirtualClient implements WireSession.SessionPeer {
         final WireSession session;
         boolean disconnected;
+        boolean encrypted = true;
         private final MessageFramer framer = new MessageFramer(Integer.MAX_VALUE);
 
         VirtualClient(int region) {
@@ -125,6 +131,11 @@ final class VirtualCluster implements AutoCloseable {
         @Override
         public void send(byte[] bytes) {
             framer.add(bytes, bytes.length);
+        }
+
+        @Override
+        public boolean isEncrypted() {
+            return encrypted;
         }
 
         @Override

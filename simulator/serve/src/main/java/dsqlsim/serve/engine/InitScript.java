@@ -31,7 +31,7 @@ public final class InitScript {
             for (SqlStatement statement : script.statements()) {
                 List<SqlRule> broken = rules.brokenBy(statement);
                 try {
-                    run(backend, statement, script.dataOf(statement), broken);
+                    run(backend, rules.adapt(statement), script.dataOf(statement), broken);
                 } catch (SqlError e) {
                     throw new IllegalArgumentException(
                             file + ":" + statement.line() + ": " + e.getMessage() + " (SQLSTATE " + e.state() + ")", e);
@@ -76,7 +76,9 @@ public final class InitScript {
         }
         if (statement.kind() == SqlKind.COPY_IN) {
             copy(backend, statement, data);
-        } else if (!AllowedSettings.isIgnored(statement)) {
+        } else if (!AllowedSettings.isIgnored(statement)
+                && !statement.blockFreeCommand().equals("ALTER SYSTEM")) {
+            AllowedSettings.requireForRole(statement);
             backend.script(statement.executable());
         }
     }

@@ -16,6 +16,9 @@ public interface SqlBackend extends AutoCloseable {
 
     /** The source of sessions in one scratch database. They run without superuser rights. */
     interface BackendSource {
+        /** The setting that names the session's role. A client must have created that role. Default: admin. */
+        String USER = "user";
+
         /** Opens a session with initial settings. */
         SqlBackend open(Map<String, String> settings);
     }

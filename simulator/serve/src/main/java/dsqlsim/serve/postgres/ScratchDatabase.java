@@ -75,6 +75,7 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
                 new ScratchDatabase(connect(superuser, Map.of()), credentials(superuser, "admin"), false);
         database.admin.script(database.roleDefinition(" createrole"));
         database.prepare(superuser);
+        database.admin.script("grant connect on database " + superuser.database() + " to public");
         return database;
     }
 
@@ -112,6 +113,7 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
                     .replace("{{settings}}", "$pattern$" + AllowedSettings.PATTERN + "$pattern$"));
             setup.script(resource("capture.sql"));
             setup.script(resource("session.sql"));
+            setup.script(resource("dialect.sql"));
             setup.script("select dsqlsim.install('{}')");
         }
     }
@@ -127,8 +129,34 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
     @Override
     public SqlBackend open(Map<String, String> settings) {
         Map<String, String> all = new LinkedHashMap<>(DEFAULTS);
+        all.put("dsql.enable_batched_nestloop", "on");
         all.putAll(settings);
-        return new PostgresConnection(client, all, this::terminate);
+        String role = all.remove(USER);
+        if (!dropped) { // A private server runs in UTC, and a role's own time zone must not be overridden.
+            all.compute("timezone", (name, value) -> settings.get(name));
+        }
+        return role == null ? new PostgresConnection(client, all, this::terminate) : openRole(role, all);
+    }
+
+    /** Logs in as a role that a client has created. The role gets a password, and LOGIN for the moment. */
+    private synchronized SqlBackend openRole(String role, Map<String, String> settings) {
+        List<List<String>> found = admin.query(
+                "select quote_ident(rolname), rolcanlogin from pg_roles"
+                        + " where rolname = $1::name and oid >= 16384 and not rolsuper",
+                role);
+        if (dropped || found.isEmpty()) {
+            throw SqlError.fatal("28000", "role \"" + role + "\" does not exist");
+        }
+        String alter = "alter role " + found.get(0).get(0);
+        PostgresAddress address = credentials(client, role);
+        admin.script(alter + " login password '" + address.password() + "'");
+        try {
+            return new PostgresConnection(address, settings, this::terminate);
+        } finally {
+            if (found.get(0).get(1).equals("f")) {
+                admin.script(alter + " nologin");
+            }
+        }
     }
 
     /** Opens a session of the server's superuser in this database. */
@@ -141,9 +169,9 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
             // In an adopted database, session.sql has renamed the function.
             admin.run(
                     "select " + (dropped ? "pg" : "dsqlsim_real")
-                            + "_terminate_backend(pid, 2000) from pg_stat_activity where pid = $1 and usename = $2",
+                            + "_terminate_backend(pid, 2000) from pg_stat_activity where pid = $1 and datname = $2",
                     String.valueOf(pid),
-                    client.user());
+                    client.database());
         } catch (SqlError e) {
             // The server is gone, and with it the process.
         }

@@ -65,6 +65,12 @@ public final class PgMessage {
         return of('C', tag);
     }
 
+    /** A DataRow with one text value. */
+    public static PgMessage row(String value) {
+        byte[] bytes = value.getBytes(UTF_8);
+        return of('D', (short) 1, bytes.length, bytes);
+    }
+
     /** An ErrorResponse, or a NoticeResponse if the severity is WARNING. */
     public static PgMessage report(String severity, String state, String text) {
         char type = severity.equals("WARNING") ? 'N' : 'E';

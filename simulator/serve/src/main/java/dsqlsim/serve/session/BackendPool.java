@@ -1,5 +1,6 @@
 package dsqlsim.serve.session;
 
+import com.google.common.collect.Sets;
 import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.engine.SqlBackend.BackendSource;
 import dsqlsim.serve.protocol.SqlError;
@@ -7,6 +8,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Lends PostgreSQL sessions to clients, and keeps a few idle ones because starting one is expensive. */
 final class BackendPool implements AutoCloseable {
@@ -15,13 +19,20 @@ final class BackendPool implements AutoCloseable {
     /** The bytes of row images that one statement may report. */
     private static final int REPORT_BUDGET = 96 << 20;
 
+    private static final Pattern ROLE_CHANGE = Pattern.compile("(?is)\\b(alter|drop)\\W+(role|user|group)\\b");
+
     private record IdleBackend(Map<String, String> settings, SqlBackend backend) {}
 
     private final BackendSource source;
     private final long statementLimitNanos;
     private final Map<String, String> engineSettings = new LinkedHashMap<>();
     private final List<IdleBackend> idle = new ArrayList<>();
+    /** The lent backends that were opened after the last change of a role, and so have its current settings. */
+    private final Set<SqlBackend> reusable = Sets.newIdentityHashSet();
+
     private SqlBackend owner;
+    /** The session in which DDL of a role other than admin was last applied, or null. */
+    private @Nullable SqlBackend roleOwner;
 
     BackendPool(BackendSource source, double rowLimit, long statementLimitNanos) {
         this.source = source;
@@ -39,11 +50,42 @@ final class BackendPool implements AutoCloseable {
         return owner;
     }
 
+    /** The session in which the engine applies the DDL of a role. It is valid until the next call. */
+    SqlBackend owner(String role) {
+        if (role.equals(Login.ADMIN)) {
+            return owner();
+        }
+        if (roleOwner != null) {
+            roleOwner.close();
+        }
+        roleOwner = source.open(withRole(engineSettings, role));
+        return roleOwner;
+    }
+
+    /** Returns the settings with which a role's session is opened. */
+    static Map<String, String> withRole(Map<String, String> settings, String role) {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        if (!role.equals(Login.ADMIN)) {
+            all.put(BackendSource.USER, role);
+        }
+        return all;
+    }
+
+    /** Notes committed DDL. If it may have changed a role, no existing backend is lent again. */
+    void noteDdl(List<String> statements) {
+        if (statements.stream().anyMatch(sql -> ROLE_CHANGE.matcher(sql).find())) {
+            reusable.clear();
+            idle.forEach(each -> each.backend.close());
+            idle.clear();
+        }
+    }
+
     SqlBackend take(Map<String, String> settings) {
         for (int i = idle.size() - 1; i >= 0; i--) {
             if (idle.get(i).settings.equals(settings)) {
                 SqlBackend backend = idle.remove(i).backend;
                 if (reset(backend)) {
+                    reusable.add(backend);
                     return backend;
                 }
             }
@@ -53,11 +95,14 @@ final class BackendPool implements AutoCloseable {
         all.put("dsqlsim.ddl", "guarded");
         SqlBackend backend = source.open(all);
         backend.limitTime(statementLimitNanos);
+        reusable.add(backend);
         return backend;
     }
 
     void give(Map<String, String> settings, SqlBackend backend) {
-        if (reset(backend)) {
+        if (!reusable.remove(backend)) {
+            discard(backend);
+        } else if (reset(backend)) {
             idle.add(new IdleBackend(settings, backend));
         }
         if (idle.size() > IDLE_MAX) {
@@ -67,6 +112,7 @@ final class BackendPool implements AutoCloseable {
 
     /** Ends a backend that no reset could make as good as new. */
     void discard(SqlBackend backend) {
+        reusable.remove(backend);
         if (reset(backend)) {
             backend.close();
         }
@@ -88,6 +134,9 @@ final class BackendPool implements AutoCloseable {
         idle.clear();
         if (owner != null) {
             owner.close();
+        }
+        if (roleOwner != null) {
+            roleOwner.close();
         }
     }
 }

@@ -43,9 +43,7 @@ final class Committer {
             return;
         }
         link.requireYoung();
-        if ((double) transaction.bytes() > cluster.byteLimit) {
-            throw new SqlError("54000", "transaction size limit exceeded");
-        }
+        cluster.limits.requireSizeAtMost(cluster.byteLimit, transaction, session.backend());
         if (transaction.claimsRows() && cluster.schema.blocks(transaction)) {
             cache.refresh();
             throw refusal(transaction, Outcome.ABORTED_OCC_CATALOG);

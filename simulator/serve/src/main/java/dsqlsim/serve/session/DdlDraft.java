@@ -16,7 +16,7 @@ final class DdlDraft {
     /** Returns a statement that restores the settings on which DDL depends, and the files of the existing sequences. */
     private static final String CONTEXT = "select 'select ' || string_agg(format('dsqlsim_set(%L, %L, true)', name,"
             + " current_setting(name)), ', '), array(select relfilenode from pg_class where relkind = 'S')"
-            + " from unnest('{search_path, timezone, datestyle, intervalstyle, check_function_bodies}'::text[]) name";
+            + " from unnest('{search_path, timezone, datestyle, intervalstyle, check_function_bodies, role}'::text[]) name";
 
     /**
      * A statement that gives the same result when it runs again.

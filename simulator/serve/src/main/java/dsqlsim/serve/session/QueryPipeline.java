@@ -108,7 +108,10 @@ final class QueryPipeline {
     }
 
     void bind(String name, PreparedQuery query, byte[] binding) {
-        QueryPortal portal = new QueryPortal(query, binding, portalCount++);
+        if (!name.isEmpty() && portals.containsKey(name)) {
+            throw new SqlError("42P03", "cursor \"" + name + "\" already exists");
+        }
+        QueryPortal portal = new QueryPortal(name, query, binding, portalCount++);
         portals.put(name, portal);
         if (query.sql.kind().isLocal()) {
             add(PgMessage.of('2'), Routing.CANNED);
@@ -127,6 +130,22 @@ final class QueryPipeline {
         return portal;
     }
 
+    /** The plain queries that were bound before a portal and have not run. It is empty unless that portal may write. */
+    List<QueryPortal> unreadBefore(QueryPortal next) {
+        if (portals.isEmpty() || portals.size() == 1 && portals.containsValue(next) || next.isPlainQuery()) {
+            return List.of();
+        }
+        return portals.values().stream()
+                .filter(each -> each.number < next.number && !each.hasRun() && each.isPlainQuery())
+                .toList();
+    }
+
+    /** Forgets the unnamed statement and portal, as a simple query does. */
+    void dropUnnamed() {
+        statements.remove("");
+        portals.remove("");
+    }
+
     /** The number of portals that have been bound so far. */
     long portalCount() {
         return portalCount;
@@ -141,7 +160,7 @@ final class QueryPipeline {
         boolean portal = isPortal(body.letter());
         String name = body.text();
         if (!portal) {
-            add(PgMessage.of('D', 'S', name), Routing.RELAYED);
+            add(PgMessage.of('D', 'S', name.isEmpty() ? statement(name).name : name), Routing.RELAYED);
         } else if (!name.isEmpty() && !portals.containsKey(name)) { // It may be a cursor.
             add(PgMessage.of('D', 'P', name), Routing.RELAYED);
         } else if (portal(name).sql().kind().isLocal()) {
@@ -173,7 +192,7 @@ final class QueryPipeline {
 
     /** Queues one statement of a simple query. */
     QueryPortal simple(SqlStatement sql) {
-        QueryPortal portal = new QueryPortal(new PreparedQuery("", sql, NO_TYPES), NO_PARAMETERS, portalCount++);
+        QueryPortal portal = new QueryPortal("", new PreparedQuery("", sql, NO_TYPES), NO_PARAMETERS, portalCount++);
         if (!sql.kind().isLocal()) {
             parse(portal.query, Routing.HIDDEN);
             rebind(portal);
@@ -181,6 +200,13 @@ final class QueryPipeline {
         } else if (sql.length() > 1 || sql.word(0).equals("start")) { // PostgreSQL checks the syntax.
             parse(portal.query, Routing.HIDDEN);
         }
+        return portal;
+    }
+
+    /** Queues a fast-path call. */
+    QueryPortal call(SqlStatement sql, byte[] binding) {
+        QueryPortal portal = new QueryPortal("", new PreparedQuery(REPARSED, sql, NO_TYPES), binding, portalCount++);
+        rebind(portal);
         return portal;
     }
 

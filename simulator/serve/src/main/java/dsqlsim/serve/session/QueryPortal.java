@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dsqlsim.serve.protocol.BodyReader;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.session.QueryPipeline.PreparedQuery;
+import dsqlsim.serve.sql.SqlKind;
 import dsqlsim.serve.sql.SqlStatement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,9 +28,13 @@ final class QueryPortal {
     /** The rows that the client has not fetched, followed by the command tag. It is null before the first Execute. */
     private Deque<PgMessage> result;
 
+    private final String name;
+    private boolean returnsRows;
     private boolean suspended;
+    private boolean completed;
 
-    QueryPortal(PreparedQuery query, byte[] binding, long number) {
+    QueryPortal(String name, PreparedQuery query, byte[] binding, long number) {
+        this.name = name;
         this.number = number;
         this.query = query;
         this.binding = binding;
@@ -53,20 +59,34 @@ final class QueryPortal {
         return values;
     }
 
+    /** Returns true for a SELECT without a locking clause. */
+    boolean isPlainQuery() {
+        return sql().kind() == SqlKind.DML && sql().word(0).equals("select") && !sql().has("for");
+    }
+
     boolean hasRun() {
         return result != null;
     }
 
     void setResult(List<PgMessage> replies) {
         result = new ArrayDeque<>(replies);
+        PgMessage last = result.getLast();
+        returnsRows = replies.size() > 1
+                || last.type() != 'C'
+                || last.reader().text().matches("(SELECT|FETCH) .*")
+                || sql().has("returning");
     }
 
     /** Sends up to {@code limit} rows, or all if it is not positive. It returns the message that ends the batch. */
     PgMessage fetch(int limit, Consumer<PgMessage> client) {
+        if (completed && !returnsRows) {
+            throw new SqlError("55000", "portal \"" + name + "\" cannot be run");
+        }
         int rows = 0;
         while (limit <= 0 || rows < limit) {
             PgMessage next = result.getFirst();
             if (result.size() == 1) {
+                completed = true;
                 return tag(next, rows);
             }
             client.accept(result.removeFirst());
@@ -76,11 +96,15 @@ final class QueryPortal {
         return PgMessage.of('s');
     }
 
-    /** As in PostgreSQL, the tag of a SELECT counts the rows of the last batch only. */
+    /** As in PostgreSQL, the tag counts the rows of the last batch only. */
     private PgMessage tag(PgMessage given, int rows) {
-        boolean recount = suspended && given.reader().text().startsWith("SELECT ");
+        boolean recount = suspended && given.type() == 'C';
         suspended = given.type() == 'C';
         String own = sql().tag();
-        return own != null ? PgMessage.tag(own) : recount ? PgMessage.tag("SELECT " + rows) : given;
+        return own != null ? PgMessage.tag(own) : recount ? PgMessage.tag(recounted(given, rows)) : given;
+    }
+
+    private static String recounted(PgMessage tag, int rows) {
+        return tag.reader().text().replaceFirst(" \\d+$", " " + rows);
     }
 }

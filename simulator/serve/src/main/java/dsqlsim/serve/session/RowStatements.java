@@ -54,6 +54,7 @@ final class RowStatements {
         return ClusterErrors.checked(result, () -> {
             block.requireWritable(result.changes.isEmpty() ? "SELECT FOR UPDATE" : "a write");
             transaction.requireRowsAtMost(cluster.rowLimit);
+            cluster.limits.check(result.changes, backend.sql);
             keys.checkImmediate(result.changes);
         });
     }

@@ -1,5 +1,7 @@
 package dsqlsim.serve.session;
 
+import dsqlsim.serve.sql.AllowedSettings;
+import dsqlsim.serve.sql.SqlKind;
 import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.serve.sql.SqlStatement;
@@ -9,6 +11,9 @@ import java.util.Set;
 
 /** Applies a cluster's rules. It reports the first use of each, because many clients hide the hints of errors. */
 final class RuleEnforcer {
+    /** The longest view definition that AWS could create. Shorter ones can fail too, depending on their shape. */
+    private static final int VIEW_CHARACTERS_MAX = 524 << 10;
+
     private final ClusterListener listener;
     private final Set<String> reported = new LinkedHashSet<>();
 
@@ -26,17 +31,41 @@ final class RuleEnforcer {
         if (statement.usesEngineInternals()) {
             enforce("engine-internals");
         }
+        if (statement.kind() == SqlKind.DDL) {
+            AllowedSettings.requireForRole(statement);
+            if (statement.has("view") && statement.text().length() > VIEW_CHARACTERS_MAX) {
+                enforce("view-size");
+            }
+            if (!rules.enforces("numeric-default") && SqlRules.hasBareNumeric(statement)) {
+                enforce("numeric-default");
+            }
+        }
     }
 
-    /** Throws the error that SET would get for a setting. */
-    void checkSetting(String name) {
-        check(set(name));
+    /** Checks a startup parameter. {@code ignored} is true if dsqlsim leaves it out. */
+    void checkStartupSetting(String name, boolean ignored) {
+        if (ignored && !name.startsWith("enable_")) {
+            check(set(name));
+        } else if (isUnsupported(name)) {
+            enforce("login-settings", name);
+        }
     }
 
-    /** Reports, without an error, a setting that SET could not change. */
-    void noteSetting(String name) {
-        SqlStatement statement = set(name);
-        rules.brokenBy(statement).forEach(rule -> report(rule, statement, false));
+    /** Checks a call of {@code set_config}. */
+    void checkSetConfig(String name, boolean local) {
+        if (name.startsWith("dsql.") || name.equals("role") && !local) {
+            check(set(name));
+        } else if (isUnsupported(name)) {
+            enforce("set-config", name);
+        }
+    }
+
+    /** Returns true if DSQL's list of settings lacks a name, unless that list is turned off. */
+    private boolean isUnsupported(String name) {
+        boolean unlisted = name.contains(".")
+                ? !name.equals("dsql.enable_batched_nestloop")
+                : rules.brokenBy(set(name)).stream().anyMatch(rule -> rule.id().equals("settings"));
+        return unlisted && rules.enforces("settings");
     }
 
     private static SqlStatement set(String name) {
@@ -46,6 +75,11 @@ final class RuleEnforcer {
     /** Throws the error of a rule that a session has found broken, unless the rule is turned off. */
     void enforce(String id) {
         enforce(List.of(rules.get(id)), null);
+    }
+
+    /** The same for a rule whose message names an object. */
+    void enforce(String id, String name) {
+        enforce(List.of(rules.get(id).about(name)), null);
     }
 
     /** Throws the error of the first broken rule that is not turned off. */

@@ -124,11 +124,12 @@ final class SchemaChanges {
         release(transaction);
         RelationCatalog before = cluster.engine.catalog();
         try {
-            cluster.engine.define(cluster.backends.owner(), transaction.nowMicros(), statements, held);
+            cluster.engine.define(cluster.backends.owner(transaction.role), transaction.nowMicros(), statements, held);
         } catch (SqlError e) {
             cluster.defect("committed DDL could not be applied: " + e.getMessage());
             return;
         }
+        cluster.backends.noteDdl(statements);
         cluster.log.forget(held);
         cluster.jobs.start();
         version++;

@@ -49,6 +49,7 @@ public final class ServedCluster implements AutoCloseable {
     final BackendPool backends;
     final DraftKeeper drafts;
     final RuleEnforcer enforcer;
+    final RowLimits limits;
     final ClusterListener listener;
     final ClientExperience recording;
     final PlanBuilder plans = new PlanBuilder();
@@ -77,6 +78,7 @@ public final class ServedCluster implements AutoCloseable {
         this.scenario = scenario;
         listener = options.listener();
         enforcer = new RuleEnforcer(options.rules(), listener);
+        limits = new RowLimits(enforcer, schema);
         cancelSalt = options.cancelSalt();
         rowLimit = scenario.settings().number("limits.rows");
         byteLimit = scenario.settings().number("limits.bytes");

@@ -59,6 +59,8 @@ final class SqlTransaction implements TransactionView {
 
     final List<ChannelCommand> channelCommands = new ArrayList<>();
 
+    /** The login role of its session. It is set when the transaction runs DDL. */
+    String role = Login.ADMIN;
     /** True once it has run a statement for writing rows, even if none matched. */
     boolean ranWrite;
     /** True once it is too old to be continued. */

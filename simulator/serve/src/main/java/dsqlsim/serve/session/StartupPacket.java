@@ -11,8 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The packet with which a client opens its session. Any user and database name is accepted. */
+/** The packet with which a client opens its session. */
 final class StartupPacket {
     private static final Splitter OPTIONS = Splitter.onPattern("(?<!\\\\)\\s+").omitEmptyStrings();
 
@@ -20,6 +21,15 @@ final class StartupPacket {
 
     /** The names of settings that dsqlsim leaves out. */
     final List<String> ignored = new ArrayList<>();
+
+    String user = Login.ADMIN;
+    /** The name of the database, or null if the packet has none. */
+    @Nullable
+    String database;
+
+    /** The client's encoding, or null if it needs no conversion. */
+    @Nullable
+    ClientEncoding encoding;
 
     private final List<String> extensions = new ArrayList<>();
     private final int version;
@@ -35,7 +45,11 @@ final class StartupPacket {
                 extensions.add(name);
             } else if (name.equals("options")) {
                 OPTIONS.split(value).forEach(this::option);
-            } else if (!name.equals("user") && !name.equals("database")) {
+            } else if (name.equals("user")) {
+                user = value;
+            } else if (name.equals("database")) {
+                database = value;
+            } else if (!name.equals("replication") || !value.matches("(?i)false|off|no|0")) {
                 set(name, value);
             }
         }
@@ -52,6 +66,15 @@ final class StartupPacket {
     }
 
     private void set(String name, String value) {
+        if (name.replace('-', '_').equals("amzn_cluster_id")) { // It selects the cluster behind PrivateLink.
+            return;
+        }
+        if (name.equalsIgnoreCase("client_encoding")) {
+            encoding = ClientEncoding.named(value);
+            if (encoding != null) {
+                return;
+            }
+        }
         if (AllowedSettings.isIgnored(name, value)) {
             ignored.add(name);
             return;

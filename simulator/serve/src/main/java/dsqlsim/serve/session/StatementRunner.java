@@ -57,13 +57,17 @@ final class StatementRunner {
         rows = new RowStatements(cluster, link, backend, block, keys);
     }
 
-    /** Throws the error of a statement that must not even be parsed. */
-    void admit(SqlStatement sql) {
+    /** Returns a statement as it must run. It throws the error of a statement that must not even be parsed. */
+    SqlStatement admit(SqlStatement sql) {
         block.admit(sql);
         cluster.enforcer.check(sql);
+        if (replies.encoding != null) {
+            replies.encoding.admit(sql);
+        }
         if (definitions.areOpen() && sql.writes()) {
             cluster.enforcer.enforce("ddl-with-dml");
         }
+        return cluster.enforcer.rules.adapt(sql);
     }
 
     /** Has PostgreSQL answer the queued messages. They read only the catalog, so they need no view. */
@@ -93,6 +97,9 @@ final class StatementRunner {
             drain();
             replies.complete(portal.fetch(limit, replies::add));
             return;
+        }
+        if (block.status() == 'T' && !sql.blockFreeCommand().isEmpty()) {
+            cluster.enforcer.enforce("transaction-blocks", sql.blockFreeCommand());
         }
         cluster.listener.statement(session.id(), sql.text(), portal::parameters);
         if (sql.kind().isLocal()) {
@@ -143,7 +150,23 @@ final class StatementRunner {
             }
             case DDL -> define(portal, limit);
             case COPY_IN -> startCopy(portal);
-            default -> access(portal, limit);
+            default -> {
+                if (sql.definesRolesInBlock()) {
+                    define(portal, limit);
+                } else {
+                    readAhead(portal);
+                    access(portal, limit);
+                }
+            }
+        }
+    }
+
+    /** Runs the queries that were bound earlier, before a statement can change their rows. PostgreSQL fixes their snapshot at Bind. */
+    private void readAhead(QueryPortal next) {
+        for (QueryPortal portal : pipeline.unreadBefore(next)) {
+            drain();
+            checkAccess(portal.sql());
+            portal.setResult(relay(run(portal.sql(), portal, pipeline.executing(portal))));
         }
     }
 
@@ -163,6 +186,7 @@ final class StatementRunner {
 
     private void define(QueryPortal portal, int limit) {
         SqlTransaction transaction = link.transaction();
+        transaction.role = session.role();
         block.requireWritable("DDL");
         if (transaction.ranWrite || !transaction.writes.isEmpty()) {
             cluster.enforcer.enforce("ddl-with-dml");
@@ -246,7 +270,9 @@ final class StatementRunner {
 
     private void finish(QueryPortal portal, int limit, Evaluation result) {
         noteLocks(result);
-        portal.setResult(relay(result));
+        List<PgMessage> answer = relay(result);
+        boolean plan = portal.sql().word(0).equals("explain") && cluster.enforcer.rules.enforces("catalog");
+        portal.setResult(plan ? DsqlWording.plan(answer) : answer);
         double sleepSeconds = 0;
         double timeoutSeconds = 0;
         List<String> changedSettings = new ArrayList<>();
@@ -256,7 +282,8 @@ final class StatementRunner {
                     settings.changed(
                             request.argument(), request.extra(), request.what().equals("set-local"));
                     changedSettings.add(request.argument());
-                    cluster.enforcer.noteSetting(request.argument());
+                    cluster.enforcer.checkSetConfig(
+                            request.argument(), request.what().equals("set-local"));
                 }
                 case "sleep" -> {
                     sleepSeconds += Math.max(0, Double.parseDouble(request.argument()));

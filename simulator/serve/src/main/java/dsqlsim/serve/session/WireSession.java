@@ -13,10 +13,14 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The server's end of one client connection. It takes bytes and gives bytes, and has no thread, socket or clock of its own. */
 public final class WireSession {
     private static final int MESSAGE_BYTES_MAX = 16 << 20;
+    private static final int DSQL_MESSAGE_BYTES_MAX = 10 << 20;
+    private static final int AUTHENTICATION_OK = 0;
+    private static final int AUTHENTICATION_PASSWORD = 3;
     private static final int TOKENS_MAX = 2_000_000;
     /** No process of the operating system has an id above this, so the two kinds of id cannot be confused. */
     private static final int PROCESS_ID_BASE = 1 << 22;
@@ -27,6 +31,11 @@ public final class WireSession {
 
         /** The connection has ended. Bytes that were sent before should still arrive. */
         void disconnected();
+
+        /** Returns false for a network connection without TLS. */
+        default boolean isEncrypted() {
+            return true;
+        }
     }
 
     final Notifications notifications;
@@ -42,6 +51,10 @@ public final class WireSession {
     private final Deque<SqlStatement> script = new ArrayDeque<>();
 
     private StartupPacket startup;
+    /** The login that waits for the client's password, or null. */
+    private @Nullable Login awaitingToken;
+
+    private String role = Login.ADMIN;
     private volatile SqlBackend backend;
     /** The process id of the backend, or 0 until it is needed. */
     private int backendPid;
@@ -96,6 +109,15 @@ public final class WireSession {
         } catch (SqlError e) { // The session fails at its own next statement.
             return false;
         }
+    }
+
+    /** The role that the session has logged in as. */
+    String role() {
+        return role;
+    }
+
+    SqlBackend backend() {
+        return backend;
     }
 
     /** The secret key of cancel requests. */
@@ -168,7 +190,7 @@ public final class WireSession {
         if (used != null && runner.settings.hasCustomSettings()) {
             cluster.backends.discard(used);
         } else if (used != null) {
-            cluster.backends.give(startup.settings, used);
+            cluster.backends.give(BackendPool.withRole(startup.settings, role), used);
         }
         peer.disconnected();
     }
@@ -204,21 +226,36 @@ public final class WireSession {
             continueScript();
             return true;
         }
-        PgMessage message = runner == null ? framer.nextStartup() : framer.next();
+        PgMessage message = startup == null ? framer.nextStartup() : framer.next();
         if (message == null) {
             return false;
         }
         notifications.idle = false;
-        if (runner == null) {
+        if (message.size() > DSQL_MESSAGE_BYTES_MAX) {
+            checkMessageSize();
+        }
+        if (startup == null) {
             start(message.reader());
+        } else if (awaitingToken != null) {
+            authenticate(awaitingToken, message);
         } else if (message.type() == 'X') {
             disconnect();
         } else if (runner.isCopying()) {
             runner.copy(message);
         } else if (!skipping || message.type() == 'S') {
-            handle(message.type(), message.reader());
+            handle(message.type(), decoded(message).reader());
         }
         return true;
+    }
+
+    private PgMessage decoded(PgMessage message) {
+        try {
+            return startup.encoding == null ? message : startup.encoding.fromClient(message);
+        } catch (SqlError e) {
+            syncing = message.type() == 'F';
+            runner.drain();
+            throw e;
+        }
     }
 
     private void start(BodyReader body) {
@@ -232,16 +269,45 @@ public final class WireSession {
             return;
         }
         startup = new StartupPacket(code, body);
-        startup.ignored.forEach(cluster.enforcer::checkSetting);
-        startup.settings.keySet().forEach(cluster.enforcer::noteSetting);
+        replies.encoding = startup.encoding;
+        if (startup.negotiation() != null) {
+            replies.add(startup.negotiation());
+        }
+        Login login = new Login(cluster.enforcer, cluster.backends, startup);
+        login.begin(peer.isEncrypted());
+        if (login.needsToken()) {
+            awaitingToken = login;
+            replies.add(PgMessage.of('R', AUTHENTICATION_PASSWORD));
+            replies.flush();
+        } else {
+            connect(login);
+        }
+    }
+
+    private void authenticate(Login login, PgMessage message) {
+        awaitingToken = null;
+        if (message.type() != 'p') {
+            throw SqlError.fatal("08P01", "expected password response, got message type " + (int) message.type());
+        }
+        login.checkToken(message.reader().text(), cluster.nowMicros() / 1_000_000);
+        connect(login);
+    }
+
+    private void checkMessageSize() {
+        try {
+            cluster.enforcer.enforce("message-size");
+        } catch (SqlError e) {
+            throw new SqlError(e.response().withField('V', "FATAL"));
+        }
+    }
+
+    private void connect(Login login) {
         link.connect(() -> {
-            backend = cluster.backends.take(startup.settings);
+            role = login.finish();
+            backend = cluster.backends.take(BackendPool.withRole(startup.settings, role));
             runner = new StatementRunner(cluster, this, link, new ClientBackend(backend), replies);
             cluster.recording.connected();
-            if (startup.negotiation() != null) {
-                replies.add(startup.negotiation());
-            }
-            replies.add(PgMessage.of('R', 0));
+            replies.add(PgMessage.of('R', AUTHENTICATION_OK));
             backend.greeting().forEach(replies::add);
             replies.add(PgMessage.of('K', processId(), secret));
             ready();
@@ -253,6 +319,7 @@ public final class WireSession {
             case 'Q' -> {
                 syncing = true;
                 runner.drain();
+                runner.pipeline.dropUnnamed();
                 script.addAll(SqlStatement.split(body.text(), TOKENS_MAX));
                 replies.simple = true;
             }
@@ -268,7 +335,11 @@ public final class WireSession {
             case 'S' -> sync();
             case 'F' -> {
                 syncing = true;
-                throw new SqlError("0A000", "fast-path function calls are not supported");
+                runner.drain();
+                FastPathCall call = new FastPathCall(body, backend);
+                replies.simple = true;
+                replies.fastPath = true;
+                runner.execute(runner.pipeline.call(runner.admit(call.sql), call.binding), 0);
             }
             case 'd', 'c', 'f' -> {} // The rest of a COPY that has failed.
             default -> throw SqlError.fatal("08P01", "invalid frontend message type " + (int) type);
@@ -293,8 +364,7 @@ public final class WireSession {
         if (statements.size() > 1) {
             throw new SqlError("42601", "cannot insert multiple commands into a prepared statement");
         }
-        runner.admit(statements.get(0));
-        runner.pipeline.parse(name, statements.get(0), body.rest());
+        runner.pipeline.parse(name, runner.admit(statements.get(0)), body.rest());
     }
 
     private void bind(BodyReader body) {
@@ -312,8 +382,7 @@ public final class WireSession {
         }
         replies.releaseTag();
         current = sql;
-        runner.admit(sql);
-        runner.execute(runner.pipeline.simple(sql), 0);
+        runner.execute(runner.pipeline.simple(runner.admit(sql)), 0);
     }
 
     private void sync() {
@@ -324,6 +393,10 @@ public final class WireSession {
 
     private void ready() {
         replies.releaseTag();
+        if (replies.simple && !replies.fastPath) {
+            runner.pipeline.dropUnnamed();
+        }
+        replies.fastPath = false;
         replies.simple = false;
         syncing = false;
         skipping = false;
@@ -336,10 +409,11 @@ public final class WireSession {
         replies.flush();
     }
 
-    private void fail(SqlError error) {
+    private void fail(SqlError cause) {
         if (closed) {
             return;
         }
+        SqlError error = DsqlWording.of(cause, cluster.byteLimit, cluster.ageLimitNanos);
         cluster.recording.failed(error.state());
         cluster.listener.failed(id, error);
         replies.dropTag();

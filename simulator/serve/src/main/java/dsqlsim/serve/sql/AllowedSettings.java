@@ -13,7 +13,7 @@ public final class AllowedSettings {
             + "|extra_float_digits|idle_in_transaction_session_timeout|intervalstyle|jit|lock_timeout|row_security"
             + "|restrict_nonsystem_relation_kind|search_path|statement_timeout|synchronize_seqscans|timezone|xmloption)="
             + "|client_encoding='?(utf-?8|unicode|sql_ascii|default)'?$"
-            + "|role=(admin|dsqlsim_serve_[0-9a-f]{16}|none|default)$|session_authorization=default$"
+            + "|role=|session_authorization=default$"
             + "|standard_conforming_strings=(on|true|default)$"
             + "|default_transaction_isolation=(repeatable read|default)$"
             + "|default_transaction_read_only=(off|false|default)$"
@@ -49,15 +49,39 @@ public final class AllowedSettings {
     /** Throws 0A000 unless a client may give this value to this setting. */
     public static void require(String name, String value) {
         if (!isAllowed(name, value)) {
-            throw new SqlError("0A000", "setting configuration parameter \"" + name + "\" not supported")
-                    .withHint("dsqlsim cannot apply this setting, whether or not DSQL can.");
+            throw unsupported(name);
+        }
+    }
+
+    private static SqlError unsupported(String name) {
+        return new SqlError("0A000", "setting configuration parameter \"" + name + "\" not supported")
+                .withHint("dsqlsim cannot apply this setting, whether or not DSQL can.");
+    }
+
+    /** Throws 0A000 for ALTER ROLE SET of a setting that a client may not change. */
+    public static void requireForRole(SqlStatement statement) {
+        int index = statement.word(3).equals("in") ? 6 : 3;
+        if (statement.word(0).equals("alter")
+                && (statement.word(1).equals("role") || statement.word(1).equals("user"))
+                && statement.word(index).equals("set")) {
+            String name = nameAt(statement, index + 1);
+            String value = statement.word(statement.length() - 1);
+            // The engine's sessions get the settings of the role too.
+            require(name, value);
+            if (name.equals("role") || name.equals("client_encoding") || name.endsWith("_timeout")) {
+                throw unsupported(name);
+            }
         }
     }
 
     /** The name of the setting that a SET or RESET statement changes. */
     public static String nameIn(SqlStatement statement) {
         boolean scoped = statement.word(1).equals("local") || statement.word(1).equals("session");
-        int index = scoped && !statement.word(2).equals(".") ? 2 : 1;
+        return nameAt(statement, scoped && !statement.word(2).equals(".") ? 2 : 1);
+    }
+
+    private static String nameAt(SqlStatement statement, int first) {
+        int index = first;
         StringBuilder name = new StringBuilder(statement.word(index));
         for (; statement.word(index + 1).equals("."); index += 2) {
             name.append('.').append(statement.word(index + 2));

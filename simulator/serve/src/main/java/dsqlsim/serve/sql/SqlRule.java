@@ -1,6 +1,7 @@
 package dsqlsim.serve.sql;
 
 import dsqlsim.serve.protocol.SqlError;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,7 +27,7 @@ public record SqlRule(
     /** The hint of every error that dsqlsim's own limits cause. */
     public static final String LIMIT_HINT = "This is a limit of dsqlsim, not of DSQL.";
 
-    private static final String NAME = "{name}";
+    private static final Pattern NAME = Pattern.compile("\\{(name|Name|NAME)}");
 
     /** Returns true if it has no pattern, or its pattern matches. A statement that is null matches no pattern. */
     public boolean covers(SqlStatement statement) {
@@ -36,11 +37,33 @@ public record SqlRule(
 
     /** The message for a statement. Without a matching statement, the message names no particular object. */
     public String messageFor(SqlStatement statement) {
-        if (!message.contains(NAME)) {
+        if (!hasName()) {
             return message;
         }
-        Matcher match = pattern.matcher(statement == null ? "" : statement.normalized());
-        return message.replace(NAME, match.find() ? match.group("name") : "...");
+        Matcher match = pattern == null || statement == null ? null : pattern.matcher(statement.normalized());
+        boolean named = match != null && pattern.pattern().contains("(?<name>") && match.find();
+        return about(named ? match.group("name") : "...").message;
+    }
+
+    /** Returns true if it changes a result instead of refusing something. */
+    public boolean changesResult() {
+        return state.equals("00000");
+    }
+
+    boolean hasName() {
+        return NAME.matcher(message).find();
+    }
+
+    /** Returns this rule with a name in its message. */
+    public SqlRule about(String name) {
+        String filled = NAME.matcher(message)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        switch (match.group(1)) {
+                            case "NAME" -> name.toUpperCase(Locale.ROOT);
+                            case "Name" -> Character.toUpperCase(name.charAt(0)) + name.substring(1);
+                            default -> name;
+                        }));
+        return new SqlRule(id, state, filled, pattern, catalogCount, source, checked, fixed, lifted);
     }
 
     /** The error for a statement, which may be null. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -17,6 +18,8 @@ import java.util.regex.Pattern;
 /** One SQL statement, classified by its tokens. */
 public final class SqlStatement {
     private static final Pattern ASYNC = Pattern.compile("^(create( unique)? index|alter table) async ");
+    private static final Pattern IAM = Pattern.compile("aws iam (grant \\S+ to|revoke \\S+ from) '\\S* ");
+    private static final Pattern ROLE_DDL = Pattern.compile("(create|alter|drop) (role|user|group) |(grant|revoke) ");
     private static final Pattern WRITES_IN_WITH = Pattern.compile("^with .*[()] (insert into|update|delete from) ");
 
     private final String source;
@@ -25,6 +28,8 @@ public final class SqlStatement {
     private final List<SqlToken> tokens;
     private final String normalized;
     private final SqlKind kind;
+    /** The texts that replace tokens in {@link #executable}, by their index. */
+    private final Map<Integer, String> edits;
 
     private SqlStatement(String source, int from, int to, List<SqlToken> tokens) {
         this.source = source;
@@ -35,6 +40,26 @@ public final class SqlStatement {
         tokens.forEach(each -> joined.add(each.normalized()));
         normalized = joined.toString();
         kind = classify();
+        edits = Map.of();
+    }
+
+    private SqlStatement(SqlStatement original, SqlKind kind, Map<Integer, String> edits) {
+        source = original.source;
+        from = original.from;
+        to = original.to;
+        tokens = original.tokens;
+        normalized = original.normalized;
+        this.kind = kind;
+        this.edits = edits;
+    }
+
+    SqlStatement withEdits(Map<Integer, String> replacements) {
+        return new SqlStatement(this, kind, replacements);
+    }
+
+    /** Returns a copy that is acknowledged without any effect. */
+    SqlStatement ignored() {
+        return new SqlStatement(this, SqlKind.IGNORED, edits);
     }
 
     /** Splits text at its semicolons. Text without any token gives one empty statement. */
@@ -78,7 +103,8 @@ public final class SqlStatement {
             case "savepoint" -> SqlKind.SAVEPOINT;
             case "release" -> SqlKind.RELEASE;
             case "vacuum", "lock", "checkpoint", "cluster", "reindex" -> SqlKind.IGNORED;
-            case "aws" -> word(1).equals("iam") ? SqlKind.IGNORED : SqlKind.DML;
+            case "aws" -> mapsIamRole() ? SqlKind.DDL : SqlKind.DML;
+            case "alter" -> word(1).equals("system") ? SqlKind.IGNORED : SqlKind.DDL;
             case "set" ->
                 word(1).equals("constraints")
                         ? SqlKind.CONSTRAINTS
@@ -87,7 +113,7 @@ public final class SqlStatement {
             case "reset" -> SqlKind.SET;
             case "show", "discard", "deallocate", "prepare", "fetch", "move", "close", "analyze", "analyse" ->
                 SqlKind.SESSION;
-            case "create", "alter", "drop", "comment", "grant", "revoke", "truncate", "refresh" -> SqlKind.DDL;
+            case "create", "drop", "comment", "grant", "revoke", "truncate", "refresh" -> SqlKind.DDL;
             case "copy" -> has("from stdin") ? SqlKind.COPY_IN : SqlKind.DML;
             case "select" -> callsControlFunction() ? SqlKind.CONTROL : SqlKind.DML;
             default -> tokens.isEmpty() ? SqlKind.SESSION : SqlKind.DML;
@@ -202,8 +228,9 @@ public final class SqlStatement {
 
     /** The command tag if it differs from the one that PostgreSQL gives for {@link #executable}, else null. */
     public String tag() {
-        if (kind.isLocal()) {
+        if (kind.isLocal() || mapsIamRole()) {
             String command = switch (word(0)) {
+                case "alter" -> "alter system";
                 case "aws" -> "aws iam " + word(2);
                 case "lock" -> "lock table";
                 default -> kind == SqlKind.CONSTRAINTS ? "set constraints" : word(0);
@@ -221,6 +248,31 @@ public final class SqlStatement {
         return EngineInternals.usedBy(this);
     }
 
+    /** Returns true for AWS IAM GRANT and AWS IAM REVOKE. */
+    boolean mapsIamRole() {
+        return word(0).equals("aws") && IAM.matcher(normalized).matches();
+    }
+
+    /** Returns true for a DO block with statements on roles. Unlike other DDL, they fire no event trigger. */
+    public boolean definesRolesInBlock() {
+        return RoutineBodies.commandsOf(this).stream()
+                .anyMatch(command -> ROLE_DDL.matcher(command.normalized).lookingAt() && !command.has("on"));
+    }
+
+    /** The name of its command if DSQL runs it only outside a transaction block, else the empty string. */
+    public String blockFreeCommand() {
+        return switch (word(0)) {
+            case "analyze", "analyse" -> "ANALYZE";
+            case "alter" -> kind == SqlKind.IGNORED ? "ALTER SYSTEM" : "";
+            default -> waitsForJob() ? "sys.wait_for_job" : "";
+        };
+    }
+
+    /** Returns true for a string with backslash escapes, whose token does not have the exact value. */
+    boolean isEscapeString(SqlToken token) {
+        return Character.toLowerCase(source.charAt(token.from())) == 'e';
+    }
+
     private boolean isJob() {
         return kind == SqlKind.DDL && ASYNC.matcher(normalized).find();
     }
@@ -234,26 +286,39 @@ public final class SqlStatement {
      * cursor WITH HOLD, so that it outlives its statement.
      */
     public String executable() {
-        if (kind == SqlKind.IGNORED && word(0).equals("aws")) {
-            return "";
+        if (mapsIamRole()) {
+            return kind == SqlKind.IGNORED
+                    ? ""
+                    : "call dsqlsim.map_iam(" + word(2).equals("grant") + ", " + literal(word(3)) + ", "
+                            + literal(word(5)) + ")";
         }
         StringBuilder sql = new StringBuilder();
         int copied = isJob() ? tokens.get(0).from() : from;
         for (int i = 0; i < tokens.size(); i++) {
-            String replacement = tokens.get(i).type() == TokenType.WORD ? replacement(i) : null;
+            String replacement = edits.isEmpty() ? null : edits.get(i);
+            if (replacement == null && tokens.get(i).type() == TokenType.WORD) {
+                replacement = replacement(i);
+            }
             if (replacement != null) {
                 sql.append(source, copied, tokens.get(i).from()).append(replacement);
                 copied = tokens.get(i).to();
             }
         }
         String text = sql.append(source, copied, to).toString();
-        return isJob() ? "select job_id from dsqlsim.run_job('" + text.replace("'", "''") + "')" : text;
+        return isJob() ? "select job_id from dsqlsim.run_job(" + literal(text) + ")" : text;
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
     }
 
     private String replacement(int index) {
         return switch (word(index)) {
             case "async" -> index <= 3 && !word(index - 1).equals("async") && isJob() ? "     " : null;
             case "concurrently" -> index <= 3 && word(index - 1).equals("index") ? "            " : null;
+            case "btree_index" -> kind == SqlKind.DDL && word(index - 1).equals("using") ? "btree      " : null;
+            // ALL would include the triggers of the engine and of foreign keys.
+            case "all" -> word(0).equals("alter") && word(index - 1).equals("trigger") ? "user" : null;
             case "cursor" -> declaresCursorAt(index) && word(index + 1).equals("for") ? "cursor with hold" : null;
             case "without" -> declaresCursorAt(index - 1) ? "with   " : null;
             case "local" -> index == 1 && kind == SqlKind.SET ? "     " : null;

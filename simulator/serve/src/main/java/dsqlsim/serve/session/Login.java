@@ -1,0 +1,113 @@
+package dsqlsim.serve.session;
+
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Longs;
+import dsqlsim.serve.protocol.SqlError;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Checks a login against the login rules, and finds the role under which the session runs. */
+final class Login {
+    static final String ADMIN = "admin";
+
+    private static final String DATABASE = "postgres";
+    private static final Pattern SIGNING_TIME = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)Z");
+    private static final long LIFETIME_SECONDS_MAX = 7 * 86_400;
+    /** DSQL accepts a token for this long after it has expired. */
+    private static final long GRACE_SECONDS = 5;
+
+    /** Finds a role that a client has created, and tells whether IAM may log in as it. */
+    private static final String ROLE = "select rolcanlogin and exists (select from information_schema.dsqlsim_iam"
+            + " where role = r.oid) from pg_roles r where rolname = $1::name and not rolsuper"
+            + " and pg_has_role(r.oid, 'member with admin option')";
+
+    private final RuleEnforcer enforcer;
+    private final BackendPool backends;
+    private final StartupPacket startup;
+
+    Login(RuleEnforcer enforcer, BackendPool backends, StartupPacket startup) {
+        this.enforcer = enforcer;
+        this.backends = backends;
+        this.startup = startup;
+    }
+
+    /** Checks what is known before the password. */
+    void begin(boolean encrypted) {
+        if (!encrypted) {
+            enforcer.enforce("login-tls");
+        }
+        startup.ignored.forEach(name -> enforcer.checkStartupSetting(name, true));
+        startup.settings.keySet().forEach(name -> enforcer.checkStartupSetting(name, false));
+    }
+
+    boolean needsToken() {
+        return enforcer.rules.enforces("login-token");
+    }
+
+    /** Checks the form, action and expiry of an IAM token. Its signature cannot be checked without the AWS key. */
+    void checkToken(String token, long nowSeconds) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (String field : Splitter.on('&').split(token.substring(token.indexOf('?') + 1))) {
+            List<String> parts = Splitter.on('=').limit(2).splitToList(field);
+            fields.put(parts.get(0), parts.get(parts.size() - 1));
+        }
+        Long lifetime = Longs.tryParse(fields.getOrDefault("X-Amz-Expires", ""));
+        String action = fields.get("Action");
+        Matcher signed = SIGNING_TIME.matcher(fields.getOrDefault("X-Amz-Date", ""));
+        if (!signed.matches() || lifetime == null || action == null || !fields.containsKey("X-Amz-Signature")) {
+            refuse("login-token", "The password is not an IAM authentication token");
+        } else if (lifetime < 1 || lifetime > LIFETIME_SECONDS_MAX) {
+            refuse("login-token", "X-Amz-Expires must be between 1 and " + LIFETIME_SECONDS_MAX + " seconds");
+        } else if (nowSeconds > epochSeconds(signed) + lifetime + GRACE_SECONDS) {
+            refuse(
+                    "login-token",
+                    "Signature expired: the token was valid for " + lifetime + " s from " + signed.group());
+        } else if (!action.equals(startup.user.equals(ADMIN) ? "DbConnectAdmin" : "DbConnect")) {
+            refuse("login-token", "Wrong user to action mapping. user: " + startup.user + ", action: " + action);
+        }
+    }
+
+    private static long epochSeconds(Matcher time) {
+        int[] field = new int[time.groupCount()];
+        Arrays.setAll(field, i -> Integer.parseInt(time.group(i + 1)));
+        Calendar calendar = new GregorianCalendar(field[0], field[1] - 1, field[2], field[3], field[4], field[5]);
+        calendar.setTimeZone(TimeZone.getTimeZone("UTC"));
+        return calendar.getTimeInMillis() / 1000;
+    }
+
+    /** Checks the role and the database, and returns the session's role. An unknown user acts as admin. */
+    String finish() {
+        String role = ADMIN;
+        if (!startup.user.equals(ADMIN)) {
+            List<List<String>> found = backends.owner().query(ROLE, startup.user);
+            if (found.isEmpty()) {
+                refuse("login-role", "The role \"" + startup.user + "\" does not exist");
+            } else {
+                if (!found.get(0).get(0).equals("t")) {
+                    refuse("login-role", "The role \"" + startup.user + "\" needs LOGIN and an AWS IAM GRANT");
+                }
+                role = enforcer.rules.enforces("roles") ? startup.user : ADMIN;
+            }
+        }
+        if (startup.database != null && !startup.database.equals(DATABASE)) {
+            enforcer.enforce("login-database", startup.database);
+        }
+        return role;
+    }
+
+    /** Throws a rule's error unless the rule is off. As in DSQL, the hint gives the reason. */
+    private void refuse(String rule, String reason) {
+        try {
+            enforcer.enforce(rule);
+        } catch (SqlError e) {
+            throw e.withHint(reason + ". " + e.response().field('H'));
+        }
+    }
+}

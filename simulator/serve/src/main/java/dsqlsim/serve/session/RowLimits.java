@@ -1,0 +1,153 @@
+package dsqlsim.serve.session;
+
+import dsqlsim.serve.engine.RowChange;
+import dsqlsim.serve.engine.RowImage;
+import dsqlsim.serve.engine.RowSlot;
+import dsqlsim.serve.engine.SqlBackend;
+import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.session.TableLayout.StoredValue;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks written rows for what DSQL refuses and PostgreSQL does not: sizes, and duplicates in a failed unique index. */
+final class RowLimits {
+    private static final int MIB = 1 << 20;
+    private static final int ROW_BYTES_MAX = 2 * MIB;
+    private static final int KEY_BYTES_MAX = 1981;
+    private static final Map<String, Integer> VALUE_BYTES_MAX =
+            Map.of("bpchar", 4096, "varchar", 65_535, "text", MIB, "bytea", MIB, "json", MIB, "jsonb", MIB);
+
+    /** A row with a shorter text is not measured. It could exceed a limit only by repeating a value in a key. */
+    private static final int MEASURED_CHARACTERS_MIN = 300;
+    /** A key can hold a value twice: as a column of the index and of the primary key. */
+    private static final int MEASURED_KEY_BYTES_MIN = 900;
+
+    // The overheads in a transaction's size. They are fitted to AWS's three published measurements.
+    private static final int ROW_OVERHEAD_BYTES = 128;
+    private static final int ENTRY_OVERHEAD_BYTES = 24;
+    private static final int TEXT_KEY_FACTOR = 4;
+    /** No overhead makes a row more than this many times larger: 24 indexes on one text column. */
+    private static final int GROWTH_MAX = 100;
+
+    private final RuleEnforcer enforcer;
+    private final SchemaChanges schema;
+
+    // These facts belong to one version of the catalog.
+    private int version = -1;
+    private final Map<Long, TableLayout> layouts = new LinkedHashMap<>();
+    private final Set<Long> withFailedIndex = new LinkedHashSet<>();
+
+    RowLimits(RuleEnforcer enforcer, SchemaChanges schema) {
+        this.enforcer = enforcer;
+        this.schema = schema;
+    }
+
+    /** Checks the changes of the statement that a backend has just run. */
+    void check(List<RowChange> changes, SqlBackend backend) {
+        for (RowChange change : changes) {
+            if (change.after() == null) {
+                continue;
+            }
+            refresh(backend);
+            long table = change.slot().table();
+            if (change.after().text().length() >= MEASURED_CHARACTERS_MIN) {
+                checkSizes(table, change.after().text(), backend);
+            }
+            if (withFailedIndex.contains(table)) {
+                checkFailedIndexes(change, backend);
+            }
+        }
+    }
+
+    private void refresh(SqlBackend backend) {
+        if (version != schema.version()) {
+            layouts.clear();
+            withFailedIndex.clear();
+            backend.query("select indrelid from pg_catalog.pg_index where indisunique and not indisready")
+                    .forEach(row -> withFailedIndex.add(Long.parseLong(row.get(0))));
+            version = schema.version();
+        }
+    }
+
+    private List<StoredValue> measure(long table, String image, SqlBackend backend) {
+        return layouts.computeIfAbsent(table, oid -> new TableLayout(backend, oid))
+                .measure(image);
+    }
+
+    private void checkSizes(long table, String image, SqlBackend backend) {
+        long rowBytes = 0;
+        long indexedBytes = 0;
+        for (StoredValue value : measure(table, image, backend)) {
+            int limit = VALUE_BYTES_MAX.getOrDefault(value.type(), Integer.MAX_VALUE);
+            if (value.bytes() > limit) {
+                enforcer.enforce("value-size", limit + " bytes not supported for " + value.type());
+            }
+            rowBytes += value.bytes();
+            if (value.indexed()) {
+                indexedBytes += value.bytes();
+            }
+        }
+        if (rowBytes > ROW_BYTES_MAX) {
+            enforcer.enforce("row-size");
+        }
+        if (indexedBytes >= MEASURED_KEY_BYTES_MIN) {
+            String bytes = backend.query("select dsqlsim.key_bytes($1, $2)", String.valueOf(table), image)
+                    .get(0)
+                    .get(0);
+            if (Integer.parseInt(bytes) > KEY_BYTES_MAX) {
+                enforcer.enforce("key-size");
+            }
+        }
+    }
+
+    private void checkFailedIndexes(RowChange change, SqlBackend backend) {
+        String index = backend.query(
+                        "select dsqlsim.duplicated_key($1, $2, $3)",
+                        String.valueOf(change.slot().table()),
+                        change.before() == null ? "" : change.before().text(),
+                        change.after().text())
+                .get(0)
+                .get(0);
+        if (index != null) {
+            enforcer.enforce("failed-unique-index", index);
+        }
+    }
+
+    /** Throws 54000 if a transaction's rows exceed a limit after compression, with the overheads that DSQL counts. */
+    void requireSizeAtMost(double limit, SqlTransaction transaction, SqlBackend backend) {
+        long bytes = transaction.bytes();
+        long rowOverhead = ROW_OVERHEAD_BYTES * (long) transaction.writes.size();
+        if ((double) (bytes * GROWTH_MAX + rowOverhead) <= limit) {
+            return;
+        }
+        refresh(backend);
+        boolean countsOverhead = enforcer.rules.enforces("transaction-overhead");
+        for (Map.Entry<RowSlot, RowImage> write : transaction.writes.entrySet()) {
+            RowImage image = write.getValue();
+            if (image == null) {
+                continue;
+            }
+            bytes += (countsOverhead ? ROW_OVERHEAD_BYTES : 0) - image.bytes();
+            for (StoredValue value : measure(write.getKey().table(), image.text(), backend)) {
+                long entry = ENTRY_OVERHEAD_BYTES + (value.fixedWidth() ? 1L : TEXT_KEY_FACTOR) * value.bytes();
+                bytes += value.bytes() + (countsOverhead ? value.entries() * entry : 0);
+            }
+        }
+        if ((double) bytes > limit) {
+            String detail = String.format(
+                    Locale.ROOT, "Current transaction size %.2fmb > %s", (double) bytes / MIB, megabytes(limit));
+            throw new SqlError(new SqlError("54000", "transaction size limit exceeded")
+                    .response()
+                    .withField('D', detail));
+        }
+    }
+
+    /** Writes a size as DSQL's errors do, such as {@code 10mb}. */
+    static String megabytes(double bytes) {
+        return String.format(Locale.ROOT, "%.2f", bytes / MIB).replaceFirst("\\.?0+$", "") + "mb";
+    }
+}
