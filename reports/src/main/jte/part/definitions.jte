@@ -1,9 +1,9 @@
-<section id="definitions" aria-labelledby="definitions-title">
-<h2 id="definitions-title">Definitions</h2>
+<section id="definitions" aria-labelledby="definitions-title" class="folded">
+<details><summary><h2 id="definitions-title">Definitions</h2></summary>
 <dl>
-<dt id="def-rto">RTO (downtime)</dt><dd>The longest outage that a fault causes, as clients see it, with retries and failover. An outage is a period in which more than the tolerated share of requests (1 % by default) fails or stalls. It is measured separately for each workload and for reads, writes and new connections; the summary shows the worst. The RTO is unknown if the run ended too early or no request was sent. An outage can start long after the fault, because existing connections may keep working.</dd>
+<dt id="def-rto">RTO (downtime)</dt><dd>The longest outage that a fault causes, as clients see it, with retries and failover. An outage is a period in which more than the tolerated share of requests (1 % by default) fails or stalls. It is measured separately for each workload and for reads, writes and new connections; the summary shows the worst. If service returns but some requests keep failing, the report shows the time until service was back and the degradation that remained. The RTO is unknown if the run ended too early or no request was sent. An outage can start long after the fault, because existing connections may keep working.</dd>
 <dt id="def-slower">p95 before / during</dt><dd>The 95th percentile latency of successful operations before the first fault, and during this fault outside its outages.</dd>
-<dt id="def-rpo">RPO (data loss)</dt><dd>Every acknowledged commit is checked against the surviving components. Lost commits exist nowhere. Unavailable commits exist only in a failed component. Overwritten writes were discarded by conflict resolution. The RPO is the time span of the affected commits.</dd>
+<dt id="def-rpo">RPO (data loss)</dt><dd>Every acknowledged commit is checked against the surviving components. Lost commits exist nowhere. Unavailable commits exist only in a failed component. Overwritten writes were discarded by conflict resolution. The RPO is the time span of the affected commits. An objective must also cover the commits at risk: the replication lag, or the greatest age of a backup.</dd>
 <dt id="def-availability">Availability by time</dt><dd>The share of time in which transactions were served promptly. A transaction that succeeds only after an outage does not make that time available.</dd>
 <dt id="def-success">Success after retries</dt><dd>The share of transactions that eventually succeeded, however late. This is the metric <code>availability</code>.</dd>
 <dt id="def-transaction">Transaction</dt><dd>A unit of work that a client submits. It can take several attempts. It has failed when the client stops retrying.</dd>
@@ -21,4 +21,5 @@
 <dt id="def-clock-bound">Clock error bound</dt><dd>Half the width of the interval that contains true time according to a node's clock. A commit is acknowledged only when its timestamp is certainly in the past.</dd>
 <dt id="def-conflict-window">Conflict window</dt><dd>The interval from a transaction's start timestamp to its commit timestamp or its abort. The transaction aborts if another one commits a write to one of its written rows in this interval.</dd>
 </dl>
+</details>
 </section>

@@ -99,6 +99,8 @@ final class AnswerPicture {
             List<RecoveryTime> its = fault.rto().stream()
                     .filter(time -> time.region().equals(region))
                     .toList();
+            TimeAway.degraded(fault.with(its))
+                    .ifPresent(period -> band("unsure", coarse, left, period.from(), period.to(), top, top + 5));
             TimeAway.of(fault.with(its), coarse.end())
                     .ifPresent(outage -> band("outage", coarse, left, outage.from(), outage.to(), top, bottom));
         }

@@ -1,18 +1,31 @@
 package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 
 /**
  * Findings that qualify the headline figures of an architecture in a comparison. Each is the worst over all its runs.
  *
  * @param exposure the data that a fault could have cost; null (and left out) if commits are safe when they are acknowledged
+ * @param service the time until service returned, and the degradation that remained; null (and left out) without a degradation
  */
 public record CaseFindings(
-        @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
+        @JsonInclude(JsonInclude.Include.NON_NULL) ServiceReturn service) {
     /** The findings of an architecture that has none. */
-    public static final CaseFindings NONE = new CaseFindings(null);
+    public static final CaseFindings NONE = new CaseFindings(null, null);
 
-    CaseFindings orWorse(CaseFindings other) {
-        return new CaseFindings(RpoExposure.greater(exposure, other.exposure));
+    /** Returns the worst findings of some faults. */
+    public static CaseFindings of(List<FaultResult> faults) {
+        RpoExposure exposure = null;
+        for (FaultResult each : faults) {
+            exposure = RpoExposure.greater(exposure, each.findings().exposure());
+        }
+        return of(exposure, faults.stream().map(ServiceReturn::of).toList());
+    }
+
+    static CaseFindings of(RpoExposure exposure, List<ServiceReturn> services) {
+        ServiceReturn worst = ServiceReturn.worst(services);
+        return new CaseFindings(exposure, worst.degradation() == null ? null : worst);
     }
 }

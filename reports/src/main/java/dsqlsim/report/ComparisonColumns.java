@@ -74,6 +74,13 @@ final class ComparisonColumns {
         }
         if (isAboutRecovery()) {
             columns.add(new SummaryColumn("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
+            if (ran.stream().anyMatch(WorstCase::isDegraded)) {
+                columns.add(new SummaryColumn("Back after", this::backAfter));
+                columns.add(new SummaryColumn(
+                        "Degradation",
+                        ComparisonColumns::degradation,
+                        each -> each.isDegraded() ? Tone.UNSURE : Tone.PLAIN));
+            }
             columns.add(new SummaryColumn(
                     "Data loss",
                     this::loss,
@@ -218,12 +225,31 @@ final class ComparisonColumns {
             return Figures.NONE;
         }
         Double seconds = design.detail().rtoByRegion().get(region);
-        return seconds == null ? unrecovered(design) : Figures.duration(seconds);
+        boolean degraded = comparison.runsOf(design).stream()
+                .filter(each -> region.equals(each.run().struck()))
+                .anyMatch(each -> WorstOutage.of(each, each.faults())
+                        .flatMap(WorstOutage::degraded)
+                        .isPresent());
+        if (seconds == null) {
+            return degraded ? Story.STILL_DEGRADED : unrecovered(design);
+        }
+        return Figures.duration(seconds);
     }
 
     /** An outage that is still shorter than the objective when the run ends says nothing about recovery. */
     static String unrecovered(WorstCase design) {
+        if (design.isDegraded()) {
+            return Story.STILL_DEGRADED;
+        }
         return design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN ? UNKNOWN : "not recovered";
+    }
+
+    private String backAfter(WorstCase design) {
+        return design.isDegraded() ? Figures.duration(design.service().after()) : outage(design);
+    }
+
+    private static String degradation(WorstCase design) {
+        return design.isDegraded() ? DegradationLabel.of(design.service().degradation()) : "none";
     }
 
     private String loss(WorstCase design) {

@@ -53,6 +53,7 @@ public final class ComparisonReport {
                 report.head(),
                 List.of(
                         report.summary(),
+                        new MissCauses(comparison).section(),
                         report.rto(),
                         DowntimeByFault.of(comparison),
                         report.details(),
@@ -77,7 +78,14 @@ public final class ComparisonReport {
     public static ComposedReport certainty(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
         return new ComposedReport(
-                null, List.of(report.details(), report.errors(), report.uncertainty(), report.notes(), report.again()));
+                null,
+                List.of(
+                        new MissCauses(comparison).section(),
+                        report.details(),
+                        report.errors(),
+                        report.uncertainty(),
+                        report.notes(),
+                        report.again()));
     }
 
     // ---- the worst result of each architecture
@@ -92,8 +100,22 @@ public final class ComparisonReport {
                 comparison.scenario().name() + " on "
                         + Figures.counted(comparison.worst().size(), "architecture") + " (simulated)",
                 "", // The scenario's question names one failed region, but a comparison fails each in turn.
-                summary.objectives(),
+                summary.objectives() + subject(judgement),
                 judgement.reasons());
+    }
+
+    /** Names the architecture that the badge judges, unless the answer or the list of failures already does. */
+    private String subject(Judgement judgement) {
+        boolean other = comparison.primary() != null
+                && judgement.status() != PassStatus.NO_OBJECTIVES
+                && !judgement.violated()
+                && comparison.passing().stream()
+                        .limit(1)
+                        .anyMatch(each -> !each.architecture().equals(comparison.primary()));
+        return other
+                ? " " + judgement.status().label() + " refers to the scenario's own architecture, "
+                        + comparison.primary() + "."
+                : "";
     }
 
     private Section summary() {
@@ -139,47 +161,11 @@ public final class ComparisonReport {
     }
 
     private Section rto() {
-        Double objective =
-                summary.stated().size() == 1 ? summary.stated().get(0).rto() : null;
-        String caption = "Log scale."
-                + (objective == null
-                        ? ""
-                        : " The dashed line is the objective of " + Figures.duration(objective) + ".");
+        List<WorstCase> ran = ranked().stream().filter(WorstCase::ran).toList();
         return new Section(
                 "rto",
                 "RTO by architecture",
-                columns.isAboutRecovery()
-                        ? List.of(new Picture(caption, List.of(), () -> rtoBars(objective)))
-                        : List.of());
-    }
-
-    private String rtoBars(Double objective) {
-        List<WorstCase> ran = ranked().stream().filter(WorstCase::ran).toList();
-        double longest = ran.stream()
-                .mapToDouble(each -> each.rto() == null ? 0 : each.rto())
-                .max()
-                .orElse(0);
-        double shortest = ran.stream()
-                .filter(each -> each.rto() != null && each.rto() > 0)
-                .mapToDouble(WorstCase::rto)
-                .min()
-                .orElse(1);
-        BarChart.LogAxis axis = BarChart.LogAxis.ofTime(
-                objective == null ? shortest : Math.min(shortest, objective),
-                Math.max(longest, objective == null ? 0 : objective));
-        BarChart chart = new BarChart();
-        for (WorstCase each : ran) {
-            double length = !each.recovered() ? 1 : each.rto() == null ? 0 : axis.place(each.rto());
-            Verdict verdict = each.detail() == null ? null : each.detail().rtoVerdict();
-            String style = verdict != null ? PassStatus.of(verdict).tone().style() : each.recovered() ? "" : "bad";
-            String limit = objective == null ? "" : BarChart.mark("limit", axis.place(objective));
-            chart.row(
-                    each.architecture(),
-                    BarChart.span(style, 0, length) + limit,
-                    each.recovered() ? columns.outage(each) : ComparisonColumns.unrecovered(each));
-        }
-        chart.axis(axis);
-        return chart.html();
+                columns.isAboutRecovery() ? List.of(new RtoBars(comparison, ran).picture()) : List.of());
     }
 
     private Section details() {

@@ -94,6 +94,14 @@ public final class ComparisonSummary {
         return DowntimeByFault.rows(comparison);
     }
 
+    /** Returns a line for each architecture that did not pass, with the cause and the next step. */
+    public List<String> causes() {
+        List<String> lines = new ArrayList<>();
+        worst.forEach(each ->
+                new MissCauses(comparison).of(each).ifPresent(text -> lines.add(each.architecture() + ": " + text)));
+        return lines;
+    }
+
     /** A sentence for each fault that had no effect on an architecture. Operator actions are left out. */
     public List<String> untested() {
         List<String> sentences = new ArrayList<>();
@@ -135,14 +143,31 @@ public final class ComparisonSummary {
         }
         List<WorstCase> passing = comparison.passing();
         if (passing.isEmpty()) {
-            return worst.stream().anyMatch(each -> each.verdict() == Verdict.UNKNOWN)
-                    ? "No architecture was shown to meet the objectives."
-                    : "No architecture meets the objectives.";
+            return (worst.stream().anyMatch(each -> each.verdict() == Verdict.UNKNOWN)
+                            ? "No architecture was shown to meet the objectives."
+                            : "No architecture meets the objectives.")
+                    + closest();
         }
         String count = passing.size() + " of " + Figures.counted(worst.size(), "architecture");
         return passing.size() == 1
                 ? "Recommended: " + passing.get(0).architecture() + " (" + count + " passes)."
                 : "Recommended: " + passing.get(0).architecture() + " (the cheapest; " + count + " pass).";
+    }
+
+    /** Returns a sentence on an architecture that misses only because of a partial failure; empty without one. */
+    private String closest() {
+        return worst.stream()
+                .filter(each -> each.ran()
+                        && each.isDegraded()
+                        && each.failedObjectives().equals(List.of("RTO")))
+                .filter(each -> stated().stream()
+                        .allMatch(limit -> limit.rto() == null || each.service().after() <= limit.rto()))
+                .findFirst()
+                .map(each -> " " + each.architecture() + " is back after "
+                        + Figures.duration(each.service().after()) + ", but "
+                        + DegradationLabel.of(each.service().degradation()) + " is then not served ("
+                        + DegradationLabel.cause(each.service().degradation()) + ").")
+                .orElse("");
     }
 
     private String withoutObjectives() {

@@ -15,6 +15,8 @@ import java.util.function.Supplier;
  */
 public record ComposedReport(ReportHead head, List<Section> sections) {
     private static final int FAILURES_SHOWN = 5;
+    /** The characters in two lines of a page's heading. */
+    private static final int TITLE_LENGTH = 130;
 
     public ComposedReport {
         sections = List.copyOf(sections);
@@ -93,6 +95,23 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         /** A head without failed checks. */
         public ReportHead(String answer, Tone tone, String verdict, String subject, String question, String summary) {
             this(answer, tone, verdict, subject, question, summary, List.of());
+        }
+
+        /** Returns the leading sentences of the answer that fit into a page's heading, and at least one. */
+        public String title() {
+            String title = "";
+            for (String sentence : Gist.split(answer)) {
+                if (!title.isEmpty() && title.length() + sentence.length() > TITLE_LENGTH) {
+                    break;
+                }
+                title = title.isEmpty() ? sentence : title + " " + sentence;
+            }
+            return title;
+        }
+
+        /** Returns the sentences of the answer after the {@link #title}; empty if there are none. */
+        public String rest() {
+            return answer.substring(title().length()).strip();
         }
 
         /** The failures that a first screen has room for, and a line that counts the others. */

@@ -161,12 +161,20 @@ final class FaultReport {
                 .only(FULL);
     }
 
+    private static String degradation(RecoveryTime time) {
+        Degradation degradation = ServiceReturn.of(time).degradation();
+        return degradation == null ? Figures.NONE : DegradationLabel.of(degradation);
+    }
+
     private static Stream<RecoveryTime> times(FaultResult fault, String region) {
         return fault.rto().stream().filter(time -> time.region().equals(region));
     }
 
     private static Tone tone(RecoveryTime time) {
-        return time.seconds() == null ? Tone.BAD : Tone.PLAIN;
+        if (time.seconds() != null) {
+            return Tone.PLAIN;
+        }
+        return Story.isStillDegraded(time) ? Tone.UNSURE : Tone.BAD;
     }
 
     /** The same with a line for each operation, and all there is to say of it. */
@@ -177,11 +185,15 @@ final class FaultReport {
                 .mapToDouble(RecoveryTime::seconds)
                 .max()
                 .orElse(0);
-        return new TableOf<>(times)
+        TableOf<RecoveryTime> table = new TableOf<>(times)
                 .name(who, RecoveryTime::region)
                 .name("operation", RecoveryTime::operation)
-                .figure("RTO", figure, FaultReport::tone)
-                .drawn(
+                .figure("RTO", figure, FaultReport::tone);
+        if (times.stream().anyMatch(each -> ServiceReturn.of(each).degradation() != null)) {
+            table.duration("back after", each -> ServiceReturn.of(each).after())
+                    .name("degradation", FaultReport::degradation);
+        }
+        return table.drawn(
                         "breakdown" + FigureOverRuns.firstRun(result),
                         OutageParts::sum,
                         time -> OutageParts.bar(time, longest))

@@ -48,7 +48,7 @@ final class FigureOverRuns {
             return time.seconds() == null && WorstOutage.isUnknown(fault) ? "unknown" : Story.rto(time);
         }
         return found.get().never() > 0
-                ? "not recovered in " + found.get().never() + " of "
+                ? Story.unrecovered(time) + " in " + found.get().never() + " of "
                         + result.replications().count() + " runs"
                 : Figures.duration(found.get().max());
     }

@@ -93,7 +93,11 @@ public final class Gist {
 
     /** The same, split into sentences. */
     public static List<String> sentences(RunResult result) {
-        return List.of(of(result).split("(?<=\\.) (?=[A-Z0-9])"));
+        return split(of(result));
+    }
+
+    static List<String> split(String text) {
+        return List.of(text.split("(?<=\\.) (?=[A-Z0-9])"));
     }
 
     /** The first safety violation, whether or not the scenario expected it. */
@@ -140,7 +144,8 @@ public final class Gist {
                         + " is unknown: " + WorstOutage.reason(fault) + "."));
         Optional<WorstOutage> worst = WorstOutage.of(result, result.faults()).filter(each -> each.seconds() > 0);
         worst.ifPresent(each -> sentences.add(
-                WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0, each.sentence() + each.writes()));
+                WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0,
+                ofFault(result, each) + each.sentence() + each.writes()));
         if (sentences.isEmpty()) {
             String none = OutageWithoutFault.worst(result).isPresent()
                     ? "No fault caused a further outage"
@@ -156,6 +161,13 @@ public final class Gist {
                 .filter(time -> time.slower().since() >= SLOW_SECONDS)
                 .ifPresent(time -> sentences.add("Outside the outage, " + slowdown(result, time)));
         return String.join(" ", sentences);
+    }
+
+    /** A sentence with the two figures names no region, so it needs its fault if the run has several. */
+    private static String ofFault(RunResult result, WorstOutage outage) {
+        boolean several =
+                result.faults().stream().filter(each -> !Story.isResponse(each)).count() > 1;
+        return several && outage.degraded().isPresent() ? Story.title(outage.fault()) + ": " : "";
     }
 
     private static String aborts(RunResult result) {

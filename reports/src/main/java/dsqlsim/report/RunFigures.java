@@ -25,6 +25,9 @@ final class RunFigures {
 
     List<Headline> all() {
         List<Headline> figures = recovery();
+        WorstOutage.of(result, result.faults())
+                .flatMap(WorstOutage::degraded)
+                .ifPresent(each -> figures.addAll(twoFigures(each)));
         availability().ifPresent(figures::add);
         failed().ifPresent(figures::add);
         aborts().ifPresent(figures::add);
@@ -146,7 +149,29 @@ final class RunFigures {
                 "rto",
                 bound + worst.get().value(),
                 worst.get().note() + (unknownElsewhere ? "; unknown in some runs" : ""),
-                tone(worst.get().seconds()));
+                worst.get().degraded().isPresent()
+                        ? Tone.UNSURE
+                        : tone(worst.get().seconds()));
+    }
+
+    /** Returns the two parts of an RTO that includes a degradation. */
+    private static List<Headline> twoFigures(ServiceReturn service) {
+        Degradation degradation = service.degradation();
+        String length = degradation.ended() ? "for " + Figures.duration(degradation.seconds()) : "until the run ended";
+        return List.of(
+                new Headline(
+                        "Service back after",
+                        "rto",
+                        Figures.duration(service.after()),
+                        service.after() == 0 ? "it never stopped" : "",
+                        Tone.PLAIN),
+                new Headline(
+                        "Degradation",
+                        "rto",
+                        Figures.coarseShare(degradation.shares().unserved()),
+                        "of " + DegradationLabel.requests(degradation) + ", " + length + "; "
+                                + DegradationLabel.cause(degradation),
+                        Tone.UNSURE));
     }
 
     private static Headline untested(String label, String term, List<FaultResult> faults) {

@@ -14,10 +14,10 @@ import java.util.stream.DoubleStream;
 /** Throughput, availability and latency over time: one panel for each architecture, all on equal axes. */
 final class SmallMultiples {
     private static final double LEFT = 56;
-    private static final double RIGHT = 322;
-    private static final double WIDTH = 326;
+    private static final double RIGHT = 482;
+    private static final double WIDTH = 486;
     private static final double TOP = 24;
-    private static final double HEIGHT = 72;
+    private static final double HEIGHT = 88;
     private static final double ROW = HEIGHT + 34;
     private static final int COLUMNS = 200;
     private static final int COLOURS = 6;
@@ -55,6 +55,9 @@ final class SmallMultiples {
         List<LegendEntry> legend = new ArrayList<>();
         legend.add(new LegendEntry("fault", "fault active"));
         legend.add(new LegendEntry("outage", "longest outage"));
+        if (results.stream().anyMatch(TimeAway::hasDegradation)) {
+            legend.add(new LegendEntry("degraded", "degraded service"));
+        }
         legend.add(new LegendEntry("line committed", "all workloads"));
         List<WorkloadResult> workloads =
                 results.isEmpty() ? List.of() : results.get(0).workloads();
@@ -106,6 +109,13 @@ final class SmallMultiples {
             for (FaultWindow window : Windows.shaded(fault)) {
                 band(svg, "fault", row, window.at(), window.healed() == null ? stop : window.healed());
             }
+            TimeAway.degraded(fault)
+                    .ifPresent(period -> svg.rect(
+                            "degraded",
+                            x(period.from()),
+                            top(row) - 4,
+                            Math.max(1.5, x(period.to()) - x(period.from())),
+                            4));
             TimeAway.of(fault, stop).ifPresent(outage -> band(svg, "outage", row, outage.from(), outage.to()));
             svg.close();
         }

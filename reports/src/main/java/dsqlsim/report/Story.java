@@ -27,6 +27,9 @@ public final class Story {
     /** Kinds of planned maintenance. They end by themselves. */
     private static final List<String> MAINTENANCE = List.of("upgrade", "blue-green");
 
+    /** The RTO of a partial failure that did not end. */
+    static final String STILL_DEGRADED = "still degraded";
+
     private Story() {}
 
     /** The counts behind the status: {@code Objectives 2/2, expectations 6/6, safety checks 12/12 passed.} */
@@ -239,9 +242,12 @@ public final class Story {
             return " " + FigureOverRuns.of(result, fault, time) + " (" + FigureOverRuns.statistic(result) + ")";
         }
         if (time.seconds() == null) {
-            return " did not recover" + later(result, fault, time);
+            return isStillDegraded(time)
+                    ? " were still degraded when the run ended"
+                    : " did not recover" + later(result, fault, time);
         }
-        boolean partial = time.downtime() != null && time.downtime().partial();
+        boolean partial = time.downtime() != null
+                && (time.downtime().partial() || ServiceReturn.of(time).degradation() != null);
         return time.seconds() == 0
                 ? " were not interrupted"
                 : (MistakeStory.servesWrongData(fault)
@@ -402,7 +408,17 @@ public final class Story {
 
     /** The figure of a recovery time, for a table: {@code 4.01 s} or {@code not recovered}. */
     public static String rto(RecoveryTime time) {
-        return time.seconds() == null ? "not recovered" : Figures.duration(time.seconds());
+        return time.seconds() == null ? unrecovered(time) : Figures.duration(time.seconds());
+    }
+
+    /** Returns the label of an outage without an end. A partial failure must not read like a database that is down. */
+    static String unrecovered(RecoveryTime time) {
+        return isStillDegraded(time) ? STILL_DEGRADED : "not recovered";
+    }
+
+    /** True if service returned, but a degradation lasted until the run ended. */
+    public static boolean isStillDegraded(RecoveryTime time) {
+        return time.seconds() == null && ServiceReturn.of(time).after() != null;
     }
 
     /** Formats the latency of successful operations before and during a fault: {@code 2.8 ms / 39 ms}. */

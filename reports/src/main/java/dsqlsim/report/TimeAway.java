@@ -1,37 +1,63 @@
 package dsqlsim.report;
 
 import dsqlsim.report.FaultResult.RecoveryTime;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The time for which a fault kept users from good service: the longest of their outages.
+ * A band in a chart: the longest time for which a fault stopped service, or degraded it.
  *
  * @param from seconds of simulated time
- * @param to the same; the end of the run when they never recovered
- * @param label what to write beside it
+ * @param to the same; the end of the run if it did not end
+ * @param label the text beside the band
  */
 record TimeAway(double from, double to, String label) {
 
-    /** Empty when nobody was kept from it, or nobody knows when it was. */
+    /** Returns the longest time without service; empty if there was none, or if its start is unknown. */
     static Optional<TimeAway> of(FaultResult fault, double end) {
-        Optional<Double> never = fault.rto().stream()
-                .filter(time -> time.seconds() == null)
-                .flatMap(time -> begun(fault, time).stream())
-                .min(Comparator.naturalOrder());
-        return never.map(from -> new TimeAway(
-                        from, Math.max(from, end), WorstOutage.isUnknown(fault) ? "RTO unknown" : "not recovered"))
-                .or(() -> fault.rto().stream()
-                        .filter(time -> time.seconds() != null && time.seconds() > 0)
-                        .max(Comparator.comparing(RecoveryTime::seconds))
-                        .flatMap(time -> begun(fault, time)
-                                .map(from -> new TimeAway(
-                                        from, from + time.seconds(), "RTO " + Figures.duration(time.seconds())))));
+        List<TimeAway> all = new ArrayList<>();
+        for (RecoveryTime time : fault.rto()) {
+            Double down = ServiceReturn.of(time).after();
+            if (down == null || down > 0) {
+                begun(fault, time).ifPresent(from -> all.add(down(fault, time, from, end)));
+            }
+        }
+        return all.stream()
+                .max(Comparator.comparing((TimeAway each) -> each.to >= end)
+                        .thenComparingDouble(each -> each.to - each.from));
     }
 
-    /**
-     * When an outage began. Older files don't say so: there it counts from the injection, if there was just the one.
-     */
+    private static TimeAway down(FaultResult fault, RecoveryTime time, double begun, double end) {
+        ServiceReturn service = ServiceReturn.of(time);
+        Degradation degradation = service.degradation();
+        // A degradation can also precede the time without service.
+        double from = degradation != null && degradation.ended() && degradation.from() <= begun
+                ? degradation.from() + degradation.seconds()
+                : begun;
+        if (service.after() == null) {
+            return new TimeAway(
+                    from, Math.max(from, end), WorstOutage.isUnknown(fault) ? "RTO unknown" : "not recovered");
+        }
+        boolean whole = ServiceReturn.of(fault).degradation() == null;
+        return new TimeAway(
+                from, from + service.after(), (whole ? "RTO " : "down ") + Figures.duration(service.after()));
+    }
+
+    /** Returns the worst period of partial service; empty without one. */
+    static Optional<TimeAway> degraded(FaultResult fault) {
+        return Optional.ofNullable(ServiceReturn.of(fault).degradation())
+                .map(each -> new TimeAway(
+                        each.from(), each.from() + each.seconds(), "degraded: " + DegradationLabel.of(each)));
+    }
+
+    /** True if any fault of a run has a period of partial service. */
+    static boolean hasDegradation(RunResult result) {
+        return result.faults().stream().anyMatch(each -> degraded(each).isPresent());
+    }
+
+    /** Returns the start of an outage. Older files do not state it, so it counts from the injection if there was only one. */
     private static Optional<Double> begun(FaultResult fault, RecoveryTime time) {
         return time.from() != null || fault.windows().size() > 1
                 ? Optional.ofNullable(time.from())

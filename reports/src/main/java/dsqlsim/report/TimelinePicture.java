@@ -53,6 +53,7 @@ final class TimelinePicture {
             for (FaultWindow window : Windows.shaded(fault)) {
                 band("fault", x(window.at()), x(window.healed() == null ? coarse.end() : window.healed()), bottom);
             }
+            TimeAway.degraded(fault).ifPresent(period -> band("degraded", x(period.from()), x(period.to()), 28));
             TimeAway.of(fault, coarse.end())
                     .ifPresent(outage -> band("outage", x(outage.from()), x(outage.to()), bottom));
             if (x(fault.at()) >= free) { // Else it would run into the one before.

@@ -294,6 +294,23 @@ public record WorstCase(
         return findings == null ? CaseFindings.NONE : findings;
     }
 
+    /** Returns the two figures. Without a degradation, service returned after the RTO. The architecture must have figures. */
+    public ServiceReturn service() {
+        if (findingsOrNone().service() != null) {
+            return findings.service();
+        }
+        return new ServiceReturn(recovered && rto == null ? (Double) 0.0 : rto, null);
+    }
+
+    /** True if service returned, and a degradation makes up part of the RTO. */
+    boolean isDegraded() {
+        ServiceReturn service = findingsOrNone().service();
+        return service != null
+                && service.after() != null
+                && !allUnavailable
+                && (recovered || !service.degradation().ended());
+    }
+
     /** True if there are figures. */
     public boolean ran() {
         return error == null;
@@ -343,7 +360,11 @@ public record WorstCase(
                         detail == null || other.detail == null
                                 ? null
                                 : detail.orWorse(other.detail, worse(other).detail))
-                .findings(findingsOrNone().orWorse(other.findingsOrNone()))
+                .findings(CaseFindings.of(
+                        RpoExposure.greater(
+                                findingsOrNone().exposure(),
+                                other.findingsOrNone().exposure()),
+                        List.of(service(), other.service())))
                 .build();
     }
 
@@ -368,6 +389,9 @@ public record WorstCase(
             return other.struck == null ? this : other;
         }
         int byOutage = Double.compare(outage(), other.outage());
+        if (byOutage == 0 && isDegraded() != other.isDegraded()) {
+            return isDegraded() ? other : this;
+        }
         int worse = byOutage != 0 ? byOutage : Long.compare(lost + unavailable, other.lost + other.unavailable);
         return worse >= 0 ? this : other;
     }

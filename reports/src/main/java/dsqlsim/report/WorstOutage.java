@@ -29,6 +29,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     private static Optional<WorstOutage> longest(Stream<WorstOutage> outages) {
         return outages.max(Comparator.comparingDouble(WorstOutage::seconds)
                 .thenComparing(WorstOutage::isOfWorstRun)
+                .thenComparing(each -> !Story.isStillDegraded(each.time))
                 .thenComparing(each -> each.time.operation().equals("write")));
     }
 
@@ -90,6 +91,16 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         return fault.rtoUnknown() == null ? "too few requests were sent before the fault" : fault.rtoUnknown();
     }
 
+    /** Returns the two figures of the fault if part of this outage was only a degradation; else empty. */
+    Optional<ServiceReturn> degraded() {
+        ServiceReturn own = ServiceReturn.of(time);
+        if (!isOfWorstRun() || own.after() == null || own.degradation() == null) {
+            return Optional.empty();
+        }
+        ServiceReturn all = ServiceReturn.worst(List.of(own, ServiceReturn.of(fault)));
+        return Optional.of(all.after() == null ? own : all);
+    }
+
     /** True if the outage ended and its phases are known. */
     boolean hasPhases() {
         return time.seconds() != null && time.seconds() > 0 && !time.parts().isEmpty();
@@ -127,6 +138,11 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (seconds == 0) {
             return OutageWithoutFault.worst(result).isPresent() ? "no outage caused by a fault" : "no outage";
         }
+        if (degraded().isPresent()) {
+            double down = degraded().get().after();
+            return (down == 0 ? "degraded" : "down for " + Figures.duration(down) + ", then degraded") + ": "
+                    + Story.plural(time.operation()) + " in " + time.region();
+        }
         return subject()
                 + (isRepeated()
                         ? "; " + downtime().count() + " outages, "
@@ -140,19 +156,24 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     /** A sentence on the longest write outage of the same fault, if this outage is of another operation; else empty. */
     String writes() {
-        return time.operation().equals("write")
+        return time.operation().equals("write") || degraded().isPresent()
                 ? ""
                 : longest(all(result, fault).stream()
                                 .filter(each -> each.time.operation().equals("write")))
                         .filter(each -> each.seconds > 0)
-                        .map(each -> " " + Story.capitalized(each.share() + "writes in " + each.time.region()) + " "
-                                + each.course() + ".")
+                        .map(each -> each.degraded().isPresent()
+                                ? " Writes: " + each.sentence()
+                                : " " + Story.capitalized(each.share() + "writes in " + each.time.region()) + " "
+                                        + each.course() + ".")
                         .orElse("");
     }
 
     /** The outage in full sentences. */
     String sentence() {
-        return Story.capitalized(subject()) + " " + course() + "." + hung() + shared();
+        String what = degraded()
+                .map(ServiceReturn::sentence)
+                .orElseGet(() -> Story.capitalized(subject()) + " " + course() + ".");
+        return what + hung() + shared();
     }
 
     private String course() {
@@ -198,7 +219,14 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     }
 
     private String shared() {
-        if (downtime() == null || downtime().sharedWith().isEmpty()) {
+        if (downtime() == null) {
+            return "";
+        }
+        if (downtime().evidence() != null && !downtime().evidence().without().isEmpty()) {
+            return " This was measured in a control run without "
+                    + Story.listed(downtime().evidence().without()) + ".";
+        }
+        if (downtime().sharedWith().isEmpty()) {
             return "";
         }
         List<String> faults = new ArrayList<>(List.of(fault.id()));

@@ -13,6 +13,7 @@
   var view = [data.from, end];
   var charts = {};
   var POINTS = 420;
+  var GRID_TOP = 46;
   var STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
   // ---- numbers for people
@@ -115,20 +116,38 @@
       fault.windows.forEach(function (w, repetition) {
         areas.push([
           {xAxis: w[0], itemStyle: {color: ink('--fault'), opacity: 0.5}, name: fault.id,
-           label: {show: repetition === 0, position: 'insideTop', distance: 2 + 15 * (i % 3), color: ink('--soft'), fontSize: 11}},
+           label: {show: repetition === 0, position: 'insideBottomLeft', distance: 3, offset: [0, -15 * (i % 3)], color: ink('--soft'), fontSize: 11}},
           {xAxis: Math.max(w[1], w[0] + data.bucket)}]);
       });
+    });
+    data.faults.forEach(function (fault) { // Partial service is a thin bar above the chart, so that it does not look like an outage.
+      if (fault.degraded) {
+        areas.push([
+          {xAxis: fault.degraded.from, y: GRID_TOP - 5, itemStyle: {color: ink('--unsure'), opacity: 0.9}, label: {show: false}},
+          {xAxis: fault.degraded.to, y: GRID_TOP}]);
+      }
     });
     data.faults.forEach(function (fault) { // Outages come last, so that no later fault covers them.
       if (fault.outage) {
         areas.push([
           {xAxis: fault.outage[0], name: fault.label,
            itemStyle: {color: ink('--outage'), opacity: 0.6},
-           label: {show: true, position: 'top', distance: 3, color: ink('--bad'), fontSize: 11}},
+           label: {show: hasRoom(fault), position: 'top', distance: 6, color: ink('--bad'), fontSize: 11}},
           {xAxis: fault.outage[1]}]);
       }
     });
     return {silent: true, data: areas};
+  }
+
+  /** False if the label of an outage would run into that of a longer one. Pointing at the outage's end still names it. */
+  function hasRoom(fault) {
+    var perPixel = (view[1] - view[0]) / (document.getElementById('charts').clientWidth - 80);
+    return !data.faults.some(function (other, i) {
+      if (other === fault || !other.outage) return false;
+      var longer = other.outage[1] - other.outage[0] - (fault.outage[1] - fault.outage[0]) || data.faults.indexOf(fault) - i;
+      var distance = Math.abs(other.outage[0] + other.outage[1] - fault.outage[0] - fault.outage[1]) / 2;
+      return longer > 0 && distance < 3.5 * (other.label.length + fault.label.length) * perPixel;
+    });
   }
 
   function marks() {
@@ -259,7 +278,7 @@
       animation: false,
       aria: {enabled: true},
       textStyle: {fontFamily: getComputedStyle(document.body).fontFamily},
-      grid: {left: narrow() ? 52 : 62, right: 16, top: 42, bottom: last ? 72 : 26},
+      grid: {left: narrow() ? 52 : 62, right: 16, top: GRID_TOP, bottom: last ? 72 : 26},
       legend: {top: 2, left: narrow() ? 0 : 56, type: 'scroll', itemWidth: narrow() ? 16 : 26, itemGap: narrow() ? 6 : 12, itemHeight: 8,
                itemStyle: {opacity: 0}, textStyle: {color: ink('--ink'), fontSize: 12},
                pageTextStyle: {color: ink('--soft')}, pageIconColor: ink('--ink')},
@@ -464,8 +483,8 @@
     root.classList.add('drawn');
   }
   drawNext();
-  window.addEventListener('resize', function () {
-    Object.keys(charts).forEach(function (id) { charts[id].resize(); });
-  });
+  function resize() { Object.keys(charts).forEach(function (id) { charts[id].resize(); }); }
+  window.addEventListener('resize', resize);
+  document.getElementById('more-charts').addEventListener('toggle', resize);
   window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
 }());

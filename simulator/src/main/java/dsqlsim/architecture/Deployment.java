@@ -40,14 +40,14 @@ public interface Deployment {
     }
 
     /**
-     * Describes the acknowledged commits that may exist only on components that are down or cut off now. The answer follows from the
+     * Describes the acknowledged commits that the failures of this moment, or a failover, can lose. The answer follows from the
      * replication mechanism, not from the commits of this run. Empty if a surviving copy has every acknowledged commit.
      */
     default Optional<UnsafeCommits> unsafeCommits() {
         return Optional.empty();
     }
 
-    /** Counts the failovers and restores so far. Each gives up the {@link #unsafeCommits} of its moment. */
+    /** Counts the failovers and restores so far that gave up the {@link #unsafeCommits} of their moment. */
     default long takeovers() {
         return 0;
     }
@@ -120,7 +120,9 @@ public interface Deployment {
 
         /** The conditions under which the commits count as lost. */
         public enum LossCondition {
-            /** Their holder is running, so only a takeover loses them. */
+            /** Replication works. Only a failover that does not wait for it loses them. */
+            FORCED_FAILOVER,
+            /** Their holder is running but cut off, so only a takeover loses them. */
             TAKEOVER,
             /** Their holder is down. They return with it, unless another copy takes over first. */
             TAKEOVER_OR_STILL_DOWN,

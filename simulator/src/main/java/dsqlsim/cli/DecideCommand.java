@@ -62,8 +62,16 @@ public final class DecideCommand implements Callable<Integer> {
             names = "--regions",
             paramLabel = "A,B",
             split = ",",
-            description = "Two or more regions that have clients and can hold replicas. Default: us-east-1,us-east-2.")
-    private List<String> regions = List.of("us-east-1", "us-east-2");
+            description = "Two or more regions that have clients and can hold replicas."
+                    + " Default: the regions of --workload if it has several, or us-east-1,us-east-2.")
+    private List<String> regions;
+
+    @Option(
+            names = "--architectures",
+            paramLabel = "A,B",
+            split = ",",
+            description = "Architectures, by name or part of a name. Default: all that fit the regions.")
+    private List<String> architectures = List.of();
 
     @Option(
             names = "--load",
@@ -75,8 +83,9 @@ public final class DecideCommand implements Callable<Integer> {
     @Option(
             names = "--workload",
             paramLabel = "FILE",
-            description = "Use the tables, transactions and load of this scenario, split equally over the regions."
-                    + " Default: a small read and write mix.")
+            description =
+                    "Use the tables, transactions, topology and load of this scenario. The load is split equally over the regions."
+                            + " Default: a small read and write mix.")
     private String workload;
 
     @Option(
@@ -130,6 +139,7 @@ public final class DecideCommand implements Callable<Integer> {
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
         String text = text();
         Scenario scenario = options.read(DecisionFile.PATH, text);
+        List<Fit> fits = new NamedDesigns(options).fits(scenario, architectures);
         files.require();
         if (save != null && !force) {
             OutputGuard.requireSavable(spec, save, text);
@@ -139,7 +149,7 @@ public final class DecideCommand implements Callable<Integer> {
         }
         DesignComparison designs = new DesignComparison(
                         scenario,
-                        Fit.all(scenario),
+                        fits,
                         options.seed(scenario),
                         scenario.repeat(),
                         false,
@@ -188,7 +198,7 @@ public final class DecideCommand implements Callable<Integer> {
         for (WorstCase each : first.worst()) {
             if (each.ran()) {
                 String rto = !each.recovered()
-                        ? "not recovered"
+                        ? each.service().after() == null ? "not recovered" : "still degraded"
                         : each.rto() == null ? "unknown" : Figures.duration(each.rto());
                 String rpo = each.allUnavailable() ? "all data unavailable" : Figures.duration(each.rpo());
                 Output.error(
@@ -199,6 +209,12 @@ public final class DecideCommand implements Callable<Integer> {
     }
 
     private String text() throws InvalidScenario {
+        Scenario source = workload == null ? null : InputFiles.scenario(workload, List.of());
+        if (regions == null) {
+            regions = source != null && source.topology().multiRegion()
+                    ? source.topology().places().fullRegionNames()
+                    : List.of("us-east-1", "us-east-2");
+        }
         options.require(regions.size() >= 2, "--regions: expected two or more, such as us-east-1,us-east-2");
         for (String each : regions) {
             Optional<String> meant = AwsRegion.meant(each);
@@ -224,13 +240,12 @@ public final class DecideCommand implements Callable<Integer> {
             return new DecisionFile(regions, rate.orElseThrow(), trimmed(rto), trimmed(rpo), client)
                     .text(null, trimmed(rowSize));
         }
-        OwnWorkload own = own(load == null ? null : rate.orElseThrow());
+        OwnWorkload own = own(source, load == null ? null : rate.orElseThrow());
         return new DecisionFile(regions, own.perSecond(), trimmed(rto), trimmed(rpo), client)
                 .text(own, trimmed(rowSize));
     }
 
-    private OwnWorkload own(Double rate) throws InvalidScenario {
-        Scenario source = InputFiles.scenario(workload, List.of());
+    private OwnWorkload own(Scenario source, Double rate) throws InvalidScenario {
         try {
             return new OwnWorkload(source, rate);
         } catch (IllegalArgumentException e) {
@@ -256,6 +271,7 @@ public final class DecideCommand implements Callable<Integer> {
         StringBuilder line = new StringBuilder("dsqlsim decide --regions " + String.join(",", regions));
         line.append(workload == null ? "" : " --workload " + Reproduction.quoted(workload));
         line.append(workload != null && load == null ? "" : " --load " + Reproduction.quoted(load().replace(" ", "")));
+        line.append(architectures.isEmpty() ? "" : " --architectures " + String.join(",", architectures));
         line.append(client.isEmpty() ? "" : " --client " + String.join(",", client));
         line.append(rowSize == null ? "" : " --row-size " + Reproduction.quoted(rowSize));
         line.append(rto == null ? "" : " --rto " + Reproduction.quoted(rto));

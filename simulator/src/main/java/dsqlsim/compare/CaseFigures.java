@@ -7,7 +7,6 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Judge;
-import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.WorkloadResult;
@@ -149,10 +148,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
         }
         List<FaultResult> judged =
                 tested ? faults : faults.stream().map(Judge::untested).toList();
-        RpoExposure exposure = null;
-        for (FaultResult each : faults) {
-            exposure = RpoExposure.greater(exposure, each.findings().exposure());
-        }
+
         return WorstCase.builder()
                 .architecture(base.architecture)
                 .struck(base.affected ? base.region : null)
@@ -185,7 +181,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                         fromBackup,
                         base.loadReducedAt,
                         faults.stream().anyMatch(FaultResult::leavesDamage)))
-                .findings(new CaseFindings(exposure))
+                .findings(CaseFindings.of(faults))
                 .build();
     }
 

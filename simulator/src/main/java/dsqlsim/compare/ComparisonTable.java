@@ -116,7 +116,7 @@ final class ComparisonTable {
     private static Value recovered(DesignRuns design, String region, String operation) {
         List<RecoveryTime> times = times(design, region, operation);
         if (times.stream().anyMatch(Reasons::away)) {
-            return new Value(null, "not recovered", true);
+            return new Value(null, Reasons.unrecovered(times), true);
         }
         Double value = times.stream()
                 .map(RecoveryTime::seconds)

@@ -3,6 +3,7 @@ package dsqlsim.compare;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
+import dsqlsim.architecture.Topology;
 import dsqlsim.ledger.RegionSet;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -29,6 +30,9 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
 
     /** A generous transaction time for sizing the pools. */
     private static final double TRANSACTION_SECONDS = 0.25;
+
+    /** The default number of zones in a region. */
+    private static final int ZONES = 3;
 
     public DecisionFile {
         regions = List.copyOf(regions);
@@ -61,12 +65,13 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
             settings.put("cost.row-size", rowSize);
         }
         return file(
+                topology(own == null ? null : own.topology()),
                 own == null
                         ? "workload:\n" + workloads() + OwnWorkload.settingsSection(settings)
                         : own.sections(regions, pool(), settings, client));
     }
 
-    private String file(String workload) {
+    private String file(String topology, String workload) {
         return """
                 # `dsqlsim compare` runs this against every architecture and fails each region in turn.
                 dsqlsim: 1
@@ -83,21 +88,46 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
                   - id: dark
                     at: 40s
                     region-outage: %s
-                %s""".formatted(String.join(" or ", regions), topology(), workload, regions.get(0), objectives());
+                %s""".formatted(String.join(" or ", regions), topology, workload, regions.get(0), objectives());
     }
 
-    /** Uses Aurora as the base architecture if the regions cannot form a DSQL cluster. */
-    private String topology() {
-        Optional<String> witness = witness();
+    /** Uses Aurora as the base architecture if the regions cannot form a DSQL cluster. {@code own} is the user's topology, or null. */
+    private String topology(Topology own) {
+        Optional<String> witness = witness(own);
         boolean threePeers = regions.size() == 3 && regions.stream().allMatch(RegionSet::canPeer);
         Architecture design = Architectures.of(threePeers || witness.isPresent() ? Family.DSQL : Family.AURORA, true);
         return "  architecture: " + design.name() + "\n"
-                + "  regions: [" + String.join(", ", regions) + "]\n"
-                + witness.map(each -> "  witness: " + each + "\n").orElse("");
+                + "  regions: " + places(own) + "\n"
+                + witness.map(each -> "  witness: " + each + "\n").orElse("")
+                + (own == null || own.shards() == 1 ? "" : "  shards: " + own.shards() + "\n")
+                + (own == null || own.partitions() == 1 ? "" : "  partitions: " + own.partitions() + "\n");
     }
 
-    private Optional<String> witness() {
-        return regions.size() == 2 ? RegionSet.witnessOf(regions) : Optional.empty();
+    /** Returns the regions as a list, or as a mapping if the user's topology gives one of them an unusual number of zones. */
+    private String places(Topology own) {
+        if (regions.stream().allMatch(each -> zones(own, each) == ZONES)) {
+            return "[" + String.join(", ", regions) + "]";
+        }
+        return regions.stream()
+                .map(each -> each + ": {zones: " + zones(own, each) + "}")
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    private static int zones(Topology own, String region) {
+        return own != null && own.places().isFullRegion(region)
+                ? own.places().zoneNames(region).size()
+                : ZONES;
+    }
+
+    /** The user's witness is kept if it belongs to the same two regions. */
+    private Optional<String> witness(Topology own) {
+        if (regions.size() != 2) {
+            return Optional.empty();
+        }
+        boolean same = own != null && regions.stream().allMatch(own.places()::isFullRegion);
+        return same && own.places().witnessName() != null
+                ? Optional.of(own.places().witnessName())
+                : RegionSet.witnessOf(regions);
     }
 
     private String workloads() {

@@ -3,6 +3,7 @@ package dsqlsim.compare;
 import static dsqlsim.compare.TransactionText.number;
 import static dsqlsim.compare.TransactionText.quoted;
 
+import dsqlsim.architecture.Topology;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Settings.Setting;
 import dsqlsim.scenario.Scenario;
@@ -70,6 +71,11 @@ public final class OwnWorkload {
     /** The sum of the arrival rates, per second. */
     public double perSecond() {
         return load != null ? load : ownRate();
+    }
+
+    /** Returns the topology of the user's scenario. */
+    Topology topology() {
+        return source.topology();
     }
 
     private double ownRate() {

@@ -99,7 +99,7 @@ final class PromiseFindings {
                 .filter(each -> !each.operation().equals("connect"))
                 .toList();
         if (times.stream().anyMatch(Reasons::away)) {
-            bound("rto", disruption, "not recovered", bound -> PromiseVerdict.VIOLATED);
+            bound("rto", disruption, Reasons.unrecovered(times), bound -> PromiseVerdict.VIOLATED);
             return;
         }
         Optional<Double> worst = times.stream()

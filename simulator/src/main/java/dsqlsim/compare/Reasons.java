@@ -36,6 +36,15 @@ final class Reasons {
         return time.seconds() == null;
     }
 
+    /** Returns the label of recovery times of which at least one has no end. */
+    static String unrecovered(List<RecoveryTime> times) {
+        return isDown(times) ? "not recovered" : "still degraded";
+    }
+
+    private static boolean isDown(List<RecoveryTime> times) {
+        return times.stream().anyMatch(each -> away(each) && !Story.isStillDegraded(each));
+    }
+
     /** The reason for the differences in a metric; of recovery in a region and of an operation. */
     String about(Topic topic, String region, String operation) {
         return switch (topic) {
@@ -98,7 +107,8 @@ final class Reasons {
                     .filter(time -> time.seconds() != null)
                     .max(Comparator.comparingDouble(RecoveryTime::seconds));
             if (times.stream().anyMatch(Reasons::away)) {
-                parts.add(each.name() + " had not recovered when the run ended");
+                parts.add(each.name() + (isDown(times) ? " had not recovered" : " was still degraded")
+                        + " when the run ended");
             } else if (worst.isPresent() && worst.get().seconds() > 0) {
                 parts.add(each.name() + ": " + spent(each, worst.get()));
             } else if (worst.isPresent()) {

@@ -22,6 +22,7 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
 import dsqlsim.report.HtmlReport;
+import dsqlsim.report.Judge;
 import dsqlsim.report.OutageParts;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportPage;
@@ -154,6 +155,8 @@ public final class LabEngine {
         comparison.worst().forEach(each -> told.array("designs").add(each.architecture()));
         List<ComparisonSummary.Row> rows = new ArrayList<>(summary.rows());
         rows.addAll(summary.rowsByFault());
+        told.with("causes", new JsonArray(summary.causes()));
+        told.with("failures", new JsonArray(Judge.of(comparison).reasons()));
         told.with("untested", new JsonArray(summary.untested()));
         for (ComparisonSummary.Row each : rows) {
             told.array("rows").addObject().with("title", each.title()).with("cells", new JsonArray(each.cells()));

@@ -4,9 +4,11 @@ import dsqlsim.fault.Target;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.WorstCase;
 import dsqlsim.scenario.FailureRate;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -41,7 +43,9 @@ public final class LostRegions {
                 }
                 for (RegionLoss loss : failures) {
                     boolean struck = strikes(loss.failure, each.run().struck());
-                    seconds += struck ? loss.failure.perYear() * mean(loss.lasts, outages(design, each)) : 0;
+                    seconds += struck
+                            ? loss.failure.perYear() * mean(loss.lasts, outages(design, each), degraded(each))
+                            : 0;
                 }
             }
         }
@@ -62,12 +66,24 @@ public final class LostRegions {
                 .toList();
     }
 
-    /** Returns the mean downtime of a failure that may be repaired before the recovery completes. */
-    private static double mean(LengthLaw law, List<Double> outages) {
+    /** Returns the two figures of the worst replication if service returned with a degradation; else null. */
+    private static ServiceReturn degraded(RunResult result) {
+        List<ServiceReturn> all = new ArrayList<>();
+        result.faults().forEach(each -> all.add(ServiceReturn.of(each)));
+        result.replications().worst().forEach(each -> all.add(ServiceReturn.of(each.rto())));
+        ServiceReturn worst = ServiceReturn.worst(all);
+        return worst.after() == null || worst.degradation() == null ? null : worst;
+    }
+
+    /** Returns the mean downtime of a failure that may be repaired before the recovery completes. A degradation counts with its share. */
+    private static double mean(LengthLaw law, List<Double> outages, ServiceReturn degraded) {
         double mean = 0;
         for (double outage : outages) {
             for (int i = 0; i < law.seconds.length; i++) {
-                mean += law.weights[i] * Math.min(outage, law.seconds[i]) / outages.size();
+                double seconds = Math.min(outage, law.seconds[i]);
+                mean += law.weights[i]
+                        * (degraded == null ? seconds : degraded.weightedSeconds(seconds))
+                        / outages.size();
             }
         }
         return mean;

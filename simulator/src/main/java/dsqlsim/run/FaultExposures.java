@@ -35,6 +35,8 @@ final class FaultExposures {
     private Occurrence cause;
 
     private long takeovers;
+    /** The exposure of a failover that no fault preceded; null without one. */
+    private RpoExposure ofFailover;
 
     FaultExposures(Scenario scenario, Deployment deployment) {
         this.scenario = scenario;
@@ -47,6 +49,15 @@ final class FaultExposures {
         boolean takenOver = deployment.takeovers() != takeovers;
         takeovers = deployment.takeovers();
         UnsafeCommits current = deployment.unsafeCommits().orElse(null);
+        if (takenOver && cause == null && current != null) {
+            // The failover itself gave up commits. Like its measured loss, that belongs to the fault that it responds
+            // to.
+            cause = widestSince(0);
+            unsafe = current;
+            ofFailover = cause == null
+                    ? new RpoExposure(current.seconds(), RpoExposure.REPLICATION_LAG, current.setting())
+                    : ofFailover;
+        }
         if (cause != null && (takenOver || unsafe.lostIf() == LossCondition.ALWAYS)) {
             charge(unsafe, now);
         }
@@ -63,7 +74,7 @@ final class FaultExposures {
     void began(Occurrence injection) {
         active.add(injection);
         UnsafeCommits current = deployment.unsafeCommits().orElse(null);
-        if (current != null && !current.equals(unsafe)) {
+        if (isDueToFault(current) && !current.equals(unsafe)) {
             cause = injection;
         }
         update(current);
@@ -81,9 +92,13 @@ final class FaultExposures {
 
     private void update(UnsafeCommits current) {
         unsafe = current;
-        if (current == null) {
+        if (!isDueToFault(current)) {
             cause = null;
         }
+    }
+
+    private static boolean isDueToFault(UnsafeCommits commits) {
+        return commits != null && commits.lostIf() != LossCondition.FORCED_FAILOVER;
     }
 
     /** Returns the first active injection since a time that has the widest type of disruption; operator actions do not count. */
@@ -98,15 +113,19 @@ final class FaultExposures {
         return widest;
     }
 
-    /** Returns the exposure of each fault when the run has ended; an entry is null without one. */
-    RpoExposure[] finish(long now) {
+    /** Must be called when the run has ended. */
+    void finish(long now) {
         settle(now);
         if (cause != null
                 && unsafe.lostIf() == LossCondition.TAKEOVER_OR_STILL_DOWN
                 && (scenario.faults().get(cause.fault).lasts() || now - cause.at >= EVIDENCE_NANOS)) {
             charge(unsafe, now);
         }
-        return charged.clone();
+    }
+
+    /** Returns the exposure of a fault; null without one. {@code index} is -1 for an operation that is measured like a fault. */
+    RpoExposure of(int index, String kind) {
+        return RpoExposure.greater(index < 0 ? null : charged[index], kind.equals("failover") ? ofFailover : null);
     }
 
     private void charge(UnsafeCommits commits, long now) {

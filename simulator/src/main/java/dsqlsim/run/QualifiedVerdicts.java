@@ -35,13 +35,12 @@ final class QualifiedVerdicts {
     private final Experiment run;
     private final Scenario scenario;
     private final Supplier<List<SystemEvent>> events;
-    private final RpoExposure[] exposures;
 
     QualifiedVerdicts(Experiment run, Supplier<List<SystemEvent>> events) {
         this.run = run;
         this.scenario = run.scenario;
         this.events = events;
-        this.exposures = run.faults.exposures.finish(run.simulation.now());
+        run.faults.exposures.finish(run.simulation.now());
     }
 
     /** Returns a fault with its {@link FaultDetail} and the verdict that follows from it. */
@@ -53,13 +52,13 @@ final class QualifiedVerdicts {
     }
 
     private RpoExposure exposure(int index, FaultResult measured) {
-        if (index < 0 || run.listeners.audit().examined() == 0) {
+        if (run.listeners.audit().examined() == 0) {
             return null;
         }
-        RpoExposure ofRestore = run.restores == null
+        RpoExposure ofRestore = run.restores == null || index < 0
                 ? null
                 : run.restores.exposure(index, measured.rpo().seconds());
-        return RpoExposure.greater(exposures[index], ofRestore);
+        return RpoExposure.greater(run.faults.exposures.of(index, measured.kind()), ofRestore);
     }
 
     private String notCompleted(int index, FaultResult measured) {

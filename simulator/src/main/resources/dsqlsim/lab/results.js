@@ -151,6 +151,8 @@ export function showComparison(found) {
     }));
   }
   $('designs-table').replaceChildren(scrolled(all, 'Architectures side by side'));
+  $('designs-failures').replaceChildren(...found.failures.map(each => make('li', each)));
+  $('designs-causes').replaceChildren(...found.causes.map(each => make('li', each)));
   $('designs-spared').hidden = !found.untested.length;
   $('designs-untested').replaceChildren(...found.untested.map(each => make('li', each)));
   $('designs-adapted').hidden = !found.changes.length;

@@ -11,7 +11,12 @@ import java.util.Random;
  */
 final class GeneratedVerdictScenario {
     static final List<String> ARCHITECTURES = List.of(
-            "dsql-single-region", "dsql-multi-region", "aurora-multi-az", "aurora-global", "self-managed", "active-active-lww");
+            "dsql-single-region",
+            "dsql-multi-region",
+            "aurora-multi-az",
+            "aurora-global",
+            "self-managed",
+            "active-active-lww");
 
     private static final String TEXT = """
             dsqlsim: 1
@@ -62,9 +67,14 @@ final class GeneratedVerdictScenario {
         this.seed = seed;
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         architecture = ARCHITECTURES.get(seed % ARCHITECTURES.size());
-        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww").contains(architecture);
+        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww")
+                .contains(architecture);
         head = TEXT.formatted(
-                seed, architecture, twoRegions ? "us-east-1, us-east-2" : "us-east-1", any("none", "async", "sync"), 1 + random.nextInt(2));
+                seed,
+                architecture,
+                twoRegions ? "us-east-1, us-east-2" : "us-east-1",
+                any("none", "async", "sync"),
+                1 + random.nextInt(2));
         if (twoRegions && random.nextBoolean()) {
             homes.add("us-east-2");
         }
@@ -79,9 +89,10 @@ final class GeneratedVerdictScenario {
         StringBuilder text = new StringBuilder(head);
         for (String home : homes) {
             String other = home.equals("us-east-1") ? "us-east-2" : "us-east-1";
-            text.append("  - {name: from-" + home + ", region: " + home + ", arrivals: " + perSecond + "/s, timeout: 2s,"
-                    + " transactions: {reads: 1, writes: 1}, keys: {table: orders, space: 2000}"
-                    + (twoRegions ? ", routing: {failover: [" + other + "]}" : "") + "}\n");
+            text.append(
+                    "  - {name: from-" + home + ", region: " + home + ", arrivals: " + perSecond + "/s, timeout: 2s,"
+                            + " transactions: {reads: 1, writes: 1}, keys: {table: orders, space: 2000}"
+                            + (twoRegions ? ", routing: {failover: [" + other + "]}" : "") + "}\n");
         }
         return text + "faults: [" + faults + "]\n" + rest;
     }
@@ -112,10 +123,13 @@ final class GeneratedVerdictScenario {
             default ->
                 !architecture.startsWith("aurora")
                         ? time + "for: 5s, conflict: {share: 50%}}"
-                        : time + any(
-                                "blue-green: {timeout: 30s}}",
-                                "for: 40s, blue-green: {timeout: 30s}}",
-                                twoRegions ? "switchover: {to: " + any("us-east-1", "us-east-2") + "}}" : "schema-change: {share: 100%}}");
+                        : time
+                                + any(
+                                        "blue-green: {timeout: 30s}}",
+                                        "for: 40s, blue-green: {timeout: 30s}}",
+                                        twoRegions
+                                                ? "switchover: {to: " + any("us-east-1", "us-east-2") + "}}"
+                                                : "schema-change: {share: 100%}}");
         };
     }
 
@@ -124,7 +138,9 @@ final class GeneratedVerdictScenario {
         List<String> objectives = new ArrayList<>();
         for (String type : List.of("application", "infrastructure", "zone", "region")) {
             if (seed % 11 != 0 && random.nextInt(5) > 0) {
-                objectives.add(type + ": {" + any("rto: 2s, rpo: 0s", "rto: 20s, rpo: 0s", "rto: 1h, rpo: 48h", "rto: 25s", "rpo: 5s") + "}");
+                objectives.add(type + ": {"
+                        + any("rto: 2s, rpo: 0s", "rto: 20s, rpo: 0s", "rto: 1h, rpo: 48h", "rto: 25s", "rpo: 5s")
+                        + "}");
             }
         }
         return (objectives.isEmpty() ? "" : "objectives: {" + String.join(", ", objectives) + "}\n")

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonSummary;
@@ -62,13 +63,17 @@ class VerdictPropertiesTest {
         Set<PassStatus> seen = EnumSet.noneOf(PassStatus.class);
         for (int seed = 0; seed < SCENARIOS; seed++) {
             GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
-            String faults = generated.event(8) + generated.any("", "", ", " + generated.event(25), ", " + generated.event(47));
+            String faults =
+                    generated.event(8) + generated.any("", "", ", " + generated.event(25), ", " + generated.event(47));
             String text = generated.text(3, faults, generated.questions());
             Files.writeString(folder.resolve("generated.yaml"), text);
             seen.add(checkRun(text));
             if (seed % COMPARE_EVERY == 0) {
                 String other = generated.architecture.equals("aurora-multi-az") ? "self-managed" : "aurora-multi-az";
-                checkComparison(text, generated.any(other, generated.architecture + "," + other, other + "," + generated.architecture));
+                checkComparison(
+                        text,
+                        generated.any(
+                                other, generated.architecture + "," + other, other + "," + generated.architecture));
             }
         }
         assertThat(seen).contains(PassStatus.PASS, PassStatus.FAIL);
@@ -82,16 +87,25 @@ class VerdictPropertiesTest {
 
         assertThat(output.status).as(scenario).isEqualTo(failed ? 1 : 0);
         assertThat(result.verdict()).as(scenario).isEqualTo(failed ? RunVerdict.MISSED : RunVerdict.MET);
-        assertThat(JUnitReport.render(result, List.of()).contains("<failure")).as(scenario).isEqualTo(failed);
+        assertThat(JUnitReport.render(result, List.of()).contains("<failure"))
+                .as(scenario)
+                .isEqualTo(failed);
         assertThat(Story.failures(result).isEmpty()).as(scenario).isEqualTo(!failed);
 
         List<PassStatus> rows = new ArrayList<>();
-        Headline.of(result).stream().map(Headline::status).filter(Objects::nonNull).forEach(rows::add);
+        Headline.of(result).stream()
+                .map(Headline::status)
+                .filter(Objects::nonNull)
+                .forEach(rows::add);
         result.expectations().forEach(each -> rows.add(PassStatus.of(each.verdict())));
-        if (output.text.contains("No objective covers") || (badge == PassStatus.FAIL && output.text.contains("replications missed"))) {
+        if (output.text.contains("No objective covers")
+                || (badge == PassStatus.FAIL && output.text.contains("replications missed"))) {
             rows.add(PassStatus.FAIL);
         }
-        assertThat(Stream.of(PassStatus.FAIL, PassStatus.UNKNOWN, PassStatus.PASS).filter(rows::contains).findFirst().orElse(PassStatus.NO_OBJECTIVES))
+        assertThat(Stream.of(PassStatus.FAIL, PassStatus.UNKNOWN, PassStatus.PASS)
+                        .filter(rows::contains)
+                        .findFirst()
+                        .orElse(PassStatus.NO_OBJECTIVES))
                 .as(scenario)
                 .isEqualTo(badge);
         return badge;
@@ -99,19 +113,27 @@ class VerdictPropertiesTest {
 
     private void checkComparison(String scenario, String architectures) throws Exception {
         CommandOutput output = command(scenario, "compare", "--as-written", "--architectures", architectures);
-        Comparison comparison = new JsonMapper().readValue(folder.resolve("out.json").toFile(), Comparison.class);
+        Comparison comparison = new JsonMapper()
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .readValue(folder.resolve("out.json").toFile(), Comparison.class);
         PassStatus badge = output.badge();
         String context = architectures + "\n" + scenario;
 
-        assertThat(output.status).as(context).isEqualTo(badge == PassStatus.FAIL || badge == PassStatus.UNKNOWN ? 1 : 0);
+        assertThat(output.status)
+                .as(context)
+                .isEqualTo(badge == PassStatus.FAIL || badge == PassStatus.UNKNOWN ? 1 : 0);
         ComparisonSummary summary = new ComparisonSummary(comparison, false);
         for (int i = 0; i < comparison.worst().size(); i++) {
             WorstCase row = comparison.worst().get(i);
             assertThat(row.error()).as(context).isNull();
             if (row.verdict() != null) {
-                assertThat(summary.rows().get(0).cells().get(i)).as(context).startsWith(PassStatus.of(row.verdict()).label());
+                assertThat(summary.rows().get(0).cells().get(i))
+                        .as(context)
+                        .startsWith(PassStatus.of(row.verdict()).label());
             }
-            if (row.verdict() != null && (row.architecture().equals(comparison.primary()) || comparison.worst().size() == 1)) {
+            if (row.verdict() != null
+                    && (row.architecture().equals(comparison.primary())
+                            || comparison.worst().size() == 1)) {
                 assertThat(PassStatus.of(row.verdict())).as(context).isEqualTo(badge);
             }
             if (output.text.contains("Recommended: " + row.architecture())) {
@@ -119,21 +141,36 @@ class VerdictPropertiesTest {
             }
             if (row.verdict() == Verdict.MET) {
                 assertThat(output.text).as(context).contains("Recommended: ");
-                comparison.runsOf(row).stream().flatMap(each -> each.faults().stream()).forEach(fault -> {
-                    assertThat(fault.objective() == null ? null : fault.objective().verdict()).as(context).isNotEqualTo(Verdict.MISSED);
-                    assertThat(row.detail().extended() ? null : fault.unjudged()).as(context).isNull();
-                });
+                comparison.runsOf(row).stream()
+                        .flatMap(each -> each.faults().stream())
+                        .forEach(fault -> {
+                            assertThat(
+                                            fault.objective() == null
+                                                    ? null
+                                                    : fault.objective().verdict())
+                                    .as(context)
+                                    .isNotEqualTo(Verdict.MISSED);
+                            assertThat(row.detail().extended() ? null : fault.unjudged())
+                                    .as(context)
+                                    .isNull();
+                        });
             }
         }
     }
 
     private CommandOutput command(String scenario, String name, String... options) {
         List<String> arguments = new ArrayList<>(List.of(
-                name, folder.resolve("generated.yaml").toString(), "--threads", "1", "--json", folder.resolve("out.json").toString()));
+                name,
+                folder.resolve("generated.yaml").toString(),
+                "--threads",
+                "1",
+                "--json",
+                folder.resolve("out.json").toString()));
         arguments.addAll(List.of(options));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int status = Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
+        int status =
+                Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
         assertThat(status).as("%s%s%s", scenario, err, out).isIn(0, 1);
         return new CommandOutput(status, out.toString());
     }
@@ -148,7 +185,9 @@ class VerdictPropertiesTest {
             String text = generated.text(1, faults, RPO_ZERO);
             RunResult quiet = run(text);
             if (generated.architecture.startsWith("dsql") || generated.architecture.equals("aurora-multi-az")) {
-                assertThat(quiet.faults()).as(text).allMatch(each -> each.findings().exposure() == null);
+                assertThat(quiet.faults())
+                        .as(text)
+                        .allMatch(each -> each.findings().exposure() == null);
             } else if (losesData(run(generated.text(40, faults, RPO_ZERO)))) {
                 assertThat(PassStatus.of(quiet)).as(text).isNotEqualTo(PassStatus.PASS);
                 lucky += losesData(quiet) ? 0 : 1;
@@ -167,7 +206,8 @@ class VerdictPropertiesTest {
         Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
         for (int seed = 0; seed < SCENARIOS / 2; seed++) {
             GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
-            boolean diskLoss = generated.architecture.equals("self-managed") && generated.any("disk", "table").equals("disk");
+            boolean diskLoss = generated.architecture.equals("self-managed")
+                    && generated.any("disk", "table").equals("disk");
             String rpo = "{rpo: " + generated.any("5s", "12s", "19s", "40s") + "}";
             Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);
             String text = "";
@@ -175,8 +215,14 @@ class VerdictPropertiesTest {
                 String faults = diskLoss
                         ? "{at: " + at + "s, disk: {role: database, lose: true}}"
                         : "{at: " + at + "s, drop-table: orders}, {at: " + (at + 1) + "s, restore: backup}";
-                text = generated.text(2, faults, "objectives: {application: " + rpo + ", infrastructure: " + rpo + "}\n");
-                FaultResult fault = run(text, "duration=60s", "backup.every=20s", "self-managed.backup-every=20s", "self-managed.standby=none")
+                text = generated.text(
+                        2, faults, "objectives: {application: " + rpo + ", infrastructure: " + rpo + "}\n");
+                FaultResult fault = run(
+                                text,
+                                "duration=60s",
+                                "backup.every=20s",
+                                "self-managed.backup-every=20s",
+                                "self-managed.standby=none")
                         .faults()
                         .get(0);
                 verdicts.add(fault.objective().rpoVerdict());
@@ -189,6 +235,7 @@ class VerdictPropertiesTest {
 
     private static RunResult run(String text, String... overrides) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of(overrides));
-        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
+        return Experiment.run(
+                scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
     }
 }

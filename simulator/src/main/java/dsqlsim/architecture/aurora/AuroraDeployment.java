@@ -152,21 +152,21 @@ final class AuroraDeployment implements Deployment, Survivors {
 
     @Override
     public Optional<UnsafeCommits> unsafeCommits() {
-        AuroraCluster primary = primary();
-        if (global == null || primary.control.closing().underWay()) {
+        if (global == null) {
             return Optional.empty();
         }
+        AuroraCluster primary = global.primary();
         boolean readable = primary.volume.holds(0, false);
+        LossCondition lostIf = readable ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
         long lagNanos = config.lag.quantile(UnsafeCommits.LAG_QUANTILE);
         for (AuroraCluster each : clusters) {
             if (each != primary) {
-                if (readable && replicates(primary.server, each.agent)) {
-                    return Optional.empty();
-                }
                 lagNanos = Math.max(lagNanos, world.nominalDelay(primary.server, each.agent));
+                if (primary.control.closing().underWay() || (readable && replicates(primary.server, each.agent))) {
+                    lostIf = LossCondition.FORCED_FAILOVER;
+                }
             }
         }
-        LossCondition lostIf = readable ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
         return Optional.of(new UnsafeCommits(SafetyGap.REPLICATION_LAG, lagNanos / 1e9, "aurora-global.lag", lostIf));
     }
 
@@ -176,7 +176,7 @@ final class AuroraDeployment implements Deployment, Survivors {
 
     @Override
     public long takeovers() {
-        return global == null ? 0 : global.orders();
+        return global == null ? 0 : global.forcedFailovers;
     }
 
     // ---- faults

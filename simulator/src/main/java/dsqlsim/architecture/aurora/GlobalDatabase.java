@@ -20,6 +20,9 @@ final class GlobalDatabase {
 
     final GlobalTimelines timelines = new GlobalTimelines();
     final RpoGuard rpo;
+    /** The failovers that ended replication although the secondary could still be behind. */
+    long forcedFailovers;
+
     private final World world;
     private final AuroraConfig config;
     private List<AuroraCluster> clusters = List.of();
@@ -77,11 +80,6 @@ final class GlobalDatabase {
     boolean changesPrimary() {
         return (takeover != null && !takeover.over())
                 || primary.control.closing().underWay();
-    }
-
-    /** Returns the number of failovers and switchovers that were ordered. */
-    long orders() {
-        return orders;
     }
 
     long epochAbove() {

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.aurora;
 
+import dsqlsim.architecture.Deployment.UnsafeCommits;
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
 import dsqlsim.event.EventTypes;
 import dsqlsim.world.Timer;
@@ -35,6 +36,9 @@ final class Takeover {
     private final long order;
 
     private final long startedAt;
+    /** True if replication was interrupted at the order. Whether the secondary then catches up in time depends on the load. */
+    private final boolean cutOffAtStart;
+
     private final Timer timer;
     private TakeoverStep step;
     private long marker = -1;
@@ -53,6 +57,7 @@ final class Takeover {
         this.planned = planned;
         this.order = order;
         this.startedAt = world.now();
+        this.cutOffAtStart = !from.server.up() || !world.reachable(from.server, to.agent);
         this.timer = new Timer(to.control, AuroraKinds.TIMER, this::on);
     }
 
@@ -195,6 +200,12 @@ final class Takeover {
         if (planned) {
             await(TakeoverStep.SERVICE, to.config.switchoverTime.sample(to.control.draw(10)));
         } else {
+            boolean caughtUp = marker >= 0 && to.volume.installed() >= marker;
+            if (!caughtUp
+                    || cutOffAtStart
+                    || to.config.lag.quantile(UnsafeCommits.LAG_QUANTILE) > to.config.fenceWait) {
+                global.forcedFailovers++;
+            }
             global.tellToFollow(this);
             await(TakeoverStep.SERVICE, Math.max(0, servicedAtNanos - world.now()));
         }

@@ -1,0 +1,22 @@
+package dsqlsim.report;
+
+/** Short forms of a degradation for table cells and charts. {@link Degradation#text} has the full clause. */
+final class DegradationLabel {
+    private DegradationLabel() {}
+
+    /** Returns the share and the requests: {@code 61 % of redeem}. */
+    static String of(Degradation degradation) {
+        return Figures.coarseShare(degradation.shares().unserved()) + " of " + requests(degradation);
+    }
+
+    /** Returns the transaction type, or else the operation. */
+    static String requests(Degradation degradation) {
+        return degradation.transaction() == null ? Story.plural(degradation.operation()) : degradation.transaction();
+    }
+
+    /** Returns the cause with its row or resource: {@code contention: promotion(1)}. */
+    static String cause(Degradation degradation) {
+        String subject = degradation.cause().subject();
+        return OutageParts.label(degradation.cause().kind()) + (subject == null ? "" : ": " + subject);
+    }
+}

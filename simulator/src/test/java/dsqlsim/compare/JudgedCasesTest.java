@@ -1,0 +1,216 @@
+package dsqlsim.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dsqlsim.measure.ReplicationScalars;
+import dsqlsim.report.Comparison;
+import dsqlsim.report.ComparisonSummary;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.Gist;
+import dsqlsim.report.Headline;
+import dsqlsim.report.Judge;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.Replications.Interval;
+import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.RpoExposure;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorstCase;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.Repetition;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Scenarios that used to pass by luck, or although the thing they test did not work. */
+class JudgedCasesTest {
+    private static final String GLOBAL = """
+            dsqlsim: 1
+            duration: 60s
+            topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+            settings: {aurora-global.lag: 20ms, aurora-global.failover-time: 5s, adjudicator.promise-interval: 200ms}
+            workload:
+              - {name: orders, arrivals: 1/s, timeout: 2s, transactions: {reads: 1, writes: 1}, routing: {failover: [us-east-2]}}
+            """;
+    private static final String REGION_LOSS = """
+            faults:
+              - {id: dark, at: 15s, region-outage: us-east-1}
+              - {id: over, at: 15s, failover: {to: us-east-2, decision-time: 2s}}
+            """;
+    private static final String MULTI_AZ = """
+            dsqlsim: 1
+            duration: 80s
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            workload:
+              - {name: orders, arrivals: 5/s, timeout: 2s, transactions: {reads: 1, writes: 1}}
+            """;
+
+    private static RunResult run(String text, String... overrides) throws InterruptedException {
+        Scenario scenario = Tiny.read(text, overrides);
+        return new Repetition(
+                        scenario.repeat(),
+                        r -> Experiment.trial(
+                                scenario, scenario.topology().design(), Experiment.seedOf(1, r), Options.STANDARD),
+                        null)
+                .run(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0s, MISSED", "1s, MET"})
+    void asynchronousReplicationIsJudgedByItsLag(String rpo, Verdict verdict) throws Exception {
+        RunResult result = run(GLOBAL + REGION_LOSS + "objectives: {region: {rpo: " + rpo + "}}\nexpect: [rpo == 0s]");
+
+        FaultResult fault = result.faults().get(0);
+        assertThat(fault.rpo().lost()).isZero();
+        assertThat(fault.findings().exposure().cause()).isEqualTo(RpoExposure.REPLICATION_LAG);
+        assertThat(fault.findings().exposure().seconds()).isCloseTo(0.02, within(1e-6));
+        assertThat(fault.objective().verdict()).isEqualTo(verdict);
+        assertThat(result.expectations().get(0).verdict())
+                .as("the metric is the measured loss")
+                .isEqualTo(Verdict.MET);
+        assertThat(Gist.of(result)).contains("No data was lost in this run. Up to 20 ms of commits can be lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "{at: 15s, region-outage: us-east-2}",
+                "{at: 15s, for: 5s, region-outage: us-east-1}",
+                "{at: 15s, partition: {isolate: [us-east-2]}}",
+                "{at: 15s, zone-outage: us-east-1a}",
+                "{at: 15s, switchover: {to: us-east-2}}"
+            })
+    void aFaultThatGivesUpNoCommitHasNoExposure(String fault) throws Exception {
+        assertThat(run(GLOBAL + "faults: [" + fault + "]")
+                        .faults()
+                        .get(0)
+                        .findings()
+                        .exposure())
+                .isNull();
+    }
+
+    @Test
+    void aLaterFaultKeepsItsOwnExposure() throws Exception {
+        RunResult result = run(GLOBAL + """
+                faults:
+                  - {id: brief, at: 10s, for: 10s, region-outage: us-east-1}
+                  - {id: lasting, at: 15s, region-outage: us-east-1}
+                  - {id: harmless, at: 30s, zone-outage: us-east-2c}
+                """);
+
+        assertThat(result.faults())
+                .filteredOn(each -> each.findings().exposure() != null)
+                .extracting(FaultResult::id)
+                .containsExactly("lasting");
+    }
+
+    @Test
+    void aDailyBackupIsNotRecommendedForAnRpoOfOneHour() throws Exception {
+        Scenario scenario = Tiny.read(GLOBAL + """
+                faults: [{at: 15s, drop-table: main}, {at: 20s, restore: {decision-time: 1s}}]
+                objectives: {application: {rto: 3h, rpo: 1h}}
+                """, "backup.restore-time=5s", "backup.point-in-time-lag=1s");
+
+        Comparison comparison =
+                Tiny.designs(scenario, 1, "aurora-global", "dsql-multi-region").run(1, null);
+
+        WorstCase dsql = comparison.worst().get(1);
+        assertThat(dsql.failedObjectives()).containsExactly("RPO");
+        assertThat(dsql.findings().exposure().seconds()).isGreaterThanOrEqualTo(86_400);
+        assertThat(comparison.passing()).extracting(WorstCase::architecture).containsExactly("aurora-global");
+        assertThat(new ComparisonSummary(comparison, false).causes())
+                .singleElement()
+                .asString()
+                .contains("dsql-multi-region", "next backup", "backup.every");
+    }
+
+    @Test
+    void anArchitectureThatMissesAnExpectationIsNotRecommended() throws Exception {
+        Scenario scenario = Tiny.read(MULTI_AZ + """
+                faults: [{at: 15s, zone-outage: us-east-1c}]
+                objectives: {zone: {rto: 60s}}
+                expect: [latency.commit.p50 < 1us]
+                """, "duration=30s");
+
+        Comparison comparison = Tiny.designs(scenario, 1, "aurora-multi-az").run(1, null);
+
+        assertThat(comparison.worst().get(0).verdict()).isEqualTo(Verdict.MISSED);
+        assertThat(comparison.passing()).isEmpty();
+        assertThat(Judge.of(comparison).exitStatus()).isOne();
+    }
+
+    @Test
+    void anotherFaultDoesNotHideRejectedMaintenance() throws Exception {
+        String text = MULTI_AZ + """
+                faults:
+                  - {id: ddl, at: 10s, schema-change: {share: 100%}}
+                  - {id: bg, at: 20s, blue-green: {timeout: 5m}}
+                """;
+
+        RunResult result = run(text + "expect: [rto < 60s, lost == 0, availability > 50%]");
+
+        assertThat(result.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.UNKNOWN, Verdict.UNKNOWN, Verdict.MET);
+        assertThat(Gist.of(result))
+                .startsWith("Blue-green at 20 s was rejected")
+                .containsOnlyOnce("rejected");
+        assertThat(PassStatus.of(run(text + "expect: [lost == 0, events(operation-refused) == 1]")))
+                .isEqualTo(PassStatus.PASS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60s, UNKNOWN", "10s, FAIL"})
+    void aRollbackVerifiesNoObjectiveButCanMissOne(String rto, PassStatus status) throws Exception {
+        RunResult result = run(MULTI_AZ + "faults: [{id: bg, at: 10s, for: 2m, blue-green: {timeout: 30s}}]\n"
+                + "objectives: {application: {rto: " + rto + ", rpo: 0s}}");
+
+        assertThat(PassStatus.of(result)).isEqualTo(status);
+        assertThat(Gist.of(result)).startsWith("Blue-green at 10 s was rolled back");
+    }
+
+    @Test
+    void aRejectedSwitchoverVerifiesNothing() throws Exception {
+        RunResult result = run(
+                GLOBAL
+                        + "faults: [{at: 15s, switchover: {to: us-east-1, decision-time: 2s}}]\nobjectives: {region: {rto: 60s}}");
+
+        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(Gist.of(result)).startsWith("Switchover at 17 s was rejected: the region is already the primary.");
+    }
+
+    @Test
+    void replicationsShowTheWorstAvailabilityAndPossibleIntervals() throws Exception {
+        RunResult result = run(GLOBAL + REGION_LOSS + "repeat: 8");
+
+        Scalar availability = result.replications().scalars().stream()
+                .filter(each -> each.name().equals("availability-time"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(availability.min()).isLessThan(availability.values().get(0));
+        assertThat(Headline.of(result))
+                .filteredOn(each -> each.label().equals("Availability by time"))
+                .extracting(Headline::value)
+                .containsExactly(Figures.share(availability.min()));
+        assertThat(ReplicationScalars.scalar("availability", new double[] {0, 0, 1}, 3)
+                        .interval())
+                .isEqualTo(new Interval(0.0, 1.0));
+    }
+
+    @Test
+    void decideKeepsTheTopologyOfTheWorkloadFile() {
+        Scenario source = Tiny.scenario("topology.shards=4", "topology.witness=ca-central-1");
+        OwnWorkload own = new OwnWorkload(source, null);
+
+        Scenario decision =
+                Tiny.read(new DecisionFile(List.of("us-east-1", "us-east-2"), own.perSecond(), null, null).text(own));
+
+        assertThat(decision.topology()).isEqualTo(source.topology());
+    }
+}
