@@ -12,10 +12,18 @@ import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -64,6 +72,75 @@ class SearchTest {
         @DsqlTest(runs = 2)
         void sendsNothing(SimulatedApp app) {
             app.schema(Bank.SCHEMA).actor("idle", () -> {}).run();
+        }
+    }
+
+    static class LongJobs {
+        /** Inserts rows one by one, and wrongly ignores an error in the given insert. */
+        static void job(SimulatedApp app, int rows, int careless) {
+            app.schema(Bank.SCHEMA).tolerate("08", "XX000", "40001");
+            AtomicBoolean done = new AtomicBoolean();
+            app.actor("job", () -> {
+                try (Connection connection = app.dataSource().getConnection()) {
+                    for (int i = 1; i <= rows; i++) {
+                        try {
+                            Bank.sql(connection, "insert into payment (invoice) values ('" + i + "')");
+                        } catch (SQLException e) {
+                            if (i != careless) {
+                                throw e;
+                            }
+                        }
+                    }
+                }
+                done.set(true);
+            });
+            app.run();
+            assertThat(!done.get() || app.queryLong("select count(*) from payment") == rows)
+                    .isTrue();
+        }
+
+        @DsqlTest(faults = {FaultType.LOSE_REPLY, FaultType.CONFLICT})
+        void ignoresAnErrorInTheMiddle(SimulatedApp app) {
+            job(app, 10, 7);
+        }
+
+        @Property(tries = 200, seed = "1", shrinking = ShrinkingMode.OFF)
+        void ignoresALateError(@ForAll("oneConflict") FaultPlan plan) {
+            job(new SimulatedApp(plan), 18, 18);
+        }
+
+        @Provide
+        Arbitrary<FaultPlan> oneConflict() {
+            return AnyFaultPlan.of(1, FaultType.CONFLICT);
+        }
+
+        @DsqlTest(runs = 4, faults = FaultType.CONFLICT)
+        void hasTooFewRuns(SimulatedApp app) {
+            job(app, 10, 0);
+        }
+
+        @DsqlTest(faults = FaultType.CONFLICT)
+        void failsOnlyInItsErrorHandler(SimulatedApp app) {
+            app.schema(Bank.SCHEMA).actor("job", () -> {
+                try {
+                    Bank.sql(app.dataSource(), "delete from account");
+                } catch (SQLException e) {
+                    Bank.sql(app.dataSource(), "insert into payment (invoice) values ('failed')");
+                }
+            });
+            app.run();
+        }
+    }
+
+    static class WithInputs {
+        static final List<Long> INPUTS = new ArrayList<>();
+
+        @Property(tries = 50, shrinking = ShrinkingMode.OFF)
+        void paysTwice(@ForAll FaultPlan plan, @ForAll long input) {
+            INPUTS.add(input);
+            SimulatedApp app = new SimulatedApp(plan).schema(Bank.SCHEMA);
+            app.actor("idle", () -> {}).run();
+            assertThat(INPUTS).hasSizeLessThan(4);
         }
     }
 
@@ -156,6 +233,50 @@ class SearchTest {
         assertThat(failures.get("uncovered")).hasMessageContaining("must cover [UNKNOWN_COMMITTED]");
         assertThat(failures.get("forgetsToRun")).hasMessageContaining("did not call app.run()");
         assertThat(failures.get("sendsNothing")).hasMessageContaining("No actor sent SQL");
+    }
+
+    @Test
+    void faultsReachEveryStatementAndAPassNamesTheRest() {
+        PrintStream console = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        Map<String, Throwable> failures;
+        System.setOut(new PrintStream(printed, true, UTF_8));
+        try {
+            failures = failures(LongJobs.class, 4);
+        } finally {
+            System.setOut(console);
+        }
+        assertThat(failures)
+                .containsOnlyKeys("ignoresAnErrorInTheMiddle", "ignoresALateError", "failsOnlyInItsErrorHandler");
+        assertThat(failures.get("ignoresAnErrorInTheMiddle"))
+                .hasMessageEndingWith(",conflict@7")
+                .hasMessageNotContaining("Warning");
+        assertThat(failures.get("ignoresALateError")).hasMessageContaining(",conflict@18");
+        assertThat(failures.get("failsOnlyInItsErrorHandler")).hasMessageEndingWith(",conflict@1,conflict@2");
+        assertThat(printed.toString(UTF_8))
+                .contains(
+                        "hasTooFewRuns passed 4 runs: 1 without faults, 3 of 10 single faults",
+                        "set runs to at least 11",
+                        "job: the commit of insert into payment (invoice) values (?) (7 of 10 executions)");
+    }
+
+    @Test
+    void aJqwikReplayHasTheSameInputs() {
+        WithInputs.INPUTS.clear();
+        Matcher command = Pattern.compile("-Ddsqlsim.seed=(\\S+) -Ddsqlsim.replay=(\\S+)")
+                .matcher(failures(WithInputs.class, 1).get("paysTwice").getMessage());
+        assertThat(command.find()).isTrue();
+        List<Long> first = List.copyOf(WithInputs.INPUTS);
+        WithInputs.INPUTS.clear();
+        System.setProperty("dsqlsim.seed", command.group(1));
+        System.setProperty("dsqlsim.replay", command.group(2));
+        try {
+            assertThat(failures(WithInputs.class, 1)).containsOnlyKeys("paysTwice");
+        } finally {
+            System.clearProperty("dsqlsim.seed");
+            System.clearProperty("dsqlsim.replay");
+        }
+        assertThat(WithInputs.INPUTS).hasSize(4).isEqualTo(first);
     }
 
     @Test

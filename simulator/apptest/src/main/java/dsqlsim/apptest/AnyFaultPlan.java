@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -16,6 +17,10 @@ import net.jqwik.api.providers.TypeUsage;
 /** jqwik arbitraries for fault plans. They shrink to fewer, earlier and milder faults. */
 public final class AnyFaultPlan {
     static final int FAULTS_MAX = 3;
+
+    private static final int GENERATOR_SIZE = 1_000;
+    /** The longest distance between two faults while the length of a run is unknown. */
+    private static final int DEFAULT_REACH = 16;
 
     /** Supplies {@link #all()} for {@code @ForAll FaultPlan}. jqwik finds this class by itself. */
     public static final class DefaultPlans implements ArbitraryProvider {
@@ -45,6 +50,13 @@ public final class AnyFaultPlan {
     /** Generates plans with up to {@code maxFaults} faults of the given types. */
     public static Arbitrary<FaultPlan> of(int maxFaults, FaultType... types) {
         checkArgument(maxFaults >= 0, "maxFaults must not be negative, but it is %s", maxFaults);
+        // Each plan takes exactly one random number, also in a replay, so that the property's other inputs stay the
+        // same.
+        return Arbitraries.fromGenerator(
+                random -> plans(maxFaults, types).generator(GENERATOR_SIZE).next(new Random(random.nextLong())));
+    }
+
+    private static Arbitrary<FaultPlan> plans(int maxFaults, FaultType... types) {
         FaultPlan replayed = FaultPlan.replayed();
         if (replayed != null) {
             return Arbitraries.just(replayed);
@@ -57,16 +69,23 @@ public final class AnyFaultPlan {
         return Combinators.combine(
                         seeds,
                         fault(types).list().ofMaxSize(maxFaults).withSizeDistribution(RandomDistribution.uniform()))
-                .as(AnyFaultPlan::plan)
-                .withoutEdgeCases();
+                .as(AnyFaultPlan::plan);
     }
 
-    /** Generates a fault whose target counts from the fault before it. Most are close, so that they strike retries too. */
+    /** Generates a fault whose target counts from the fault before it. Some are close, so that they strike retries too. */
     private static Arbitrary<AimedFault> fault(FaultType... types) {
-        Arbitrary<Integer> distance = Arbitraries.frequencyOf(
-                Tuple.of(5, Arbitraries.just(1)), Tuple.of(3, between(2, 4)), Tuple.of(2, between(5, 16)));
-        return Combinators.combine(Arbitraries.of(types), distance, between(0, 100))
-                .as((type, target, percent) -> new AimedFault(type, target, type.millisMax * percent / 100));
+        Arbitrary<Integer> commits = distance(FaultType.CONFLICT);
+        Arbitrary<Integer> statements = distance(FaultType.DROP_CONNECTION);
+        return Combinators.combine(Arbitraries.of(types), commits, statements, between(0, 100))
+                .as((type, commit, statement, percent) -> new AimedFault(
+                        type, type.strikesCommits() ? commit : statement, type.millisMax * percent / 100));
+    }
+
+    /** The distances extend to the end of the longest run so far. */
+    private static Arbitrary<Integer> distance(FaultType type) {
+        RunSeries series = RunSeries.current();
+        int reach = series == null || series.runs() == 0 ? DEFAULT_REACH : Math.max(1, series.reach(type));
+        return Arbitraries.frequencyOf(Tuple.of(1, Arbitraries.just(1)), Tuple.of(2, between(1, reach)));
     }
 
     private static Arbitrary<Integer> between(int least, int most) {
@@ -78,7 +97,7 @@ public final class AnyFaultPlan {
         int commit = 0;
         int statement = 0;
         for (AimedFault each : relative) {
-            boolean atStatement = each.type() == FaultType.DROP_CONNECTION;
+            boolean atStatement = !each.type().strikesCommits();
             statement += atStatement ? each.target() : 0;
             commit += atStatement ? 0 : each.target();
             faults.add(new AimedFault(each.type(), atStatement ? statement : commit, each.millis()));

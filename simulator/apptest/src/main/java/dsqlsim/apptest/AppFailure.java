@@ -15,29 +15,31 @@ public final class AppFailure extends AssertionError {
     final String kind;
 
     private final String problem;
-    private final String test;
+    /** The Maven command that selects the test, or null outside a test framework. */
+    private final String command;
+
     private final transient FaultPlan plan;
     private final transient List<String> history;
 
-    AppFailure(String kind, String problem, Throwable cause, FaultPlan plan, List<String> history, String test) {
-        super(message(problem, plan, history, test), cause);
+    AppFailure(String kind, String problem, Throwable cause, FaultPlan plan, List<String> history, String command) {
+        super(message(problem, plan, history, command), cause);
         this.kind = kind;
         this.problem = problem;
         this.plan = plan;
         this.history = history;
-        this.test = test;
+        this.command = command;
     }
 
-    private static String message(String problem, FaultPlan plan, List<String> history, String test) {
+    private static String message(String problem, FaultPlan plan, List<String> history, String command) {
         List<String> lines = new ArrayList<>(history);
         int omitted = lines.size() - FIRST_LINES - LAST_LINES;
         if (omitted > 1 && FaultPlan.replayed() == null) {
             lines.subList(FIRST_LINES, FIRST_LINES + omitted).clear();
             lines.add(FIRST_LINES, "... " + omitted + " more lines, which a replay prints");
         }
-        String replay = test == null
+        String replay = command == null
                 ? "new SimulatedApp(FaultPlan.parse(\"" + plan + "\"))"
-                : "mvn test -Dtest='" + test + "' -D" + FaultPlan.REPLAY + "=" + plan;
+                : command + " -D" + FaultPlan.REPLAY + "=" + plan;
         return problem + "\n\nHistory, in simulated seconds:\n" + String.join("\n", lines) + "\n\nReplay: " + replay;
     }
 
@@ -55,7 +57,12 @@ public final class AppFailure extends AssertionError {
         return kind.equals(ESCAPE);
     }
 
+    /** Adds the seed from which jqwik generates a property's other inputs to the replay command. */
+    AppFailure withInputSeed(String seed) {
+        return new AppFailure(kind, problem, getCause(), plan, history, command + " -D" + FaultPlan.SEED + "=" + seed);
+    }
+
     AppFailure withNote(String note) {
-        return new AppFailure(kind, problem + "\n" + note, getCause(), plan, history, test);
+        return new AppFailure(kind, problem + "\n" + note, getCause(), plan, history, command);
     }
 }

@@ -4,20 +4,26 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A JUnit 5 test that takes a {@link SimulatedApp} and is run with many fault plans. A failure is shrunk to a simpler plan.
+ * A JUnit 5 test that takes a {@link SimulatedApp} and is run without faults, then with each single fault, then with
+ * combinations. A failure is shrunk to a simpler plan.
  * {@code @BeforeEach} runs once for all plans, so create the application inside the test method.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @Test
+@Tag("dsqlsim")
 @ExtendWith(DsqlExtension.class)
 public @interface DsqlTest {
+    /** The value of {@link #runs} that tries every single fault, up to 2,000, and makes 100 other runs. */
+    int AUTOMATIC = -1;
+
     /** The number of runs. The system property {@code dsqlsim.runs} overrides it. */
-    int runs() default 100;
+    int runs() default AUTOMATIC;
 
     /** The faults to inject. With an empty list, only the timing varies. */
     FaultType[] faults() default {

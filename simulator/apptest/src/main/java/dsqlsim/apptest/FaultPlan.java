@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  */
 public record FaultPlan(long seed, List<AimedFault> faults) {
     static final String REPLAY = "dsqlsim.replay";
+    static final String SEED = "dsqlsim.seed";
 
     private static final Pattern FAULT = Pattern.compile("([a-z-]+)@(\\d{1,9})(?:\\+(\\d{1,9})ms)?");
 

@@ -28,6 +28,15 @@ public enum FaultType {
         this.millisMax = millisMax;
     }
 
+    /** Returns true if the fault's target counts commits, and false if it counts statements. */
+    boolean strikesCommits() {
+        return this != DROP_CONNECTION;
+    }
+
+    boolean isOutage() {
+        return this == ZONE_LOSS || this == REGION_LOSS;
+    }
+
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -36,6 +36,8 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
     WireSession session;
     /** The name of the actor that last wrote. */
     String user;
+    /** The template of the last statement that may have written. It identifies the next commit. */
+    String lastWrite = "";
     /** Nothing that the client sends, including its disconnection, arrives before this time. */
     long heldUntil;
 

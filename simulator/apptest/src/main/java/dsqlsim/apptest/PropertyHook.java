@@ -31,24 +31,44 @@ public final class PropertyHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        if (List.of(context.targetMethod().getParameterTypes()).contains(FaultPlan.class)) {
+        List<Class<?>> parameters = List.of(context.targetMethod().getParameterTypes());
+        if (parameters.contains(FaultPlan.class)) {
             VirtualAgent.attach(); // A method that is already running would keep its real clock.
+            if (System.getProperty(FaultPlan.SEED) != null) {
+                context.attributes().setSeed(System.getProperty(FaultPlan.SEED));
+            }
+            if (FaultPlan.replayed() != null && parameters.size() == 1) {
+                context.attributes().setTries(1);
+            }
         }
         RunSeries series = new RunSeries(context.containerClass(), context.targetMethod());
+        series.bindToThisThread();
         try {
             Store.create(RunSeries.class, Lifespan.PROPERTY, () -> series);
             PropertyExecutionResult result = property.execute();
-            try {
-                if (result.status() == PropertyExecutionResult.Status.SUCCESSFUL) {
-                    series.verifyCoverage();
-                }
-                return result;
-            } catch (AssertionError e) {
-                return result.mapToFailed(e);
+            if (result.throwable().orElse(null) instanceof AppFailure failure
+                    && parameters.size() > 1
+                    && result.seed().isPresent()) {
+                return result.mapToFailed(failure.withInputSeed(result.seed().get()));
             }
+            boolean passed = result.status() == PropertyExecutionResult.Status.SUCCESSFUL;
+            return passed && FaultPlan.replayed() == null ? checkCoverage(series, result) : result;
         } finally {
             RunSeries.unbind();
         }
+    }
+
+    private static PropertyExecutionResult checkCoverage(RunSeries series, PropertyExecutionResult result) {
+        try {
+            series.verifyCoverage();
+        } catch (AssertionError e) {
+            return result.mapToFailed(e);
+        }
+        if (series.runs() > 0) {
+            System.out.println("dsqlsim: " + series.test + " passed " + series.runs() + " runs with random faults.\n"
+                    + series.coverage(series.plannedTypes()));
+        }
+        return result;
     }
 
     @Override

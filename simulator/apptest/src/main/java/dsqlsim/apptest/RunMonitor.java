@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Follows one run: it applies the plan's faults, varies the timing, and records the history and the situations. */
 final class RunMonitor implements ClusterListener {
@@ -31,15 +32,16 @@ final class RunMonitor implements ClusterListener {
 
     private static final int LINE_CHARACTERS = 240;
     private static final int NAME_COLUMNS = 10;
+    private static final Pattern READ = Pattern.compile("(?i)(select|show|commit|end)\\b");
     private static final CharMatcher BLANKS = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
     /** Each run draws one of these as the longest pause of a client, so that actors overlap closely in some runs and loosely in others. */
     private static final long[] PAUSE_NANOS = {MILLI, 10 * MILLI, 50 * MILLI, 150 * MILLI};
 
     final ActorScheduler scheduler;
+    final FaultTargets targets;
     final Set<Situation> situations = EnumSet.noneOf(Situation.class);
     final List<String> history = new ArrayList<>();
 
-    private final FaultPlan plan;
     private final Runnable afterCommit;
     private final SplittableRandom timing;
     private final long pauseNanos;
@@ -47,16 +49,13 @@ final class RunMonitor implements ClusterListener {
     private final Map<Integer, String> pendingWrites = new HashMap<>(); // Looked up, never iterated.
     private boolean active;
     private boolean over;
-    private int commits;
-    private int statements;
     private int injectedConflict;
     private long heldUntil;
-    private AimedFault outage;
     private int lostRegion = -1;
 
     /** {@code afterCommit} runs for each new committed state while the actors run. */
-    RunMonitor(FaultPlan plan, ActorScheduler scheduler, Runnable afterCommit) {
-        this.plan = plan;
+    RunMonitor(FaultPlan plan, List<FaultAim> aims, ActorScheduler scheduler, Runnable afterCommit) {
+        targets = new FaultTargets(plan, aims);
         this.scheduler = scheduler;
         this.afterCommit = afterCommit;
         timing = new SplittableRandom(plan.seed());
@@ -71,18 +70,6 @@ final class RunMonitor implements ClusterListener {
     void end() {
         active = false;
         over = true;
-    }
-
-    int commits() {
-        return commits;
-    }
-
-    int statements() {
-        return statements;
-    }
-
-    boolean hadOutage() {
-        return outage != null;
     }
 
     /** The time at which the last delayed COMMIT arrives. */
@@ -152,15 +139,18 @@ final class RunMonitor implements ClusterListener {
         MemorySocket socket = sockets.get(session);
         List<String> values = parameters.get();
         log(socket.user, sql.isBlank() ? "(empty statement)" : sql + (values.isEmpty() ? "" : " " + values));
+        String template = FaultSite.template(sql);
+        if (socket.lastWrite.isEmpty() || !READ.matcher(template).lookingAt()) {
+            socket.lastWrite = template;
+        }
         if (!active) {
             return;
         }
-        statements++;
-        if (statements > STATEMENTS_MAX) {
+        List<AimedFault> faults = targets.execute(new FaultSite(socket.user, template, false));
+        if (targets.statements() > STATEMENTS_MAX) {
             scheduler.interrupt();
         }
-        if (plan.faults().stream()
-                .anyMatch(each -> each.type() == FaultType.DROP_CONNECTION && each.target() == statements)) {
+        if (!faults.isEmpty()) {
             log("FAULT", "the connection of " + socket.user + " is dropped");
             scheduler.after(0, socket.session::disconnect);
         }
@@ -173,9 +163,7 @@ final class RunMonitor implements ClusterListener {
         if (!active) {
             return null;
         }
-        commits++;
-        return plan.faults().stream()
-                .filter(each -> each.target() == commits && each.type() != FaultType.DROP_CONNECTION)
+        return targets.execute(new FaultSite(socket.user, socket.lastWrite, true)).stream()
                 .findFirst()
                 .map(each -> strike(each, socket))
                 .orElse(null);
@@ -183,10 +171,8 @@ final class RunMonitor implements ClusterListener {
 
     private CommitFault strike(AimedFault fault, MemorySocket socket) {
         FaultType type = fault.type();
-        if (type == FaultType.ZONE_LOSS || type == FaultType.REGION_LOSS) {
-            if (outage == null) { // A second outage could leave the application nowhere to go.
-                startOutage(fault, socket);
-            }
+        if (type.isOutage()) {
+            startOutage(fault, socket);
             return null;
         }
         log(
@@ -206,7 +192,6 @@ final class RunMonitor implements ClusterListener {
     }
 
     private void startOutage(AimedFault fault, MemorySocket socket) {
-        outage = fault;
         boolean region = fault.type() == FaultType.REGION_LOSS;
         lostRegion = region ? socket.region : -1;
         String effect = region

@@ -1,24 +1,41 @@
 package dsqlsim.apptest;
 
 import java.lang.reflect.Method;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The runs of one test method, and the situations that they covered. */
+/** The runs of one test method, and the situations and statements that they covered. */
 final class RunSeries {
     private static final ThreadLocal<RunSeries> CURRENT = new ThreadLocal<>();
+    private static final int SITES_SHOWN = 20;
+
+    /** The executions of one site that faults have struck in any run. */
+    private static final class SiteCoverage {
+        final BitSet struck = new BitSet();
+        /** The number of executions in the first run without faults. */
+        int executions;
+    }
 
     /** The test in the form of Maven's {@code -Dtest}. */
     final String test;
 
-    private final MustCover required;
+    private final @Nullable MustCover required;
     private final Map<Situation, Integer> covered = new EnumMap<>(Situation.class);
-    private SimulatedApp latest;
+    private final Map<FaultSite, SiteCoverage> sites = new LinkedHashMap<>();
+    private final Set<FaultType> plannedTypes = EnumSet.noneOf(FaultType.class);
+    private @Nullable SimulatedApp latest;
+    private boolean hadCalmRun;
     private int runs;
-    private long commits;
-    private long statements;
+    private int mostCommits;
+    private int mostStatements;
 
     RunSeries(Class<?> type, Method method) {
         test = type.getName().substring(type.getName().lastIndexOf('.') + 1) + "#" + method.getName();
@@ -35,7 +52,7 @@ final class RunSeries {
     }
 
     /** The series of the calling thread, or null. */
-    static RunSeries current() {
+    static @Nullable RunSeries current() {
         return CURRENT.get();
     }
 
@@ -44,48 +61,88 @@ final class RunSeries {
     }
 
     void count(RunMonitor run) {
+        FaultTargets targets = run.targets;
         runs++;
-        commits += run.commits();
-        statements += run.statements();
+        mostCommits = Math.max(mostCommits, targets.commits());
+        mostStatements = Math.max(mostStatements, targets.statements());
         run.situations.forEach(each -> covered.merge(each, 1, Integer::sum));
+        targets.plan().faults().forEach(each -> plannedTypes.add(each.type()));
+        targets.executions.keySet().forEach(site -> sites.computeIfAbsent(site, key -> new SiteCoverage()));
+        targets.hits.forEach(hit -> sites.get(hit.site()).struck.set(hit.execution()));
+        if (targets.hits.isEmpty() && !hadCalmRun) {
+            hadCalmRun = true;
+            targets.executions.forEach((site, count) -> sites.get(site).executions = count);
+        }
     }
 
-    int meanCommits() {
-        return mean(commits);
+    int runs() {
+        return runs;
     }
 
-    int meanStatements() {
-        return mean(statements);
+    /** The highest position that a fault of this type could have struck in any run so far. */
+    int reach(FaultType type) {
+        return type.strikesCommits() ? mostCommits : mostStatements;
     }
 
-    private int mean(long total) {
-        return runs == 0 ? 1 : (int) Math.max(1, (total + runs - 1) / runs);
+    /** The fault types that some run's plan contained. */
+    Set<FaultType> plannedTypes() {
+        return plannedTypes;
     }
 
     /** Closes the latest app, if there is one. It returns the failure of its run, or null. */
-    AppFailure endRun(Throwable thrown) {
+    @Nullable
+    AppFailure endRun(@Nullable Throwable thrown) {
         SimulatedApp app = latest;
         latest = null;
         return app == null ? null : app.conclude(thrown);
     }
 
-    /** Fails if the runs did not test what they should. A replay is exempt. */
-    void verifyCoverage() {
-        if (FaultPlan.replayed() != null) {
-            return;
-        }
-        if (runs > 0 && statements == 0) {
-            throw new AssertionError("No actor sent SQL to the simulated cluster in any run, so nothing was tested."
-                    + " Give the application app.dataSource(...), and call it inside app.actor(...).");
-        }
-        List<Situation> missing = required == null
+    /** The required situations that no run has covered. */
+    List<Situation> missing() {
+        return required == null
                 ? List.of()
                 : Stream.of(required.value())
                         .filter(each -> !covered.containsKey(each))
                         .toList();
-        if (!missing.isEmpty()) {
-            throw new AssertionError("The test must cover " + missing + ", but none of its " + runs
+    }
+
+    /** Fails if the runs did not test what they should. */
+    void verifyCoverage() {
+        if (runs > 0 && mostStatements == 0) {
+            throw new AssertionError("No actor sent SQL to the simulated cluster in any run, so nothing was tested."
+                    + " Give the application app.dataSource(...), and call it inside app.actor(...).");
+        }
+        if (!missing().isEmpty()) {
+            throw new AssertionError("The test must cover " + missing() + ", but none of its " + runs
                     + " runs did. Add runs, actors or fault types. Runs by situation: " + covered);
         }
+    }
+
+    /** Describes the situations that occurred, and the statements that faults of the given types could have struck but did not. */
+    String coverage(Collection<FaultType> types) {
+        StringBuilder text = new StringBuilder("Runs by situation: " + (covered.isEmpty() ? "none" : covered));
+        List<FaultSite> missed = sites.keySet().stream()
+                .filter(site -> types.stream().anyMatch(site::admits))
+                .filter(site -> sites.get(site).struck.isEmpty() || unstruck(site) > 0)
+                .toList();
+        if (!missed.isEmpty()) {
+            text.append("\nNo fault struck:");
+        }
+        for (FaultSite site : missed.subList(0, Math.min(SITES_SHOWN, missed.size()))) {
+            text.append("\n  ").append(site);
+            if (!sites.get(site).struck.isEmpty()) {
+                text.append(" (" + unstruck(site) + " of " + sites.get(site).executions + " executions)");
+            }
+        }
+        if (missed.size() > SITES_SHOWN) {
+            text.append("\n  and " + (missed.size() - SITES_SHOWN) + " more");
+        }
+        return text.toString();
+    }
+
+    private int unstruck(FaultSite site) {
+        SiteCoverage coverage = sites.get(site);
+        return coverage.executions
+                - coverage.struck.get(0, coverage.executions + 1).cardinality();
     }
 }

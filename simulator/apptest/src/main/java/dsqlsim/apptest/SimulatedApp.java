@@ -79,6 +79,10 @@ public final class SimulatedApp implements AutoCloseable {
 
     /** Prepares a run on the calling thread, and closes that thread's previous one. */
     public SimulatedApp(FaultPlan plan) {
+        this(plan, List.of());
+    }
+
+    SimulatedApp(FaultPlan plan, List<FaultAim> aims) {
         VirtualAgent.attach();
         checkState(Actor.current() == null || Actor.current().isTest(), "an actor cannot create a SimulatedApp");
         if (CURRENT.get() != null) {
@@ -86,11 +90,15 @@ public final class SimulatedApp implements AutoCloseable {
         }
         this.plan = plan;
         scheduler = new ActorScheduler(plan.seed(), this::deploy);
-        monitor = new RunMonitor(plan, scheduler, this::checkInvariants);
+        monitor = new RunMonitor(plan, aims, scheduler, this::checkInvariants);
         CURRENT.set(this);
         if (series != null) {
             series.began(this);
         }
+    }
+
+    FaultTargets targets() {
+        return monitor.targets;
     }
 
     static RunMonitor monitorOfCaller() {
@@ -267,7 +275,7 @@ public final class SimulatedApp implements AutoCloseable {
         ended = true;
         settle();
         monitor.end();
-        if (isSound() && monitor.hadOutage()) {
+        if (isSound() && targets().hadOutage()) {
             awaitService();
         }
         AppFailure failure = failure();
@@ -278,7 +286,7 @@ public final class SimulatedApp implements AutoCloseable {
     }
 
     private boolean isExhausted() {
-        return monitor.statements() > RunMonitor.STATEMENTS_MAX;
+        return targets().statements() > RunMonitor.STATEMENTS_MAX;
     }
 
     private boolean isSound() {
@@ -398,7 +406,12 @@ public final class SimulatedApp implements AutoCloseable {
         return first == null
                 ? null
                 : new AppFailure(
-                        first.kind, first.text, first.cause, plan, history(), series == null ? null : series.test);
+                        first.kind,
+                        first.text,
+                        first.cause,
+                        targets().plan(),
+                        history(),
+                        series == null ? null : "mvn test -Dtest='" + series.test + "'");
     }
 
     /** Closes the app at the end of a test method, which threw {@code thrown} or null. It returns the failure, or null. */

@@ -1,0 +1,197 @@
+package dsqlsim.apptest;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the runs of a {@link DsqlTest}: one without faults, then each single fault at each statement and commit of that run, then
+ * combinations. Each run has its own seed, so the timing varies throughout.
+ */
+final class FaultSearch {
+    /** The number of runs beside the single faults, if the test sets no number of runs. */
+    private static final int OTHER_RUNS = 100;
+    /** The most single faults, if the test sets no number of runs. */
+    private static final int SINGLE_FAULTS_MAX = 2_000;
+
+    /** The faults of one run: those at known positions, and those whose positions the run must find. */
+    record SearchStep(FaultPlan plan, List<FaultAim> aims) {}
+
+    private record SiteExecution(FaultSite site, int number, boolean last) {}
+
+    private final List<FaultType> types;
+    private final int maxFaults;
+    private final int requestedRuns;
+    private final long firstSeed;
+    private final Random random;
+    private final Deque<FaultAim> singles = new ArrayDeque<>();
+    /** Runs that repeat an earlier one and also strike a statement that first appeared in it, such as one of an error handler. */
+    private final List<SearchStep> followUps = new ArrayList<>();
+    /** The most executions of each site in one run without faults, or 0 for a site that only faults have led to. */
+    private final Map<FaultSite, Integer> known = new LinkedHashMap<>();
+
+    private int runs;
+    private int runLimit = 1;
+    private int singleLimit;
+    private int singlesTotal;
+    private int singlesStruck;
+    private int calmRuns;
+    /** The single fault of the current run, or null. */
+    private @Nullable FaultAim single;
+    /** True if other timing made the current single fault miss, so that it is repeated with the first seed. */
+    private boolean repeating;
+
+    /** {@code requestedRuns} is a positive number or {@link DsqlTest#AUTOMATIC}. */
+    FaultSearch(List<FaultType> types, int maxFaults, int requestedRuns, long firstSeed) {
+        this.types = maxFaults == 0 ? List.of() : types;
+        this.maxFaults = maxFaults;
+        this.requestedRuns = requestedRuns;
+        this.firstSeed = firstSeed;
+        random = new Random(new SplittableRandom(firstSeed).nextLong());
+    }
+
+    List<FaultType> types() {
+        return types;
+    }
+
+    int runs() {
+        return runs;
+    }
+
+    boolean isFinished() {
+        return runs >= runLimit && !repeating;
+    }
+
+    /** Returns the next run. After the search is finished, it returns further combinations. */
+    SearchStep next() {
+        FaultPlan calm = new FaultPlan(repeating ? firstSeed : firstSeed + runs, List.of());
+        if (!repeating) {
+            single = singlesStruck < singleLimit ? singles.poll() : null;
+            runs++;
+        }
+        if (single != null) {
+            return new SearchStep(calm, List.of(single));
+        }
+        if (!followUps.isEmpty() && random.nextBoolean()) {
+            return followUps.remove(0);
+        }
+        return new SearchStep(calm, runs == 1 || random.nextInt(10) == 0 ? List.of() : combination());
+    }
+
+    /** Takes the result of the run that {@link #next} has chosen. */
+    void learn(FaultTargets run) {
+        boolean calm = run.hits.isEmpty();
+        if (calm) {
+            run.executions.forEach((site, count) -> known.merge(site, count, Math::max));
+        } else {
+            planFollowUps(run);
+        }
+        if (runs == 1) {
+            planSingles(run);
+        }
+        repeating = single != null && calm && !repeating;
+        if (single != null && !calm) {
+            singlesStruck++;
+        } else if (calm && !repeating) {
+            calmRuns++;
+        }
+    }
+
+    /** Orders the single faults in rounds. Each round strikes each execution once, so a search that ends early is still spread out. */
+    private void planSingles(FaultTargets run) {
+        List<SiteExecution> targets = new ArrayList<>();
+        run.executions.forEach((site, count) -> {
+            for (int number = 1; number <= count; number++) {
+                targets.add(new SiteExecution(site, number, number == count));
+            }
+        });
+        Collections.shuffle(targets, random);
+        targets.sort(
+                Comparator.comparing((SiteExecution each) -> !each.last).thenComparing(each -> !each.site.commit()));
+        for (int round = 0; round < types.size(); round++) {
+            for (int i = 0; i < targets.size(); i++) {
+                SiteExecution target = targets.get(i);
+                List<FaultType> admitted = admittedBy(target.site);
+                if (round < admitted.size()) {
+                    singles.add(strongest(admitted.get((i + round) % admitted.size()), target.site, target.number));
+                }
+            }
+        }
+        singlesTotal = singles.size();
+        if (requestedRuns == DsqlTest.AUTOMATIC) {
+            singleLimit = Math.min(singlesTotal, SINGLE_FAULTS_MAX);
+            runLimit = singleLimit + OTHER_RUNS;
+        } else {
+            singleLimit = singlesTotal < requestedRuns || maxFaults == 1 ? singlesTotal : requestedRuns * 3 / 4;
+            runLimit = requestedRuns;
+        }
+    }
+
+    private void planFollowUps(FaultTargets run) {
+        for (FaultSite site : run.executions.keySet()) {
+            if (run.plan().faults().size() < maxFaults && known.putIfAbsent(site, 0) == null) {
+                for (FaultType type : admittedBy(site)) {
+                    SearchStep step = new SearchStep(run.plan(), List.of(strongest(type, site, 1)));
+                    followUps.add(random.nextInt(followUps.size() + 1), step);
+                }
+            }
+        }
+    }
+
+    private List<FaultType> admittedBy(FaultSite site) {
+        return types.stream().filter(site::admits).toList();
+    }
+
+    /** The longest delay is the most likely to exceed a time-out. The delay of an outage has no strongest value. */
+    private FaultAim strongest(FaultType type, FaultSite site, int execution) {
+        return new FaultAim(type, site, execution, type.isOutage() ? anyMillis(type) : type.millisMax);
+    }
+
+    private int anyMillis(FaultType type) {
+        return random.nextInt(type.millisMax + 1);
+    }
+
+    /** Generates several faults. Half of them strike directly after the preceding one, and so reach retries. */
+    private List<FaultAim> combination() {
+        List<FaultType> usable =
+                types.stream().filter(type -> !sitesFor(type).isEmpty()).toList();
+        List<FaultAim> aims = new ArrayList<>();
+        int count = usable.isEmpty() ? 0 : maxFaults == 1 ? 1 : 2 + random.nextInt(maxFaults - 1);
+        while (aims.size() < count) {
+            boolean follows = !aims.isEmpty() && random.nextBoolean();
+            FaultType type =
+                    follows && random.nextBoolean() ? aims.get(aims.size() - 1).type() : anyOf(usable);
+            FaultSite site = anyOf(sitesFor(type));
+            aims.add(new FaultAim(type, follows ? null : site, 1 + random.nextInt(known.get(site)), anyMillis(type)));
+        }
+        return aims;
+    }
+
+    private List<FaultSite> sitesFor(FaultType type) {
+        return known.keySet().stream()
+                .filter(site -> known.get(site) > 0 && site.admits(type))
+                .toList();
+    }
+
+    private <T> T anyOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** Describes the runs so far, and warns if single faults are left. */
+    String summary() {
+        String text = calmRuns + " without faults, " + singlesStruck + " of " + singlesTotal + " single faults, "
+                + (runs - calmRuns - singlesStruck) + " with combined or random faults.";
+        return singles.isEmpty()
+                ? text
+                : text + "\nThe search is incomplete. To try every single fault, set runs to at least "
+                        + (singlesTotal + 1) + ".";
+    }
+}

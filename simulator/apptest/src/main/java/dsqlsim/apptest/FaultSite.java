@@ -1,0 +1,34 @@
+package dsqlsim.apptest;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import java.util.regex.Pattern;
+
+/**
+ * A statement or a commit of the application, identified by its text. Unlike a position, it is the same in runs with other timing.
+ *
+ * @param sender the actor, or the name that the threads of one pool share
+ * @param sql the statement without its literals; for a commit, the last write before it
+ */
+record FaultSite(String sender, String sql, boolean commit) {
+    private static final int SQL_CHARACTERS = 120;
+    private static final Pattern LITERAL = Pattern.compile("'[^']*+'|(?<![\\w$])\\d[\\d.]*+");
+    private static final Pattern LIST = Pattern.compile("\\?[?, ]*\\?");
+
+    /** Removes the literals from a statement, because they can differ between runs. */
+    static String template(String sql) {
+        String text = CharMatcher.whitespace().trimAndCollapseFrom(sql, ' ');
+        return LIST.matcher(LITERAL.matcher(text).replaceAll("?")).replaceAll("?");
+    }
+
+    /** Returns true if a fault of this type has an effect here. */
+    boolean admits(FaultType type) {
+        return type.strikesCommits() == commit;
+    }
+
+    @Override
+    public String toString() {
+        String text = sql.isEmpty() ? "(empty statement)" : Ascii.truncate(sql, SQL_CHARACTERS, "...");
+        return sender + ": " + (commit ? "the commit of " : "") + text;
+    }
+}

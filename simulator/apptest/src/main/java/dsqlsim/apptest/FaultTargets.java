@@ -1,0 +1,89 @@
+package dsqlsim.apptest;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts the statements and commits of one run, and selects the faults that strike each. */
+final class FaultTargets {
+    /** A fault that has struck one execution of a site. */
+    record FaultHit(FaultType type, FaultSite site, int execution) {}
+
+    /** The number of executions of each site, in the order of their first execution. */
+    final Map<FaultSite, Integer> executions = new LinkedHashMap<>();
+
+    final List<FaultHit> hits = new ArrayList<>();
+
+    private final long seed;
+    private final List<AimedFault> faults;
+    /** The aims that have not struck yet. */
+    private final List<FaultAim> aims;
+
+    private int commits;
+    private int statements;
+    private boolean hadOutage;
+
+    FaultTargets(FaultPlan plan, List<FaultAim> aims) {
+        seed = plan.seed();
+        faults = new ArrayList<>(plan.faults());
+        this.aims = new ArrayList<>(aims);
+    }
+
+    /** The plan that repeats this run. It includes the aims that have struck. */
+    FaultPlan plan() {
+        return new FaultPlan(seed, faults);
+    }
+
+    int commits() {
+        return commits;
+    }
+
+    int statements() {
+        return statements;
+    }
+
+    boolean hadOutage() {
+        return hadOutage;
+    }
+
+    /** Counts an execution of a site, and returns the faults that strike it. At most one fault strikes a commit. */
+    List<AimedFault> execute(FaultSite site) {
+        int position = site.commit() ? ++commits : ++statements;
+        int execution = executions.merge(site, 1, Integer::sum);
+        if (planned(site, position).isEmpty()) {
+            planAim(site, execution, position);
+        }
+        List<AimedFault> due = planned(site, position);
+        for (AimedFault each : due) {
+            hadOutage |= each.type().isOutage();
+            hits.add(new FaultHit(each.type(), site, execution));
+        }
+        return due;
+    }
+
+    private List<AimedFault> planned(FaultSite site, int position) {
+        return faults.stream()
+                .filter(each -> each.target() == position && site.admits(each.type()))
+                .limit(site.commit() ? 1 : Long.MAX_VALUE)
+                .filter(each -> isPossible(each.type()))
+                .toList();
+    }
+
+    /** A second outage could leave the application without any endpoint. */
+    private boolean isPossible(FaultType type) {
+        return !(hadOutage && type.isOutage());
+    }
+
+    private void planAim(FaultSite site, int execution, int position) {
+        for (int i = 0; i < aims.size(); i++) {
+            FaultAim aim = aims.get(i);
+            boolean reached = aim.site() == null ? i == 0 : site.equals(aim.site()) && execution == aim.execution();
+            if (reached && site.admits(aim.type()) && isPossible(aim.type())) {
+                faults.add(new AimedFault(aim.type(), position, aim.millis()));
+                aims.remove(i);
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dsqlsim.apptest;
+
+import dsqlsim.apptest.FaultSearch.SearchStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/** Runs a test method for each step of a search, and shrinks the first failure. */
+final class SearchRunner {
+    private static final int SHRINK_RUNS_MAX = 60;
+    /** The search continues for at most this many runs while a situation of {@link MustCover} is missing. */
+    private static final int EXTRA_RUNS_MAX = 50;
+
+    private final RunSeries series;
+    private final Consumer<SimulatedApp> test;
+
+    SearchRunner(RunSeries series, Consumer<SimulatedApp> test) {
+        this.series = series;
+        this.test = test;
+    }
+
+    /** Throws the first failure, or prints what the runs covered. */
+    void search(FaultSearch search) {
+        while (!search.isFinished()) {
+            step(search);
+        }
+        for (int extra = 0; extra < EXTRA_RUNS_MAX && !series.missing().isEmpty(); extra++) {
+            step(search);
+        }
+        series.verifyCoverage();
+        System.out.println("dsqlsim: " + series.test + " passed " + search.runs() + " runs: " + search.summary() + "\n"
+                + series.coverage(search.types()));
+    }
+
+    private void step(FaultSearch search) {
+        SearchStep step = search.next();
+        SimulatedApp app = new SimulatedApp(step.plan(), step.aims());
+        AppFailure failure = attempt(app);
+        if (failure != null) {
+            throw failure.isEscape() ? failure : shrink(failure, search.runs());
+        }
+        search.learn(app.targets());
+    }
+
+    void replay(FaultPlan plan) {
+        AppFailure failure = attempt(new SimulatedApp(plan));
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private @Nullable AppFailure attempt(SimulatedApp app) {
+        try {
+            test.accept(app);
+        } catch (TestAbortedException e) {
+            throw e;
+        } catch (Throwable e) {
+            return series.endRun(e);
+        }
+        return series.endRun(null);
+    }
+
+    private AppFailure shrink(AppFailure first, int run) {
+        AppFailure best = first;
+        List<FaultPlan> candidates = new ArrayList<>(best.plan().simplifications());
+        for (int i = 0; i < SHRINK_RUNS_MAX && !candidates.isEmpty(); i++) {
+            AppFailure failure = attempt(new SimulatedApp(candidates.remove(0)));
+            if (failure != null && failure.kind.equals(first.kind)) {
+                best = failure;
+                candidates = new ArrayList<>(best.plan().simplifications());
+            }
+        }
+        String note = "Found in run " + run
+                + (best.plan().equals(first.plan()) ? "." : ", and shrunk from " + first.plan() + ".");
+        AppFailure again = attempt(new SimulatedApp(best.plan()));
+        if (again == null || !again.history().equals(best.history())) {
+            note += "\nWarning: this plan gave another history when it ran again, so the replay may differ. Look for"
+                    + " state that outlives a run, such as fields of the test, static counters and caches.";
+        }
+        return best.withNote(note);
+    }
+}
