@@ -1,6 +1,7 @@
 package dsqlsim.expression;
 
 import dsqlsim.expression.Expression.Call;
+import dsqlsim.expression.Expression.DecimalLiteral;
 import dsqlsim.expression.Expression.Literal;
 import dsqlsim.expression.Expression.Variable;
 import dsqlsim.expression.ValueRanges.Bounds;
@@ -23,6 +24,11 @@ public final class Evaluator {
     public interface Formula {
         /** The value for a well mixed random key. */
         long value(long key);
+    }
+
+    /** A compiled part of an expression whose value is a decimal. */
+    private interface DecimalFormula {
+        double value(long key);
     }
 
     /** A distribution over the integers from 0 to {@code count - 1}. */
@@ -82,7 +88,28 @@ public final class Evaluator {
         if (builtin.isRandom()) {
             return random(call);
         }
+        if (call.hasDecimalArgument()) {
+            DecimalFormula a = decimal(call.argument(0));
+            if (builtin == Builtin.INT) {
+                return key -> (long) builtin.apply(a.value(key), 0.0);
+            }
+            DecimalFormula b = decimal(call.argument(1));
+            return key -> builtin.compare(a.value(key), b.value(key));
+        }
         Formula first = formula(call.argument(0));
+        if (builtin == Builtin.CASE) {
+            Formula chosen = formula(call.argument(1));
+            Formula otherwise = formula(call.argument(2));
+            return key -> first.value(key) != 0 ? chosen.value(key) : otherwise.value(key);
+        }
+        if (builtin == Builtin.PERMUTE) {
+            Formula size = formula(call.argument(1));
+            Formula seed = seed(call);
+            return key -> Hashes.permute(first.value(key), size.value(key), seed.value(key));
+        }
+        if (builtin.takesSeed()) {
+            return binary(builtin, first, seed(call));
+        }
         if (call.arguments().size() == 1) {
             return key -> {
                 long value = first.value(key);
@@ -92,6 +119,47 @@ public final class Evaluator {
         Formula result = first;
         for (int i = 1; i < call.arguments().size(); i++) {
             result = binary(builtin, result, formula(call.argument(i)));
+        }
+        return result;
+    }
+
+    private Formula seed(Call call) {
+        int index = call.builtin().fewestArguments;
+        return index < call.arguments().size() ? formula(call.argument(index)) : key -> 0;
+    }
+
+    private DecimalFormula decimal(Expression expression) {
+        if (!expression.isDecimal()) {
+            Formula integer = formula(expression);
+            return key -> (double) integer.value(key);
+        }
+        if (expression instanceof DecimalLiteral literal) {
+            double value = literal.value();
+            return key -> value;
+        }
+        Call call = (Call) expression;
+        Builtin builtin = call.builtin();
+        if (builtin == Builtin.PI) {
+            return key -> Math.PI;
+        }
+        if (builtin == Builtin.CASE) {
+            Formula condition = formula(call.argument(0));
+            DecimalFormula chosen = decimal(call.argument(1));
+            DecimalFormula otherwise = decimal(call.argument(2));
+            return key -> condition.value(key) != 0 ? chosen.value(key) : otherwise.value(key);
+        }
+        DecimalFormula first = decimal(call.argument(0));
+        if (call.arguments().size() == 1) {
+            return key -> {
+                double value = first.value(key);
+                return builtin.apply(value, value);
+            };
+        }
+        DecimalFormula result = first;
+        for (int i = 1; i < call.arguments().size(); i++) {
+            DecimalFormula a = result;
+            DecimalFormula b = decimal(call.argument(i));
+            result = key -> builtin.apply(a.value(key), b.value(key));
         }
         return result;
     }

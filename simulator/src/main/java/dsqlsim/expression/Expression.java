@@ -34,6 +34,14 @@ public sealed interface Expression {
         return this instanceof Variable variable ? List.of(variable.name()) : List.of();
     }
 
+    /** Returns true if its value is a floating-point number. Variables are always integers. */
+    default boolean isDecimal() {
+        if (this instanceof Call call) {
+            return call.builtin().yieldsDecimal() || (call.builtin().keepsType() && call.hasDecimalArgument());
+        }
+        return this instanceof DecimalLiteral;
+    }
+
     /** An integer. */
     record Literal(long value, int offset) implements Expression {
         @Override
@@ -42,7 +50,7 @@ public sealed interface Expression {
         }
     }
 
-    /** A number with a fraction or an exponent. It is valid only as the parameter of a random distribution. */
+    /** A number with a fraction or an exponent. A key or a variable needs {@code int} around it. */
     record DecimalLiteral(String text, int offset) implements Expression {
         public double value() {
             return Double.parseDouble(text);
@@ -72,8 +80,18 @@ public sealed interface Expression {
             return arguments.get(index);
         }
 
+        boolean hasDecimalArgument() {
+            return arguments.stream().anyMatch(Expression::isDecimal);
+        }
+
         @Override
         public String toString() {
+            if (builtin == Builtin.CASE) {
+                String rest = argument(2) instanceof Call next && next.builtin == Builtin.CASE
+                        ? next.toString().substring("case ".length())
+                        : "else " + argument(2) + " end";
+                return "case when " + argument(0) + " then " + argument(1) + " " + rest;
+            }
             if (builtin.isFunction()) {
                 List<String> texts = new ArrayList<>();
                 arguments.forEach(each -> texts.add(each.toString()));

@@ -4,9 +4,11 @@ import dsqlsim.expression.Expression.Call;
 import dsqlsim.expression.Expression.DecimalLiteral;
 import dsqlsim.expression.Expression.Literal;
 import dsqlsim.expression.Expression.Variable;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Parses expressions, and throws {@link InvalidExpression} at the first syntax error. The static methods parse a whole text. An
@@ -18,6 +20,9 @@ public final class ExpressionParser {
 
     private static final int OPERATORS_MAX = 300;
     private static final int QUOTED_MAX = 30;
+
+    private static final Map<String, Builtin> SYNONYMS =
+            Map.of("mod", Builtin.REMAINDER, "power", Builtin.POW, "hash_murmur2", Builtin.HASH);
 
     private final String text;
     private final boolean colons;
@@ -40,7 +45,10 @@ public final class ExpressionParser {
         return new ExpressionParser(text, false).whole();
     }
 
-    /** Parses the syntax of pgbench's {@code \set}, in which variables start with a colon. */
+    /**
+     * Parses the syntax of pgbench's {@code \set}, in which variables start with a colon. NULL becomes the variable {@code null}, and an
+     * omitted seed the variable {@code default_seed}.
+     */
     public static Expression parsePgbench(String text) {
         return new ExpressionParser(text, true).whole();
     }
@@ -139,8 +147,15 @@ public final class ExpressionParser {
         boolean compared = false;
         while (true) {
             int start = offset();
+            Expression tested = colons && precedence <= Builtin.NOT.precedence ? test(left, start) : null;
+            if (tested != null) {
+                left = tested;
+                compared = false;
+                continue;
+            }
             Builtin operator = binaryOperator();
-            if (operator == null || operator.precedence < precedence) {
+            int binding = operator == null ? 0 : (operator == Builtin.BIT_XOR ? Builtin.BIT_OR : operator).precedence;
+            if (binding < precedence) {
                 at = start;
                 nesting--;
                 return left;
@@ -149,7 +164,34 @@ public final class ExpressionParser {
                 throw new InvalidExpression("comparisons cannot be chained; join them with 'and'", start);
             }
             compared = operator.isComparison();
-            left = call(operator, List.of(left, operand(operator.precedence + 1)), start);
+            left = call(operator, List.of(left, operand(binding + 1)), start);
+        }
+    }
+
+    /** Parses pgbench's {@code IS} after an operand. Returns null if none follows. */
+    private Expression test(Expression operand, int start) {
+        boolean is = acceptWord("is");
+        boolean negated = is ? acceptWord("not") : acceptWord("notnull");
+        Expression zero = new Literal(0, start);
+        Expression result;
+        if (is ? acceptWord("null") : negated || acceptWord("isnull")) {
+            result = call(Builtin.AND, List.of(operand, zero), start); // A value that can be computed is never NULL.
+        } else if (!is) {
+            return null;
+        } else if (operand instanceof Call inner && inner.builtin().precedence > Builtin.EQUAL.precedence) {
+            throw new InvalidExpression("IS TRUE and IS FALSE need a condition, not a number", start);
+        } else if (acceptWord("true")) {
+            result = call(Builtin.NOT_EQUAL, List.of(operand, zero), start);
+        } else {
+            expectWord("false");
+            result = call(Builtin.NOT, List.of(operand), start);
+        }
+        return negated ? call(Builtin.NOT, List.of(result), start) : result;
+    }
+
+    private void expectWord(String word) {
+        if (!acceptWord(word)) {
+            throw unexpected("'" + word + "'");
         }
     }
 
@@ -161,7 +203,11 @@ public final class ExpressionParser {
         if (accept("!=")) {
             return Builtin.NOT_EQUAL;
         }
-        for (Builtin each : List.of(Builtin.NOT_EQUAL, Builtin.AT_MOST, Builtin.AT_LEAST)) {
+        if (colons && accept("#")) {
+            return Builtin.BIT_XOR;
+        }
+        for (Builtin each :
+                List.of(Builtin.NOT_EQUAL, Builtin.AT_MOST, Builtin.AT_LEAST, Builtin.SHIFT_LEFT, Builtin.SHIFT_RIGHT)) {
             if (accept(each.symbol())) {
                 return each;
             }
@@ -188,6 +234,13 @@ public final class ExpressionParser {
                     ? new Literal(-literal.value(), start)
                     : call(Builtin.NEGATE, List.of(negated), start);
         }
+        if (colons && accept("~")) {
+            return call(Builtin.BIT_XOR, List.of(operand(Builtin.ADD.precedence), new Literal(-1, start)), start);
+        }
+        if (acceptWord("case") && acceptWord("when")) {
+            return branches(start);
+        }
+        at = start; // A variable of a scenario may be named 'case'.
         if (accept("+")) {
             return operand(Builtin.NEGATE.precedence);
         }
@@ -199,6 +252,26 @@ public final class ExpressionParser {
             return inner;
         }
         return isDigit(peek(0)) || (peek(0) == '.' && isDigit(peek(1))) ? number() : named();
+    }
+
+    /** Parses the rest of a CASE after one of its WHENs. */
+    private Expression branches(int start) {
+        List<Expression> parts = new ArrayList<>();
+        do {
+            parts.add(operand(Builtin.OR.precedence));
+            expectWord("then");
+            parts.add(operand(Builtin.OR.precedence));
+        } while (acceptWord("when"));
+        boolean otherwise = acceptWord("else");
+        if (!otherwise && !colons) {
+            throw unexpected("'when' or 'else'");
+        }
+        Expression result = otherwise ? operand(Builtin.OR.precedence) : new Variable("null", start);
+        expectWord("end");
+        for (int i = parts.size() - 2; i >= 0; i -= 2) {
+            result = call(Builtin.CASE, List.of(parts.get(i), parts.get(i + 1), result), start);
+        }
+        return result;
     }
 
     private Expression number() {
@@ -216,13 +289,26 @@ public final class ExpressionParser {
         }
         String digits = text.substring(start, at).replace("_", "");
         if (at > integerEnd) {
-            return new DecimalLiteral(digits, start);
+            return decimal(digits, start);
         }
         try {
             return new Literal(Long.parseLong(digits), start);
         } catch (NumberFormatException e) {
             throw new InvalidExpression("the number does not fit into 64 bits", start);
         }
+    }
+
+    /** A whole number with an exponent, such as 1e6, is an integer in a scenario and a decimal in pgbench. */
+    private Expression decimal(String digits, int start) {
+        if (digits.length() <= QUOTED_MAX && digits.matches("[0-9.]+[eE][+-]?[0-9]{1,2}")) {
+            BigDecimal value = new BigDecimal(digits);
+            if (value.compareTo(new BigDecimal(value.longValue())) == 0) {
+                return colons
+                        ? new DecimalLiteral(value.longValue() + ".0", start)
+                        : new Literal(value.longValue(), start);
+            }
+        }
+        return new DecimalLiteral(digits.endsWith(".") ? digits + "0" : digits, start);
     }
 
     private void skipDigits() {
@@ -251,6 +337,9 @@ public final class ExpressionParser {
         if (name.equalsIgnoreCase("true") || name.equalsIgnoreCase("false")) {
             return new Literal(name.equalsIgnoreCase("true") ? 1 : 0, start);
         }
+        if (colons && name.equalsIgnoreCase("null")) {
+            return new Variable("null", start);
+        }
         if (colons) {
             throw new InvalidExpression("'" + name + "' is not supported in expressions", start);
         }
@@ -258,30 +347,44 @@ public final class ExpressionParser {
     }
 
     private Expression function(String name, int start) {
+        String wanted = name.toLowerCase(Locale.ROOT);
+        if (colons && wanted.equals("debug")) {
+            return arguments(wanted, Builtin.ABS, start).get(0);
+        }
+        Builtin function = SYNONYMS.get(wanted);
         List<String> known = new ArrayList<>();
         for (Builtin each : Builtin.values()) {
-            if (each.isFunction() && each.symbol().equalsIgnoreCase(name)) {
-                return call(each, arguments(each, start), start);
-            }
-            if (each.isFunction()) {
+            if (each.isFunction() && each != Builtin.CASE) {
                 known.add(each.symbol());
+                function = each.symbol().equals(wanted) ? each : function;
             }
         }
-        throw new InvalidExpression("unknown function '" + name + "' (known: " + String.join(", ", known) + ")", start);
+        if (function == null) {
+            throw new InvalidExpression(
+                    "unknown function '" + name + "' (known: " + String.join(", ", known) + ")", start);
+        }
+        List<Expression> arguments = arguments(wanted, function, start);
+        if (colons && function.takesSeed() && arguments.size() == function.fewestArguments) {
+            arguments.add(new Variable("default_seed", start));
+        }
+        return call(function, arguments, start);
     }
 
-    private List<Expression> arguments(Builtin function, int start) {
+    private List<Expression> arguments(String name, Builtin function, int start) {
         List<Expression> arguments = new ArrayList<>();
-        do {
-            arguments.add(operand(Builtin.OR.precedence));
-        } while (accept(","));
+        if (function.mostArguments > 0) {
+            do {
+                arguments.add(operand(Builtin.OR.precedence));
+            } while (accept(","));
+        }
         if (!accept(")")) {
-            throw unexpected("',' or ')'");
+            throw unexpected(arguments.isEmpty() ? "')'" : "',' or ')'");
         }
         if (arguments.size() < function.fewestArguments || arguments.size() > function.mostArguments) {
             int expected = function.fewestArguments;
+            String count = function.takesSeed() ? expected + " or " + function.mostArguments : String.valueOf(expected);
             throw new InvalidExpression(
-                    function.symbol() + " takes " + expected + (expected == 1 ? " argument" : " arguments") + ", not "
+                    name + " takes " + count + (count.equals("1") ? " argument" : " arguments") + ", not "
                             + arguments.size(),
                     start);
         }

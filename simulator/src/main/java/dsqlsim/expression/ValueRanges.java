@@ -1,5 +1,6 @@
 package dsqlsim.expression;
 
+import dsqlsim.expression.DecimalRanges.DecimalBounds;
 import dsqlsim.expression.Expression.Call;
 import dsqlsim.expression.Expression.DecimalLiteral;
 import dsqlsim.expression.Expression.Literal;
@@ -32,6 +33,7 @@ public final class ValueRanges {
     private record LinearValue(BigInteger min, BigInteger max, BigInteger constant, Map<Integer, BigInteger> terms) {}
 
     private final Map<String, LinearValue> variables = new LinkedHashMap<>();
+    private final DecimalRanges decimals = new DecimalRanges(this);
     private final List<LinearValue> unknowns = new ArrayList<>();
     /** The results of deterministic non-linear calls, so that equal calls share one unknown. */
     private final Map<List<Object>, LinearValue> calls = new LinkedHashMap<>();
@@ -80,17 +82,9 @@ public final class ValueRanges {
     double parameter(Call call) {
         Expression given = call.argument(2);
         String name = call.builtin().symbol();
-        boolean negative = given instanceof Call inner
-                && inner.builtin() == Builtin.NEGATE
-                && inner.argument(0) instanceof DecimalLiteral;
-        double value = -1;
-        if (given instanceof DecimalLiteral decimal) {
-            value = decimal.value();
-        } else if (!negative) {
-            Bounds interval = of(given);
-            require(interval.isConstant(), "the parameter of " + name + " must be a constant", given);
-            value = (double) interval.min;
-        }
+        DecimalBounds interval = decimals.of(given);
+        require(interval.min() == interval.max(), "the parameter of " + name + " must be a constant", given);
+        double value = interval.min();
         switch (call.builtin()) {
             case RANDOM_ZIPFIAN ->
                 require(value >= 0 && value <= SKEW_MAX, "the skew of " + name + " must be from 0 to 1000", given);
@@ -98,7 +92,6 @@ public final class ValueRanges {
                 require(value >= GAUSSIAN_MIN, "the parameter of " + name + " must be at least 2", given);
             default -> require(value > 0, "the parameter of " + name + " must be above 0", given);
         }
-        require(!Double.isInfinite(value), "the parameter of " + name + " is too large", given);
         return value;
     }
 
@@ -111,22 +104,37 @@ public final class ValueRanges {
             require(isDefined(variable.name()), "unknown variable '" + variable.name() + "'" + known, variable);
             return variables.get(variable.name());
         }
-        if (expression instanceof Call call) {
-            LinearValue result = call(call);
-            require(
-                    result.min.bitLength() < Long.SIZE && result.max.bitLength() < Long.SIZE,
-                    "the result can overflow 64 bits",
-                    call);
-            return result;
-        }
-        throw new InvalidExpression(
-                "expected an integer, not " + expression + "; only the parameter of a distribution may have a fraction",
-                expression.offset());
+        require(
+                !expression.isDecimal(),
+                expression instanceof DecimalLiteral
+                        ? "expected an integer, not " + expression
+                        : "expected an integer; round this decimal with int()",
+                expression);
+        LinearValue result = call((Call) expression);
+        require(
+                result.min.bitLength() < Long.SIZE && result.max.bitLength() < Long.SIZE,
+                "the result can overflow 64 bits",
+                expression);
+        return result;
     }
 
     private LinearValue call(Call call) {
         Builtin builtin = call.builtin();
+        if ((builtin == Builtin.INT || builtin.isComparison()) && call.hasDecimalArgument()) {
+            return ofDecimals(call);
+        }
         LinearValue a = estimate(call.argument(0));
+        if (builtin == Builtin.CASE) {
+            LinearValue chosen = estimate(call.argument(1));
+            LinearValue otherwise = estimate(call.argument(2));
+            if (isConstant(a)) {
+                return a.min.signum() != 0 ? chosen : otherwise;
+            }
+            return hull(chosen.min, chosen.max, otherwise.min, otherwise.max);
+        }
+        if (builtin.takesSeed()) {
+            return seeded(call, a);
+        }
         if (builtin.isRandom()) {
             return random(call, a, estimate(call.argument(1)));
         }
@@ -137,6 +145,40 @@ public final class ValueRanges {
             a = apply(call, a, estimate(call.argument(i)));
         }
         return a;
+    }
+
+    /** Bounds {@code int} of a decimal, or a comparison of decimals. */
+    private LinearValue ofDecimals(Call call) {
+        Builtin builtin = call.builtin();
+        DecimalBounds a = decimals.of(call.argument(0));
+        if (builtin == Builtin.INT) {
+            require(a.min() > -0x1p63 && a.max() < 0x1p63, "the result can overflow 64 bits", call);
+            return hull(big((long) builtin.apply(a.min(), 0.0)), big((long) builtin.apply(a.max(), 0.0)));
+        }
+        DecimalBounds b = decimals.of(call.argument(1));
+        return a.min() == a.max() && b.min() == b.max()
+                ? constant(big(builtin.compare(a.min(), b.min())))
+                : hull(BigInteger.ZERO, BigInteger.ONE);
+    }
+
+    private LinearValue seeded(Call call, LinearValue value) {
+        Builtin builtin = call.builtin();
+        boolean given = call.arguments().size() > builtin.fewestArguments;
+        LinearValue seed = given ? estimate(call.argument(builtin.fewestArguments)) : constant(BigInteger.ZERO);
+        boolean constant = isConstant(value) && isConstant(seed);
+        if (builtin != Builtin.PERMUTE) {
+            return constant
+                    ? constant(big(builtin.apply(value.min.longValue(), seed.min.longValue())))
+                    : hull(big(-Long.MAX_VALUE), big(Long.MAX_VALUE));
+        }
+        LinearValue size = estimate(call.argument(1));
+        require(
+                size.min.signum() > 0 && size.max.compareTo(big(1L << 62)) <= 0,
+                "the size of permute must be from 1 to 2^62",
+                call.argument(1));
+        return constant && isConstant(size)
+                ? constant(big(Hashes.permute(value.min.longValue(), size.min.longValue(), seed.min.longValue())))
+                : hull(BigInteger.ZERO, size.max.subtract(BigInteger.ONE));
     }
 
     private LinearValue random(Call call, LinearValue low, LinearValue high) {
@@ -154,6 +196,12 @@ public final class ValueRanges {
         Builtin builtin = call.builtin();
         if (builtin == Builtin.ADD || builtin == Builtin.SUBTRACT) {
             return sum(a, b, builtin == Builtin.ADD ? 1 : -1);
+        }
+        if (builtin == Builtin.INT) {
+            return a;
+        }
+        if (builtin == Builtin.SHIFT_LEFT || builtin == Builtin.SHIFT_RIGHT) {
+            require(b.min.signum() >= 0 && b.max.longValue() < Long.SIZE, "a shift must be from 0 to 63 bits", call);
         }
         if (builtin == Builtin.NEGATE) {
             return scaled(a, big(-1));
@@ -192,8 +240,27 @@ public final class ValueRanges {
             case ABS -> hull(a.min.signum() == a.max.signum() ? a.min.abs().min(a.max.abs()) : zero, magnitude);
             case LEAST -> hull(a.min.min(b.min), a.max.min(b.max));
             case GREATEST -> hull(a.min.max(b.min), a.max.max(b.max));
+            case BIT_AND, BIT_OR, BIT_XOR -> bitwise(builtin, a, b);
+            case SHIFT_LEFT, SHIFT_RIGHT -> {
+                int sign = builtin == Builtin.SHIFT_LEFT ? 1 : -1;
+                int few = sign * b.min.intValue();
+                int many = sign * b.max.intValue();
+                yield hull(a.min.shiftLeft(few), a.min.shiftLeft(many), a.max.shiftLeft(few), a.max.shiftLeft(many));
+            }
             default -> hull(zero, BigInteger.ONE);
         };
+    }
+
+    private LinearValue bitwise(Builtin builtin, LinearValue a, LinearValue b) {
+        boolean aSigned = a.min.signum() < 0;
+        boolean bSigned = b.min.signum() < 0;
+        if (builtin == Builtin.BIT_AND && !(aSigned && bSigned)) {
+            return hull(BigInteger.ZERO, aSigned ? b.max : bSigned ? a.max : a.max.min(b.max));
+        }
+        int bits = Math.max(
+                Math.max(a.min.bitLength(), a.max.bitLength()), Math.max(b.min.bitLength(), b.max.bitLength()));
+        BigInteger limit = BigInteger.ONE.shiftLeft(bits);
+        return hull(aSigned || bSigned ? limit.negate() : BigInteger.ZERO, limit.subtract(BigInteger.ONE));
     }
 
     private LinearValue hull(BigInteger... values) {
@@ -259,7 +326,7 @@ public final class ValueRanges {
         return BigInteger.valueOf(value);
     }
 
-    private static void require(boolean condition, String problem, Expression where) {
+    static void require(boolean condition, String problem, Expression where) {
         if (!condition) {
             throw new InvalidExpression(problem, where.offset());
         }

@@ -5,6 +5,7 @@ import dsqlsim.workload.TableSpec.KeyRange;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import dsqlsim.yaml.Suggestion;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 final class TablesParser {
     private static final int TABLES_MAX = 1_000;
     private static final int COLUMNS_MAX = 32;
-    private static final String INTEGER = "(-?[0-9][0-9_]{0,25})";
+    private static final String INTEGER = "(-?[0-9][0-9_]{0,25}(?:(?:\\.[0-9]{1,18})?[eE]\\+?[0-9]{1,2})?)";
     private static final Pattern RANGE = Pattern.compile(INTEGER + " *\\.\\. *" + INTEGER);
     private static final Shape<KeyRange> KEY_RANGE =
             Shape.of("a range of integers such as '1..100'", TablesParser::range, new KeyRange(1, 1));
@@ -89,10 +90,10 @@ final class TablesParser {
         }
         try {
             return Optional.of(new KeyRange(
-                    Long.parseLong(matcher.group(1).replace("_", "")),
-                    Long.parseLong(matcher.group(2).replace("_", ""))));
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("the range " + text + " does not fit into 64 bits", e);
+                    new BigDecimal(matcher.group(1).replace("_", "")).longValueExact(),
+                    new BigDecimal(matcher.group(2).replace("_", "")).longValueExact()));
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("the range " + text + " has a fraction or does not fit into 64 bits", e);
         }
     }
 

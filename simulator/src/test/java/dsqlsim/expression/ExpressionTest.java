@@ -25,6 +25,10 @@ class ExpressionTest {
                 "-7 / 2|-3",
                 "-7 % 3|-1",
                 "2 - -3|5",
+                "1e6 / 3|333333",
+                "int(2.5) + int(7 / 2.0)|6",
+                "1 + 1 << 2 & 12|8",
+                "case when 1 > 2 then 1 when 2 > 1 then 2 else 3 end|2",
                 "not 1 = 2 and 3 <= 3|1",
                 "1 != 1 OR 2 <> 2|0",
                 "least(4, 2, 9) + greatest(1, abs(-5))|7"
@@ -42,7 +46,10 @@ class ExpressionTest {
             value = {
                 "1 +|3|expected a number",
                 "1 + :a|4|without a colon",
-                "2 * hash(3)|4|unknown function 'hash'",
+                "2 * crc(3)|4|unknown function 'crc'",
+                "1 + sqrt(4)|2|with int()",
+                "int(ln(random(0, 3)))|4|undefined",
+                "int((case when random(0, 1) then 7 else 1.0 end) / 2)|49|mixes integers and decimals",
                 "random(1)|0|takes 2 arguments",
                 "1 + x|4|unknown variable 'x'",
                 "random(5, 1)|0|is empty",
@@ -131,6 +138,14 @@ class ExpressionTest {
                 "(A < B)",
                 "least(A, B)",
                 "abs(A)",
+                "(A & B)",
+                "xor(A, B)",
+                "(A >> abs(B))",
+                "(A << abs(B))",
+                "permute(A, 1 + abs(B))",
+                "int(A / 2.5 - sqrt(abs(B)))",
+                "int(pow(A, 3) * B)",
+                "case when v > 0 then A else B end",
                 "random(A, B)");
         return forms.get(random.nextInt(forms.size()))
                 .replace("A", generate(random, depth - 1))
