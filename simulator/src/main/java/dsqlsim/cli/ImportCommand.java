@@ -9,6 +9,9 @@ import dsqlsim.pgbench.PgbenchImport.SqlFile;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,22 +25,27 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Imports a schema and pgbench scripts as a scenario. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
+        preprocessor = IgnoredPgbenchOptions.HostOption.class,
         description = "Translate a SQL schema and pgbench scripts into a scenario. No database is contacted.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim import pgbench -b tpcb-like -s 10 -c 20 --out tpcb.yaml",
             "  dsqlsim import pgbench --schema schema.sql -f pay.sql@3 -f list.sql -R 50",
+            "",
+            "pgbench's options for connections, threads, protocol and output, and its database name, are ignored.",
             "",
             "Exit status: 0 success; 2 usage error, or an unsupported statement without --partial.",
         })
@@ -47,8 +55,15 @@ final class ImportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FORMAT", description = "Input format. The only format is pgbench.")
+    @Parameters(index = "0", paramLabel = "FORMAT", description = "Input format. The only format is pgbench.")
     private String format;
+
+    /** pgbench's database name, which is ignored. */
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    String database;
+
+    @Mixin
+    private IgnoredPgbenchOptions ignored;
 
     @Option(names = "--schema", paramLabel = "FILE", description = "SQL file that defines the tables. Repeatable.")
     private List<String> schemas = List.of();
@@ -66,6 +81,16 @@ final class ImportCommand implements Callable<Integer> {
     private List<String> builtins = List.of();
 
     @Option(
+            names = {"-S", "--select-only"},
+            description = "The same as -b select-only.")
+    private boolean selectOnly;
+
+    @Option(
+            names = {"-N", "--skip-some-updates"},
+            description = "The same as -b simple-update.")
+    private boolean simpleUpdate;
+
+    @Option(
             names = {"-s", "--scale"},
             paramLabel = "N",
             description = "Value of :scale. Default: 1.")
@@ -80,7 +105,7 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--client"},
             paramLabel = "N",
-            description = "Number of connections. Default: 1.")
+            description = "Number of connections. Default: 1, or the load of --into.")
     private int clients = 1;
 
     @Option(
@@ -98,13 +123,14 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--max-tries",
             paramLabel = "N",
-            description = "Attempts per transaction; 0 means no limit. Default: 1.")
+            description = "Attempts per transaction; 0 means no limit. Default: 1, or that of --into.")
     private int maxTries = 1;
 
     @Option(
             names = "--into",
             paramLabel = "SCENARIO",
-            description = "Start from this scenario, and replace its tables and workload.")
+            description =
+                    "Start from this scenario, and replace its tables and transactions. Regions, clients and routing stay.")
     private String into;
 
     @Option(names = "--out", paramLabel = "F", description = "Scenario file to write. Default: standard output.")
@@ -132,10 +158,9 @@ final class ImportCommand implements Callable<Integer> {
             definitions.add(read(each, 1));
         }
         List<SqlFile> scripts = scripts();
-        String base = into == null
-                ? null
-                : InputFiles.scenario(into, List.of()).source().text();
-        PgbenchImport translation = new PgbenchImport(definitions, scripts, options);
+        Scenario base = into == null ? null : InputFiles.scenario(into, List.of());
+        PgbenchImport translation =
+                new PgbenchImport(definitions, scripts, base == null ? options : within(base, options));
         List<ImportItem> items = translation.items();
         JsonFile.write(report, Map.of("items", items));
 
@@ -156,7 +181,9 @@ final class ImportCommand implements Callable<Integer> {
                     err, "Nothing was written, because the scripts contain no statement that could be translated.");
             return Main.BAD_INPUT;
         }
-        String scenario = translation.scenario("imported scenario", base);
+        String scenario = translation.scenario(
+                "imported scenario", base == null ? null : base.source().text());
+        ignored.warnings().forEach(each -> Output.error(err, each));
         if (toFile) {
             FileOutput.write(out, scenario.getBytes(StandardCharsets.UTF_8));
             new Output(spec).line(summary(items));
@@ -170,7 +197,12 @@ final class ImportCommand implements Callable<Integer> {
 
     private ImportOptions options() {
         require(format.equalsIgnoreCase("pgbench"), "unknown format '" + format + "'; the only format is pgbench");
-        require(!files.isEmpty() || !builtins.isEmpty(), "give at least one script with -f FILE or -b NAME");
+        require(
+                !files.isEmpty() || !builtins.isEmpty() || selectOnly || simpleUpdate,
+                "give at least one script with -f FILE or -b NAME");
+        require(
+                database == null || !database.matches(".*\\.(sql|ya?ml)(@\\d+)?"),
+                "'" + database + "' looks like a file; give each file its own -f, --schema or --into");
         require(scale >= 1, "-s must be at least 1");
         require(clients >= 1, "-c must be at least 1");
         require(rate == null || rate > 0 && Double.isFinite(rate), "-R must be above 0");
@@ -178,6 +210,33 @@ final class ImportCommand implements Callable<Integer> {
         require(maxTries >= 0, "--max-tries must be at least 0");
         return new ImportOptions(
                 scale, defines, clients, rate == null ? 0 : rate, seconds == null ? 0 : seconds, maxTries);
+    }
+
+    /** Returns the options for {@code --into}. Without -c and -R they describe the scenario's own load, which gives client_id its range. */
+    private ImportOptions within(Scenario base, ImportOptions given) {
+        ParseResult matched = spec.commandLine().getParseResult();
+        List<WorkloadSpec> workloads = base.workloads();
+        boolean replacesLoad = matched.hasMatchedOption("-c")
+                || rate != null
+                || workloads.isEmpty()
+                || workloads.stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule);
+        int connections = 0;
+        double perSecond = 0;
+        for (WorkloadSpec each : workloads) {
+            connections += each.arrivals() instanceof ArrivalsSpec.Closed closed
+                    ? closed.count()
+                    : each.connections().pool();
+            perSecond += each.arrivals() instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : 0;
+        }
+        return new ImportOptions(
+                scale,
+                defines,
+                replacesLoad && (rate == null || matched.hasMatchedOption("-c")) ? clients : Math.max(1, connections),
+                replacesLoad ? given.rate() : perSecond,
+                given.seconds(),
+                maxTries,
+                replacesLoad,
+                matched.hasMatchedOption("--max-tries"));
     }
 
     private List<SqlFile> scripts() throws InvalidScenario {
@@ -197,11 +256,17 @@ final class ImportCommand implements Callable<Integer> {
                             + script.group(1) + "'");
             scripts.add(SqlFile.builtin(names.get(0), weight(script)));
         }
+        if (selectOnly) {
+            scripts.add(SqlFile.builtin("select-only", 1));
+        }
+        if (simpleUpdate) {
+            scripts.add(SqlFile.builtin("simple-update", 1));
+        }
         return scripts;
     }
 
     private SqlFile read(String file, int weight) throws InvalidScenario {
-        String text = InputFiles.data(file);
+        String text = SqlFiles.read(file);
         OutputGuard.requireNotWritten(spec, file);
         return new SqlFile(file, text, weight);
     }

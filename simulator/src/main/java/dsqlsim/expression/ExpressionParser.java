@@ -206,8 +206,8 @@ public final class ExpressionParser {
         if (colons && accept("#")) {
             return Builtin.BIT_XOR;
         }
-        for (Builtin each :
-                List.of(Builtin.NOT_EQUAL, Builtin.AT_MOST, Builtin.AT_LEAST, Builtin.SHIFT_LEFT, Builtin.SHIFT_RIGHT)) {
+        for (Builtin each : List.of(
+                Builtin.NOT_EQUAL, Builtin.AT_MOST, Builtin.AT_LEAST, Builtin.SHIFT_LEFT, Builtin.SHIFT_RIGHT)) {
             if (accept(each.symbol())) {
                 return each;
             }

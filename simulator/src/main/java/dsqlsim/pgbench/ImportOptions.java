@@ -11,9 +11,24 @@ import java.util.Map;
  * @param rate {@code -R}, in script runs per second; 0 for a closed loop
  * @param seconds {@code -T}; 0 if it was not given
  * @param maxTries {@code --max-tries}; 0 for no limit
+ * @param replacesLoad true if {@code clients} and {@code rate} replace the load of a base scenario; false if they describe that load
+ * @param replacesAttempts true if {@code maxTries} replaces the attempts of a base scenario
  */
 public record ImportOptions(
-        long scale, Map<String, String> defines, int clients, double rate, long seconds, int maxTries) {
+        long scale,
+        Map<String, String> defines,
+        int clients,
+        double rate,
+        long seconds,
+        int maxTries,
+        boolean replacesLoad,
+        boolean replacesAttempts) {
+    /** Options that replace the load of a base scenario, and its attempts unless {@code maxTries} is 1. */
+    public ImportOptions(
+            long scale, Map<String, String> defines, int clients, double rate, long seconds, int maxTries) {
+        this(scale, defines, clients, rate, seconds, maxTries, true, maxTries != 1);
+    }
+
     boolean isClosedLoop() {
         return rate == 0;
     }

@@ -1,109 +1,191 @@
 package dsqlsim.pgbench;
 
-import java.util.LinkedHashMap;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.Problem;
+import dsqlsim.yaml.Quantity;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
+import dsqlsim.yaml.internal.YamlScalar;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
-/** A valid scenario whose top-level sections can be replaced. The other sections keep their text and comments. */
-final class BaseScenario {
-    private static final LoadSettings LOAD =
-            LoadSettings.builder().setSchema(new FailsafeSchema()).build();
-    private static final Dump DUMP = new Dump(DumpSettings.builder()
-            .setSchema(new FailsafeSchema())
-            .setDefaultFlowStyle(FlowStyle.BLOCK)
-            .build());
+/** A scenario that receives imported transactions. Each of its workloads keeps its region, load, client and routing. */
+final class ImportedScenario {
+    private static final long DEFAULT_SECONDS = 60;
 
-    /** The text of each section by its key. The empty key holds the lines before the first section. */
-    private final Map<String, String> sections = new LinkedHashMap<>();
+    private final YamlMap file;
+    private final ImportOptions options;
+    private final List<String> caveats = new ArrayList<>();
 
-    private final Map<String, Object> settings = new LinkedHashMap<>();
-
-    BaseScenario(String source) {
-        Map<?, ?> content = (Map<?, ?>) new Load(LOAD).loadFromString(source);
-        if (content.get("settings") instanceof Map<?, ?> given) {
-            given.forEach((key, value) -> settings.put(key.toString(), value));
-        }
-        MappingNode root = root(source);
-        boolean plain = root.getFlowStyle() != FlowStyle.FLOW
-                && root.getValue()
-                                .get(0)
-                                .getKeyNode()
-                                .getStartMark()
-                                .orElseThrow()
-                                .getColumn()
-                        == 0;
-        String text = plain ? source : DUMP.dumpToString(content);
-        List<String> lines = text.lines().toList();
-        String key = "";
-        int from = 0;
-        for (NodeTuple field : root(text).getValue()) {
-            int to = field.getKeyNode().getStartMark().orElseThrow().getLine();
-            while (!key.isEmpty() && to > from + 1 && lines.get(to - 1).startsWith("#")) {
-                to--; // A comment belongs to the section below it.
-            }
-            put(key, lines.subList(from, to));
-            key = ((ScalarNode) field.getKeyNode()).getValue();
-            from = to;
-        }
-        put(key, lines.subList(from, lines.size()));
-    }
-
-    private static MappingNode root(String text) {
-        return (MappingNode) new Compose(LOAD).composeString(text).orElseThrow();
-    }
-
-    private void put(String key, List<String> lines) {
-        sections.put(key, lines.isEmpty() ? "" : String.join("\n", lines) + "\n");
-    }
-
-    /** Replaces a section, or appends it. An empty text removes it. */
-    void replace(String key, String text) {
-        sections.put(key, text.isEmpty() || !text.strip().contains("\n") ? text : text + "\n");
-    }
-
-    /** Makes each fault and operation that names a workload name this one. */
-    void pointAtWorkload(String name) {
-        for (String key : List.of("faults", "operations")) {
-            sections.computeIfPresent(key, (any, text) -> text.replaceAll("(?<=\\bworkload: )[\\w.-]+", name));
+    /** Starts from a valid scenario, or from nothing if {@code base} is null. */
+    ImportedScenario(String base, ImportOptions options) {
+        this.options = options;
+        file = Document.editable(base == null ? "# Written by dsqlsim import pgbench.\ndsqlsim: 1\n" : base);
+        file.remove("caveats");
+        if (base == null || options.seconds() > 0) {
+            file.put("duration", (options.seconds() > 0 ? options.seconds() : DEFAULT_SECONDS) + "s");
         }
     }
 
     void set(String id, String value) {
-        settings.put(id, value);
-        replace("settings", DUMP.dumpToString(Map.of("settings", settings)));
+        file.map("settings").put(id, value);
     }
 
-    /** Turns an expectation into a comment. Returns its text, or null if that line, counted from 1, is not one expectation. */
-    String disableExpectation(int line) {
-        int first = 1;
-        for (Map.Entry<String, String> section : sections.entrySet()) {
-            String[] lines = section.getValue().split("\n", -1);
-            int index = line - first;
-            if (section.getKey().equals("expect")
-                    && index >= 0
-                    && index < lines.length
-                    && lines[index].strip().startsWith("- ")) {
-                String expectation = lines[index].strip().substring(2);
-                lines[index] = "  # - " + expectation;
-                section.setValue(String.join("\n", lines));
-                return expectation;
-            }
-            first += lines.length - 1;
+    void caveat(String text) {
+        caveats.add(text);
+    }
+
+    void replaceTransactions(ImportedWorkload imported) {
+        YamlMap tables = imported.tables();
+        file.putBefore("workload", "tables", tables.isEmpty() ? null : tables.blankLine());
+        if (file.list("workload").maps().isEmpty()) {
+            file.remove("workload")
+                    .put("workload", new YamlList().add(newWorkload(imported)).blankLine());
+            return;
         }
-        return null;
+        List<YamlMap> workloads = file.list("workload").maps();
+        if (options.replacesLoad() || workloads.stream().anyMatch(each -> each.has("schedule"))) {
+            shareLoad(workloads, imported);
+        }
+        int firstClient = 0;
+        for (YamlMap workload : workloads) {
+            workload.remove("keys").remove("schedule").put("transactions", imported.transactions(firstClient));
+            if (options.replacesAttempts()) {
+                workload.put("retry", retry(workload.get("retry")));
+            }
+            firstClient += options.isClosedLoop() ? (int) clients(workload) : 0;
+        }
     }
 
-    String text() {
-        return String.join("", sections.values()).stripTrailing() + "\n";
+    private YamlMap newWorkload(ImportedWorkload imported) {
+        YamlMap workload = new YamlMap().put("name", "pgbench");
+        shareLoad(List.of(workload), imported);
+        return workload.put(
+                        "connections",
+                        new YamlMap().flow().put("pool", options.clients()).put("wait", "never"))
+                .put("retry", retry(null))
+                .put("transactions", imported.transactions(0));
+    }
+
+    /** Returns a retry policy with the attempts of {@code --max-tries}. pgbench retries at once, unless the workload has a backoff. */
+    private Object retry(YamlNode old) {
+        if (options.maxTries() == 1) {
+            return "none";
+        }
+        YamlMap retry = old instanceof YamlMap policy ? policy : new YamlMap().flow();
+        boolean own = !retry.isEmpty();
+        retry.put("attempts", options.maxTries() == 0 ? "unlimited" : String.valueOf(options.maxTries()));
+        return own ? retry : retry.put("delay", "0ms");
+    }
+
+    /** Divides the load of the options in the proportions of the old load, or equally if the old loads are of different kinds. */
+    private void shareLoad(List<YamlMap> workloads, ImportedWorkload imported) {
+        boolean open = workloads.stream().allMatch(each -> rate(each) > 0);
+        boolean closed = workloads.stream().allMatch(each -> clients(each) > 0);
+        double[] shares = workloads.stream()
+                .mapToDouble(each -> open ? rate(each) : closed ? (double) clients(each) : 1)
+                .toArray();
+        double total = 0;
+        for (double share : shares) {
+            total += share;
+        }
+        double sum = 0;
+        long assigned = 0;
+        for (int i = 0; i < shares.length; i++) {
+            YamlMap workload = workloads.get(i);
+            if (options.isClosedLoop()) {
+                sum += shares[i];
+                long most = options.clients() - assigned - (shares.length - 1 - i);
+                long count = Math.max(1, Math.min(most, Math.round(options.clients() * sum / total) - assigned));
+                assigned += count;
+                workload.putBefore("arrivals", "clients", closedLoop(count, imported.thinkMicros()))
+                        .remove("arrivals");
+            } else {
+                double rate = options.rate() * imported.transactionsPerScript() * shares[i] / total;
+                workload.putBefore("clients", "arrivals", YamlScalar.number(rate) + "/s")
+                        .remove("clients");
+            }
+        }
+        if (assigned > options.clients()) {
+            caveat("each workload needs a client, so " + assigned + " clients run instead of " + options.clients());
+        }
+    }
+
+    private static Object closedLoop(long count, long thinkMicros) {
+        String think = thinkMicros % 1000 == 0 ? thinkMicros / 1000 + "ms" : thinkMicros + "us";
+        return thinkMicros == 0
+                ? count
+                : new YamlMap().flow().put("count", count).put("think", think);
+    }
+
+    private static double rate(YamlMap workload) {
+        return workload.text("arrivals") == null
+                ? 0
+                : Quantity.rate(workload.text("arrivals")).orElse(0);
+    }
+
+    private static long clients(YamlMap workload) {
+        String count =
+                workload.get("clients") instanceof YamlMap closed ? closed.text("count") : workload.text("clients");
+        return count == null ? 0 : Quantity.whole(count).orElse(0);
+    }
+
+    /** Returns the validated text. {@code path} is the name under which errors are reported. */
+    String text(String path) throws InvalidScenario {
+        disableUnfitExpectations(path);
+        if (!caveats.isEmpty()) {
+            YamlList list = new YamlList();
+            caveats.forEach(list::add);
+            file.put("caveats", list.blankLine());
+        }
+        String text = file.toString();
+        try {
+            ScenarioReader.read(path, text, List.of());
+            return text;
+        } catch (InvalidScenario e) {
+            // The user has not seen this text, so each error quotes its line.
+            List<String> lines = text.lines().toList();
+            throw new InvalidScenario(e.problems().stream()
+                    .map(each -> new Problem(path, 0, 0, each.message() + quotedLine(lines, each.line())))
+                    .toList());
+        }
+    }
+
+    private static String quotedLine(List<String> lines, int line) {
+        return line < 1 || line > lines.size()
+                ? ""
+                : " (in '" + lines.get(line - 1).strip() + "')";
+    }
+
+    /** Turns each expectation that names a removed transaction or table into a comment. */
+    private void disableUnfitExpectations(String path) {
+        if (!file.has("expect")) {
+            return;
+        }
+        List<YamlNode> expectations = file.list("expect").elements();
+        YamlList last = new YamlList();
+        expectations.forEach(each -> last.add(String.valueOf(each.text())));
+        // With the expectations at the end, one on each line, the line of an error identifies its expectation.
+        String trial = file.copy().remove("expect").put("expect", last).toString();
+        int firstLine = trial.lines().toList().lastIndexOf("expect:") + 2;
+        List<YamlNode> unfit = new ArrayList<>();
+        try {
+            ScenarioReader.read(path, trial, List.of());
+        } catch (InvalidScenario e) {
+            for (Problem problem : e.problems()) {
+                int index = problem.line() - firstLine;
+                if (index >= 0 && index < expectations.size() && !unfit.contains(expectations.get(index))) {
+                    unfit.add(expectations.get(index));
+                }
+            }
+        }
+        for (YamlNode each : unfit) {
+            expectations.remove(each);
+            file.get("expect").comment("Disabled: " + each.text());
+            caveat("the expectation " + each.text() + " was disabled, because it does not fit the imported workload");
+        }
     }
 }

@@ -3,45 +3,46 @@ package dsqlsim.pgbench;
 import dsqlsim.expression.Expression;
 import dsqlsim.pgbench.ImportedTransaction.ImportedStep;
 import dsqlsim.pgbench.TableLayout.ScenarioTable;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** Writes the {@code tables} and {@code workload} sections of the imported scenario. */
-final class ScenarioWriter {
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+/** The translated scripts as the {@code tables} and the {@code transactions} of a scenario. */
+final class ImportedWorkload {
+    private static final Pattern CLIENT_ID = Pattern.compile("(?<![\\w.])client_id(?![\\w.(]\\w|[\\w(])");
     private static final int COMMENT_LENGTH_MAX = 200;
     private static final int NAME_LENGTH_MAX = 60;
 
-    private final ImportOptions options;
+    /** A transaction of the mix, with the script that it comes from. */
+    private record MixEntry(ScriptTranslator script, ImportedTransaction transaction) {}
+
     private final TableLayout layout;
-    private final StringBuilder mix = new StringBuilder();
-    private final List<String> names = new ArrayList<>();
+    private final Map<String, MixEntry> mix = new LinkedHashMap<>();
     private double scriptWeights;
     private double transactionWeights;
     private double thinkMicros;
 
-    ScenarioWriter(ImportOptions options, List<ScriptTranslator> scripts) {
-        this.options = options;
-        layout = new TableLayout(scripts.stream()
-                .flatMap(each -> each.transactions.stream())
-                .flatMap(each -> each.steps.stream())
-                .toList());
+    ImportedWorkload(WorkloadTables tables, List<ScriptTranslator> scripts) {
+        layout = new TableLayout(
+                tables,
+                scripts.stream()
+                        .flatMap(each -> each.transactions.stream())
+                        .flatMap(each -> each.steps.stream())
+                        .toList());
         for (ScriptTranslator script : scripts) {
             List<ImportedTransaction> transactions = script.transactions.stream()
                     .filter(ImportedTransaction::hasStatement)
                     .toList();
             for (int i = 0; i < transactions.size(); i++) {
-                transaction(
-                        script,
-                        transactions.get(i),
-                        transactions.size() == 1 ? script.name : script.name + "-" + (i + 1));
+                String name = transactions.size() == 1 ? script.name : script.name + "-" + (i + 1);
+                mix.put(uniqueName(name, mix::containsKey), new MixEntry(script, transactions.get(i)));
             }
             scriptWeights += script.weight;
             transactionWeights += (double) script.weight * transactions.size();
@@ -50,95 +51,78 @@ final class ScenarioWriter {
     }
 
     boolean isEmpty() {
-        return names.isEmpty();
+        return mix.isEmpty();
     }
 
-    String tables() {
-        StringBuilder text = new StringBuilder();
+    /** Returns the mean number of transactions in one run of a script. */
+    double transactionsPerScript() {
+        return transactionWeights / scriptWeights;
+    }
+
+    /** Returns the mean pause between two transactions of a client. */
+    long thinkMicros() {
+        return Math.round(thinkMicros / transactionWeights);
+    }
+
+    YamlMap tables() {
+        YamlMap tables = new YamlMap();
         for (ScenarioTable table : layout.usedTables()) {
-            String key = table.columns.isEmpty()
-                    ? ""
-                    : "key: [" + table.columns.stream().map(table::range).collect(Collectors.joining(", ")) + "]";
-            text.append("  ").append(table.name).append(": {").append(key);
-            text.append(table.indexOf == null ? "}" : ", index-of: " + table.indexOf + "}");
-            text.append(table.columns.isEmpty() ? "" : "  # " + printable(String.join(", ", table.columns)))
-                    .append('\n');
-        }
-        return text.isEmpty() ? "" : "tables:\n" + text;
-    }
-
-    String workload() {
-        long think = Math.round(thinkMicros / transactionWeights);
-        String load;
-        if (!options.isClosedLoop()) {
-            BigDecimal rate = new BigDecimal(options.rate() * transactionWeights / scriptWeights, new MathContext(9));
-            load = "arrivals: " + rate.stripTrailingZeros().toPlainString() + "/s";
-        } else if (think == 0) {
-            load = "clients: " + options.clients();
-        } else {
-            load = "clients: {count: " + options.clients() + ", think: "
-                    + (think % 1000 == 0 ? think / 1000 + "ms}" : think + "us}");
-        }
-        String retry = options.maxTries() == 1
-                ? "none"
-                : "{attempts: " + (options.maxTries() == 0 ? "unlimited" : String.valueOf(options.maxTries()))
-                        + ", delay: 0ms}";
-        return "workload:\n  - name: pgbench\n    " + load + "\n    connections: {pool: " + options.clients()
-                + ", wait: never}\n    retry: " + retry + "\n    transactions:\n" + mix;
-    }
-
-    private void transaction(ScriptTranslator script, ImportedTransaction transaction, String wanted) {
-        String name = uniqueName(wanted, names::contains);
-        names.add(name);
-        StringBuilder steps = new StringBuilder();
-        StringBuilder uses = new StringBuilder();
-        for (ImportedStep step : transaction.supportedSteps()) {
-            String comment = printable(step.item().location() + ": " + step.item().text);
-            steps.append("          # ")
-                    .append(
-                            comment.length() > COMMENT_LENGTH_MAX
-                                    ? comment.substring(
-                                                    0,
-                                                    comment.offsetByCodePoints(
-                                                            0, comment.codePointCount(0, COMMENT_LENGTH_MAX)))
-                                            + "..."
-                                    : comment)
-                    .append('\n');
-            String prefix = "          - ";
-            for (Map.Entry<String, String> field : fields(step).entrySet()) {
-                steps.append(prefix)
-                        .append(field.getKey())
-                        .append(": ")
-                        .append(field.getValue())
-                        .append('\n');
-                uses.append(field.getValue()).append(' ');
-                prefix = "            ";
+            YamlMap fields = new YamlMap().flow();
+            if (!table.columns.isEmpty()) {
+                fields.put("key", table.columns.stream().map(table::range).toList());
             }
+            tables.put(table.name, fields.put("index-of", table.indexOf).note(String.join(", ", table.columns)));
         }
-        mix.append("      - name: ")
-                .append(name)
-                .append("\n        weight: ")
-                .append(script.weight)
-                .append('\n');
-        mix.append(let(script.variables.bindings, uses))
-                .append("        steps:\n")
-                .append(steps);
+        return tables;
+    }
+
+    /** Returns the mix for a workload whose {@code client_id} starts at some number. */
+    YamlList transactions(int firstClient) {
+        UnaryOperator<String> renumber = text ->
+                firstClient == 0 ? text : CLIENT_ID.matcher(text).replaceAll("(client_id + " + firstClient + ")");
+        YamlList transactions = new YamlList();
+        mix.forEach((name, entry) -> transactions.add(transaction(name, entry, renumber)));
+        return transactions;
+    }
+
+    private YamlMap transaction(String name, MixEntry entry, UnaryOperator<String> renumber) {
+        YamlList steps = new YamlList();
+        StringBuilder uses = new StringBuilder();
+        for (ImportedStep step : entry.transaction().supportedSteps()) {
+            Map<String, String> fields = fields(step);
+            fields.values().forEach(each -> uses.append(each).append(' '));
+            fields.replaceAll((key, value) -> renumber.apply(value));
+            steps.add(YamlNode.of(fields).comment(shortened(step.item().location() + ": " + step.item().text)));
+        }
+        Map<String, String> let = let(entry.script().variables.bindings, uses);
+        let.replaceAll((key, value) -> renumber.apply(value));
+        return new YamlMap()
+                .put("name", name)
+                .put("weight", entry.script().weight)
+                .put("let", let.isEmpty() ? null : let)
+                .put("steps", steps);
+    }
+
+    private static String shortened(String comment) {
+        return comment.codePointCount(0, comment.length()) <= COMMENT_LENGTH_MAX
+                ? comment
+                : comment.substring(0, comment.offsetByCodePoints(0, COMMENT_LENGTH_MAX)) + "...";
     }
 
     /** Returns the bindings that the steps need, directly or through other bindings. */
-    private static String let(Map<String, Expression> bindings, StringBuilder uses) {
+    private static Map<String, String> let(Map<String, Expression> bindings, StringBuilder uses) {
         List<String> variables = new ArrayList<>(bindings.keySet());
-        StringBuilder text = new StringBuilder();
         for (int i = variables.size() - 1; i >= 0; i--) {
             String name = variables.get(i);
-            if (Pattern.compile("\\b" + Pattern.quote(name) + "\\b(?!\\()")
-                    .matcher(uses)
-                    .find()) {
-                text.insert(0, "          " + name + ": " + bindings.get(name) + "\n");
+            if (Pattern.compile("\\b" + name + "\\b(?!\\()").matcher(uses).find()) {
                 uses.append(bindings.get(name)).append(' ');
+            } else {
+                variables.remove(i);
             }
         }
-        return text.isEmpty() ? "" : "        let:\n" + text;
+        Map<String, String> let = new LinkedHashMap<>();
+        variables.forEach(each -> let.put(each, bindings.get(each).toString()));
+        return let;
     }
 
     private Map<String, String> fields(ImportedStep step) {
@@ -169,17 +153,5 @@ final class ScenarioWriter {
             name = base + "_" + i;
         }
         return name;
-    }
-
-    static String caveats(List<String> caveats) {
-        return caveats.isEmpty()
-                ? ""
-                : caveats.stream()
-                        .map(each -> "  - '" + printable(each).replace("'", "''") + "'\n")
-                        .collect(Collectors.joining("", "caveats:\n", ""));
-    }
-
-    private static String printable(String text) {
-        return UNPRINTABLE.matcher(text).replaceAll("?");
     }
 }

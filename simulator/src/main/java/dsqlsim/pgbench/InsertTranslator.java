@@ -4,11 +4,14 @@ import dsqlsim.pgbench.RowAccess.KeySpan;
 import dsqlsim.pgbench.SqlTable.UniqueKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.sf.jsqlparser.expression.Expression;
 import net.sf.jsqlparser.expression.LongValue;
+import net.sf.jsqlparser.expression.StringValue;
 import net.sf.jsqlparser.expression.operators.relational.ExpressionList;
 import net.sf.jsqlparser.expression.operators.relational.ParenthesedExpressionList;
 import net.sf.jsqlparser.schema.Column;
@@ -20,6 +23,9 @@ import net.sf.jsqlparser.statement.select.Values;
 
 /** Finds the keys that an INSERT adds, or the row that its ON CONFLICT clause updates. */
 final class InsertTranslator {
+    /** The key columns whose values the database generates. */
+    final Set<String> generated = new LinkedHashSet<>();
+
     private final RowWrites writes;
     private final SourceItem item;
 
@@ -30,6 +36,9 @@ final class InsertTranslator {
 
     void translate(Insert insert) {
         SqlTable table = writes.written(insert.getTable(), "insert");
+        if (insert.getColumns() == null && table.hasUnknownColumns && !insert.isOnlyDefaultValues()) {
+            throw new UnsupportedSql("the order of the columns of " + table.name + " is not known", "list the columns");
+        }
         List<String> columns = insert.getColumns() == null
                 ? table.columns
                 : insert.getColumns().stream()
@@ -42,7 +51,8 @@ final class InsertTranslator {
                         "the number of values differs from the number of columns", "check the statement");
             }
             Map<String, Expression> row = new LinkedHashMap<>();
-            table.integerDefaults.forEach((column, value) -> row.put(column, new LongValue(value)));
+            table.constantDefaults.forEach((column, value) ->
+                    row.put(column, SqlTokens.isString(value) ? new StringValue(value) : new LongValue(value)));
             for (int i = 0; i < list.size(); i++) {
                 if (!list.get(i).toString().equalsIgnoreCase("default")) {
                     row.put(columns.get(i), list.get(i));
@@ -74,14 +84,19 @@ final class InsertTranslator {
 
     private void insertRow(SqlTable table, Map<String, Expression> row) {
         Map<String, List<KeySpan>> values = new LinkedHashMap<>();
-        table.keys.forEach(key -> writes.keyValues(key.columns(), row).ifPresent(values::putAll));
+        table.keys().forEach(key -> writes.keyValues(key.columns(), row).ifPresent(values::putAll));
         writes.accesses.add(new RowAccess(RowAccess.INSERT, table, null, values));
+        writes.session.inserted.add(table);
+        table.keys().stream()
+                .flatMap(key -> key.columns().stream())
+                .filter(column -> !row.containsKey(column) || SqlValues.isNew(row.get(column)))
+                .forEach(generated::add);
         writes.addReferences(table, row, Map.of());
     }
 
     private void upsert(SqlTable table, Map<String, Expression> row, Insert insert) {
         InsertConflictTarget target = insert.getConflictTarget();
-        UniqueKey key = table.keys.stream()
+        UniqueKey key = table.keys().stream()
                 .filter(each -> target != null && isTarget(table, each, target))
                 .findFirst()
                 .orElseThrow(() -> new UnsupportedSql(
@@ -99,7 +114,7 @@ final class InsertTranslator {
                         && other.getTable().getName().equalsIgnoreCase("excluded")
                 ? row.getOrDefault(RowWrites.column(table, other), value)
                 : value);
-        table.findBy(key);
+        writes.session.tables.findBy(table, key);
         writes.accesses.add(new RowAccess(RowAccess.UPDATE, table, key, values.get()));
         writes.addReferences(table, assigned, values.get());
         item.approximated("the row is assumed to exist, so the upsert is an update");
@@ -112,8 +127,6 @@ final class InsertTranslator {
                     .toList());
         }
         String name = SqlTokens.identifier(target.getConstraintName());
-        return name.equals(key.name())
-                || key.equals(table.keys.get(0)) && name.equals(table.name + "_pkey")
-                || name.equals(table.name + "_" + String.join("_", key.columns()) + "_key");
+        return table.index(name) != null && key.hasColumns(table.index(name).columns);
     }
 }

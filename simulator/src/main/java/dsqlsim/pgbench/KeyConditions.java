@@ -25,6 +25,9 @@ import net.sf.jsqlparser.schema.Column;
 /** The values that a WHERE clause gives to the key columns of one table. */
 final class KeyConditions {
     private final SqlTable table;
+    /** The key that other statements use for this table, or null. */
+    private final UniqueKey preferred;
+
     private final String alias;
     private final ScriptVariables variables;
     private final SourceItem item;
@@ -38,7 +41,13 @@ final class KeyConditions {
 
     /** {@code alias} is the name by which the statement qualifies the table's columns. */
     KeyConditions(
-            SqlTable table, String alias, ScriptVariables variables, SourceItem item, List<Expression> conditions) {
+            SqlTable table,
+            UniqueKey preferred,
+            String alias,
+            ScriptVariables variables,
+            SourceItem item,
+            List<Expression> conditions) {
+        this.preferred = preferred;
         this.table = table;
         this.alias = alias;
         this.variables = variables;
@@ -71,9 +80,9 @@ final class KeyConditions {
     }
 
     private List<UniqueKey> candidates() {
-        List<UniqueKey> keys = new ArrayList<>(table.keys);
-        if (table.lookupKey != null) {
-            keys.add(0, table.lookupKey);
+        List<UniqueKey> keys = new ArrayList<>(table.keys());
+        if (preferred != null) {
+            keys.add(0, preferred);
         }
         return keys;
     }
@@ -128,7 +137,9 @@ final class KeyConditions {
         }
         choices.forEach((column, list) -> put(
                 column,
-                () -> list.stream().map(each -> variables.single(value(each))).toList()));
+                () -> list.stream()
+                        .flatMap(each -> SqlValues.key(each, variables, item).stream())
+                        .toList()));
         return true;
     }
 

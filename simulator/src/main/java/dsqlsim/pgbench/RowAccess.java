@@ -20,14 +20,32 @@ record RowAccess(String verb, SqlTable table, UniqueKey key, Map<String, List<Ke
     static final String INSERT = "insert";
     static final String DELETE = "delete";
 
+    /** Returns true if {@link #key} finds one row. */
+    boolean isSingleRow() {
+        return values.size() == key.columns().size()
+                && values.values().stream()
+                        .allMatch(each -> each.size() == 1 && each.get(0).count() == 1);
+    }
+
+    /** Returns true if a key column has only values that this run of the script generated, which no other client knows. */
+    boolean findsOnlyNewRows() {
+        return values.values().stream().anyMatch(List::isEmpty);
+    }
+
     /**
      * One value of a key column, or a range of values.
      *
      * @param to null for a single value
      * @param min the smallest value that can occur; {@code max} is the largest
      * @param count the largest number of values in the range
+     * @param text the value if it is text, which the other components do not describe; otherwise null
      */
-    record KeySpan(Expression from, Expression to, long min, long max, long count) {
+    record KeySpan(Expression from, Expression to, long min, long max, long count, TextKey text) {
+        KeySpan plus(long offset) {
+            Expression end = to == null ? null : KeyNumbers.plus(to, offset);
+            return new KeySpan(KeyNumbers.plus(from, offset), end, min + offset, max + offset, count, null);
+        }
+
         @Override
         public String toString() {
             return to == null ? from.toString() : from + ".." + to;

@@ -17,24 +17,39 @@ import net.sf.jsqlparser.statement.update.UpdateSet;
 final class RowWrites {
     final List<RowAccess> accesses = new ArrayList<>();
 
-    private final SqlSchema schema;
+    final SqlSession session;
+
     private final ScriptVariables variables;
     private final SourceItem item;
 
-    RowWrites(SqlSchema schema, ScriptVariables variables, SourceItem item) {
-        this.schema = schema;
+    RowWrites(SqlSession session, ScriptVariables variables, SourceItem item) {
+        this.session = session;
         this.variables = variables;
         this.item = item;
     }
 
     /** Returns the values of some columns in a row. Returns nothing if one of them is absent, null or generated. */
     Optional<Map<String, List<KeySpan>>> keyValues(List<String> columns, Map<String, Expression> row) {
-        if (columns.stream().anyMatch(each -> !row.containsKey(each) || SqlValues.isNew(row.get(each)))) {
-            return Optional.empty();
+        for (String column : columns) {
+            if (!row.containsKey(column) || SqlValues.isNew(row.get(column))) {
+                return Optional.empty();
+            }
         }
         Map<String, List<KeySpan>> values = new LinkedHashMap<>();
-        columns.forEach(each ->
-                values.put(each, List.of(variables.single(SqlValues.convert(row.get(each), variables, item)))));
+        UnsupportedSql obstacle = null;
+        for (String column : columns) {
+            try {
+                values.put(column, SqlValues.key(row.get(column), variables, item));
+            } catch (UnsupportedSql e) {
+                obstacle = obstacle == null ? e : obstacle;
+            }
+        }
+        if (values.containsValue(List.of())) {
+            return Optional.empty();
+        }
+        if (obstacle != null) {
+            throw obstacle;
+        }
         return Optional.of(values);
     }
 
@@ -42,19 +57,21 @@ final class RowWrites {
     void addReferences(SqlTable table, Map<String, Expression> assigned, Map<String, List<KeySpan>> found) {
         for (ForeignKey foreignKey : table.foreignKeys) {
             List<String> changed =
-                    foreignKey.columns().stream().filter(assigned::containsKey).toList();
+                    foreignKey.columns.stream().filter(assigned::containsKey).toList();
             Optional<Map<String, List<KeySpan>>> values = changed.isEmpty()
                     ? Optional.empty()
-                    : keyValues(found.isEmpty() ? foreignKey.columns() : changed, assigned);
+                    : keyValues(found.isEmpty() ? foreignKey.columns : changed, assigned);
             if (values.isEmpty()) {
                 continue;
             }
-            UniqueKey key = schema.referencedKey(foreignKey);
-            List<String> parentColumns =
-                    foreignKey.parentColumns().isEmpty() ? key.columns() : foreignKey.parentColumns();
+            List<String> parentColumns = session.tables.referencedColumns(foreignKey);
+            UniqueKey key = foreignKey.parent.keys().stream()
+                    .filter(each -> each.hasColumns(parentColumns))
+                    .findFirst()
+                    .orElseThrow();
             Map<String, List<KeySpan>> parentValues = new LinkedHashMap<>();
             for (int i = 0; i < parentColumns.size(); i++) {
-                String column = foreignKey.columns().get(i);
+                String column = foreignKey.columns.get(i);
                 List<KeySpan> value = values.get().getOrDefault(column, found.get(column));
                 if (value == null) {
                     throw new UnsupportedSql(
@@ -63,7 +80,10 @@ final class RowWrites {
                 }
                 parentValues.put(parentColumns.get(i), value);
             }
-            accesses.add(new RowAccess(RowAccess.REFERENCES, schema.table(foreignKey.parent()), key, parentValues));
+            RowAccess reference = new RowAccess(RowAccess.REFERENCES, foreignKey.parent, key, parentValues);
+            if (!reference.findsOnlyNewRows()) {
+                accesses.add(reference);
+            }
         }
     }
 
@@ -89,12 +109,8 @@ final class RowWrites {
     }
 
     SqlTable written(Table written, String event) {
-        SqlTable table = schema.table(name(written));
-        if (table.triggerEvents.contains(event)) {
-            throw new UnsupportedSql(
-                    "the statement fires a trigger on " + table.name,
-                    "write the statement and the trigger's writes as steps by hand");
-        }
+        SqlTable table = session.table(written, item);
+        session.tables.write(table, event);
         return table;
     }
 
@@ -102,9 +118,5 @@ final class RowWrites {
         String name = SqlTokens.identifier(column.getColumnName());
         table.requireColumn(name);
         return name;
-    }
-
-    static String name(Table table) {
-        return SqlTokens.tableName(table.getSchemaName(), table.getName());
     }
 }

@@ -1,268 +1,466 @@
 package dsqlsim.pgbench;
 
-import dsqlsim.pgbench.SqlTable.ForeignKey;
+import static dsqlsim.pgbench.ObjectChanges.OTHER_OBJECTS;
+import static dsqlsim.pgbench.ObjectChanges.ROUTINES;
+import static dsqlsim.pgbench.TableDefinition.KEYS_BY_HAND;
+
+import dsqlsim.pgbench.SqlIndex.IndexKind;
+import dsqlsim.pgbench.SqlTable.SqlTrigger;
+import dsqlsim.pgbench.SqlTable.TableState;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Reads columns, keys, foreign keys and triggers from DDL, including the output of pg_dump and DSQL's own forms.
+ * Applies the statements of one file to a schema, in order and as one session. It reads migrations, the output of pg_dump and DSQL's
+ * own forms. A statement that it cannot apply is recorded with the tables that it concerns, and is refused only if the workload uses one.
  *
  * <p>It works on tokens. JSqlParser rejects several of these forms, and returns column constraints only as a list of words.
  */
 final class SchemaReader {
-    private static final List<String> IRRELEVANT = List.of(
-            "grant",
-            "revoke",
-            "aws iam",
-            "comment on",
-            "set",
-            "reset",
-            "begin",
-            "start transaction",
-            "commit",
-            "end",
-            "analyze",
-            "vacuum",
-            "checkpoint",
-            "select pg_catalog . set_config",
-            "select pg_catalog . setval",
-            "select setval",
-            "call sys . wait_for_job",
-            "select sys . wait_for_job",
-            "alter default privileges");
-    private static final List<String> LOADS = List.of("insert into", "copy", "truncate");
-    private static final List<String> OTHER_OBJECTS = List.of(
-            "database",
-            "schema",
-            "sequence",
-            "extension",
-            "type",
-            "domain",
-            "role",
-            "user",
-            "function",
-            "procedure",
-            "statistics");
-    private static final List<String> CONSTRAINTS =
-            List.of("constraint", "primary", "unique", "foreign", "check", "exclude");
-    private static final List<String> HARMLESS_CHANGES = List.of(
-            "owner to",
-            "validate constraint",
-            "set (",
-            "reset (",
-            "set logged",
-            "set unlogged",
-            "replica identity",
-            "cluster on");
-    private static final List<String> PSQL_COMMANDS = List.of(
-            "\\c", "\\connect", "\\restrict", "\\unrestrict", "\\echo", "\\timing", "\\set", "\\encoding", "\\copy");
-    private static final String KEYS_BY_HAND = "state the table's keys with a plain CREATE TABLE";
+    private static final List<String> IRRELEVANT = phrases(
+            "grant, revoke, aws iam, comment on, security label, set, reset, show, analyze, analyse, vacuum, checkpoint, cluster, reindex, refresh, lock, savepoint, release, notify, discard, reassign, load, explain");
+    private static final List<String> LOADS =
+            phrases("insert into, copy, truncate, update, delete from, merge into, with");
+    private static final List<String> RELATIONS = phrases("table, view, materialized view, foreign table");
+    private static final List<String> HARMLESS_CALLS = phrases("setval, nextval, set_config, wait_for_job");
+    private static final String PSQL_COMMANDS =
+            "\\\\(c|connect|(un)?restrict|q?echo|warn|timing|(un|p)?set|encoding|copy|[atxg]|d[a-zA-Z]*\\+?|l|conninfo)";
 
     private final SqlSchema schema;
+    /** The names in the statements since BEGIN; null outside a transaction. */
+    private Set<String> namesInTransaction;
 
-    SchemaReader(SqlSchema schema) {
+    private SearchPath path;
+    /** The path that applies again after COMMIT. */
+    private SearchPath sessionPath;
+
+    private SourceItem item;
+    /** The only table that the current statement concerns; null until that is known. */
+    private SqlTable subject;
+
+    private SchemaReader(SqlSchema schema) {
         this.schema = schema;
+        path = schema.defaultPath;
+        sessionPath = path;
     }
 
-    void read(SourceItem item) {
-        try {
-            if (item.isMetaCommand()) {
-                metaCommand(item);
-            } else if (!item.isUnsupported()) {
-                statement(item, SqlTokens.of(item.text));
-            }
-        } catch (UnsupportedSql e) {
-            e.reportAt(item);
+    static List<String> phrases(String list) {
+        return List.of(list.split(", ", -1));
+    }
+
+    static void read(SqlSchema schema, List<SourceItem> items) {
+        SchemaReader reader = new SchemaReader(schema);
+        items.stream().filter(each -> !each.isUnsupported()).forEach(reader::read);
+        reader.dropNamespace(QualifiedName.TEMPORARY);
+    }
+
+    private void read(SourceItem next) {
+        item = next;
+        if (item.isMetaCommand()) {
+            metaCommand(item.text.split(" ", 2)[0]);
+            return;
+        }
+        SqlTokens sql = SqlTokens.of(item.sql);
+        if (sql.copy().acceptAny(LOADS)) {
+            item.irrelevant("simulated rows have no values");
+        } else {
+            apply(sql);
+            item.irrelevantUnlessExplained("does not affect conflicts");
         }
     }
 
-    private static void metaCommand(SourceItem item) {
-        String command = item.text.split(" ", 2)[0];
-        if (!PSQL_COMMANDS.contains(command)) {
-            throw new UnsupportedSql(
-                    "the psql command " + command + " is not supported", "pass each SQL file with its own --schema");
+    private void metaCommand(String command) {
+        if (!command.matches(PSQL_COMMANDS)) {
+            item.unsupported(
+                    "the psql command " + command + " is not supported; pass each SQL file with its own --schema");
+            return;
+        }
+        if (command.equals("\\c") || command.equals("\\connect")) {
+            path = schema.defaultPath;
+            sessionPath = path;
         }
         item.irrelevant("a psql command that defines no key");
     }
 
-    private void statement(SourceItem item, SqlTokens sql) {
-        item.irrelevant("does not affect conflicts");
-        if (sql.accept("create")) {
-            sql.accept("or replace");
-            create(item, sql);
-        } else if (sql.accept("alter table")) {
-            alter(item, sql);
-        } else if (sql.accept("drop table")) {
-            sql.accept("if exists");
-            sql.elements().forEach(each -> schema.tables.remove(each.table()));
-        } else if (sql.accept("drop") || sql.accept("alter")) {
-            boolean changesNothingKnown =
-                    schema.tables.isEmpty() || sql.contains("if exists") || sql.contains("owner to");
-            if (!changesNothingKnown && !sql.acceptAny(OTHER_OBJECTS)) {
-                throw new UnsupportedSql(
-                        "changing an earlier definition is not supported",
-                        "pass the final schema, such as the output of pg_dump --schema-only");
-            }
-        } else if (sql.acceptAny(LOADS)) {
-            item.irrelevant("simulated rows have no values");
-        } else if (!sql.acceptAny(IRRELEVANT)) {
+    private void apply(SqlTokens sql) {
+        SqlTokens whole = sql.copy();
+        subject = null;
+        try {
+            statement(sql);
+        } catch (UnsupportedSql e) {
+            obstacle(subject != null ? List.of(subject) : tablesNamed(RoutineBody.names(whole)), e.getMessage());
+        }
+    }
+
+    private void obstacle(List<SqlTable> tables, String reason) {
+        tables.forEach(each -> each.obstacles.put(item, reason));
+        item.irrelevant("it was not applied, and concerns no table that the workload uses");
+    }
+
+    /** Returns the tables that have one of some names, or an index with one. */
+    private List<SqlTable> tablesNamed(Set<String> names) {
+        return schema.tables().stream()
+                .filter(table -> names.contains(table.name.name())
+                        || table.indexes.stream().anyMatch(each -> names.contains(each.name)))
+                .toList();
+    }
+
+    private void statement(SqlTokens sql) {
+        if (List.of("create", "alter", "drop").contains(sql.peek())) {
+            definition(sql);
+        } else if (sql.accept("do")) {
+            block(RoutineBody.of(sql));
+        } else if (sql.accept("select") || sql.accept("call")) {
+            query(sql);
+        } else if (!sessionCommand(sql) && !sql.acceptAny(IRRELEVANT)) {
             throw new UnsupportedSql("this is not a known schema statement", "remove it, or " + KEYS_BY_HAND);
         }
     }
 
-    private void create(SourceItem item, SqlTokens sql) {
-        if (sql.accept("table") || sql.accept("unlogged table")) {
-            createTable(sql);
-            item.exact();
-        } else if (sql.accept("unique index")) {
-            uniqueIndex(item, sql);
-        } else if (sql.accept("view") || sql.accept("materialized view")) {
-            sql.accept("if not exists");
-            schema.views.add(sql.table());
-        } else if (sql.accept("trigger") || sql.accept("constraint trigger")) {
-            trigger(sql);
-            item.irrelevant("each statement that would fire the trigger is reported as unsupported");
-        } else if (!sql.accept("index") && !sql.acceptAny(OTHER_OBJECTS)) {
-            throw new UnsupportedSql("CREATE " + sql.peek() + " is not supported", "remove it if it causes no writes");
+    private void definition(SqlTokens sql) {
+        if (namesInTransaction != null) {
+            namesInTransaction.addAll(
+                    sql.rest().stream().map(SqlTokens::identifier).toList());
+        }
+        String verb = sql.next();
+        if (sql.containsAny(List.of("create table", "create unique", "alter table", "drop index"))) {
+            throw new UnsupportedSql("the statement contains another one", "check for a missing semicolon");
+        }
+        switch (verb) {
+            case "create" -> create(sql);
+            case "alter" -> alter(sql);
+            default -> drop(sql);
         }
     }
 
-    private void createTable(SqlTokens sql) {
-        sql.accept("if not exists");
-        SqlTable table = new SqlTable(sql.table());
-        if (!sql.peek().equals("(")) {
-            throw new UnsupportedSql("a table without a column list is not supported", KEYS_BY_HAND);
-        }
-        List<SqlTokens> elements = sql.group();
-        if (sql.contains("inherits")
-                || elements.stream().anyMatch(each -> each.peek().equals("like"))) {
-            throw new UnsupportedSql("INHERITS and LIKE are not supported", KEYS_BY_HAND);
-        }
-        List<SqlTokens> constraints = elements.stream()
-                .filter(each -> CONSTRAINTS.contains(each.peek()))
-                .toList();
-        elements.stream().filter(each -> !constraints.contains(each)).forEach(each -> column(table, each));
-        constraints.forEach(each -> constraint(table, each));
-        schema.tables.put(table.name, table);
-    }
-
-    private static void column(SqlTable table, SqlTokens sql) {
-        String column = SqlTokens.identifier(sql.next());
-        table.columns.add(column);
-        sql.skip(); // The type.
-        String name = "";
-        while (!sql.atEnd()) {
-            if (sql.accept("constraint")) {
-                name = SqlTokens.identifier(sql.next());
-            } else if (sql.accept("primary key")) {
-                table.addKey(name, List.of(column), true);
-            } else if (sql.accept("unique")) {
-                table.addKey(name, List.of(column), false);
-            } else if (sql.accept("references")) {
-                table.foreignKeys.add(foreignKey(List.of(column), sql));
-            } else if (sql.accept("default")) {
-                integerDefault(table, column, sql);
-            } else {
-                sql.skip();
+    /** Follows transactions and the search path. Returns false for any other statement. */
+    private boolean sessionCommand(SqlTokens sql) {
+        boolean local = sql.accept("set local");
+        if (local || sql.accept("set session") || sql.accept("set")) {
+            if (sql.accept("search_path") || sql.accept("schema")) {
+                setPath(sql, local);
             }
+        } else if (sql.acceptAny(List.of("reset search_path", "reset all", "discard all"))) {
+            path = schema.defaultPath;
+            sessionPath = path;
+        } else if (sql.acceptAny(List.of("begin", "start transaction"))) {
+            namesInTransaction = new LinkedHashSet<>();
+        } else if (sql.acceptAny(List.of("commit", "end"))) {
+            namesInTransaction = null;
+            path = sessionPath;
+        } else if (sql.acceptAny(List.of("rollback", "abort"))) {
+            Set<String> names = namesInTransaction == null ? Set.of() : namesInTransaction;
+            obstacle(tablesNamed(names), "ROLLBACK is not applied to the schema; remove the statements that it undoes");
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void setPath(SqlTokens value, boolean local) {
+        try {
+            path = SearchPath.parse(value, schema.defaultPath);
+            sessionPath = local ? sessionPath : path;
+        } catch (UnsupportedSql e) {
+            e.reportAt(item); // Every later name depends on it.
         }
     }
 
-    private static void integerDefault(SqlTable table, String column, SqlTokens sql) {
-        if (sql.peek().matches("\\d{1,18}")) {
-            table.integerDefaults.put(column, Long.valueOf(sql.next()));
-        }
-    }
-
-    private static void constraint(SqlTable table, SqlTokens sql) {
-        String name = sql.accept("constraint") ? SqlTokens.identifier(sql.next()) : "";
-        if (sql.accept("primary key")) {
-            table.addKey(name, sql.columnList(), true);
-        } else if (sql.accept("unique")) {
-            sql.acceptAny(List.of("nulls distinct", "nulls not distinct"));
-            table.addKey(name, sql.columnList(), false);
-        } else if (sql.accept("foreign key")) {
-            List<String> columns = sql.columnList();
-            sql.expect("references");
-            table.foreignKeys.add(foreignKey(columns, sql));
-        } else if (!sql.accept("check")) {
-            throw new UnsupportedSql(
-                    "the constraint " + sql.peek() + " is not supported",
-                    "model its conflicts as a table with index-of");
-        }
-    }
-
-    private static ForeignKey foreignKey(List<String> columns, SqlTokens sql) {
-        String parent = sql.table();
-        List<String> parentColumns = sql.peek().equals("(") ? sql.columnList() : List.of();
-        if (!parentColumns.isEmpty() && parentColumns.size() != columns.size()) {
-            throw new UnsupportedSql("a foreign key has more or fewer columns than its target", "check the schema");
-        }
-        return new ForeignKey(
-                columns, parent, parentColumns, sql.contains("on delete cascade") || sql.contains("on delete set"));
-    }
-
-    private void alter(SourceItem item, SqlTokens sql) {
-        sql.accept("async");
-        sql.accept("if exists");
-        sql.accept("only");
-        String name = sql.table();
-        for (SqlTokens action : sql.elements()) {
-            if (action.accept("add")) {
-                if (CONSTRAINTS.contains(action.peek())) {
-                    constraint(schema.table(name), action);
-                } else {
-                    action.accept("column");
-                    action.accept("if not exists");
-                    column(schema.table(name), action);
-                }
-                item.exact();
-            } else if (action.accept("alter")) {
-                action.accept("column");
-                String column = SqlTokens.identifier(action.next());
-                if (action.accept("set default")) {
-                    integerDefault(schema.table(name), column, action);
-                }
-            } else if (!action.acceptAny(HARMLESS_CHANGES)
-                    && !(action.accept("drop constraint") && !schema.tables.containsKey(name))) {
-                throw new UnsupportedSql("this form of ALTER TABLE is not supported", KEYS_BY_HAND);
-            }
-        }
-    }
-
-    private void uniqueIndex(SourceItem item, SqlTokens sql) {
-        String name = "";
-        while (!sql.accept("on")) {
-            name = SqlTokens.identifier(sql.next());
-        }
-        sql.accept("only");
-        SqlTable table = schema.table(sql.table());
-        if (sql.accept("using")) {
-            sql.next();
-        }
-        List<SqlTokens> parts = sql.group();
-        if (sql.contains("where") || parts.stream().anyMatch(each -> each.contains("("))) {
-            item.approximated("a partial or expression index is assumed to cause no conflicts");
+    private void query(SqlTokens sql) {
+        SqlTokens call = sql.copy();
+        call.accept("pg_catalog .");
+        if (call.accept("set_config ( 'search_path' ,")) {
+            String value = call.next();
+            setPath(SqlTokens.of(SqlTokens.isString(value) ? SqlTokens.content(value) : "?"), call.accept(", true"));
             return;
         }
-        table.addKey(
-                name,
-                parts.stream().map(each -> SqlTokens.identifier(each.next())).toList(),
-                false);
-        item.exact();
+        SqlTokens target = sql.copy();
+        if (target.skipPast("into")) {
+            boolean temporary = target.acceptAny(List.of("temporary", "temp"));
+            target.accept("unlogged");
+            target.accept("table");
+            SqlTable table = newTable(target, temporary);
+            if (table != null) {
+                table.hasUnknownColumns = true;
+            }
+            return;
+        }
+        List<String> tokens = sql.rest();
+        for (int i = 1; i < tokens.size(); i++) {
+            RoutineBody body =
+                    tokens.get(i).equals("(") ? schema.routines.get(SqlTokens.identifier(tokens.get(i - 1))) : null;
+            if (body != null) {
+                run(body, RoutineBody.names(sql));
+                return;
+            }
+        }
+        String unknown = SqlParser.unknownCall(tokens);
+        if (unknown != null && !HARMLESS_CALLS.contains(unknown)) {
+            tablesNamed(RoutineBody.names(sql))
+                    .forEach(each -> each.assumptions.put(
+                            item, unknown + "() is assumed to change no key or trigger of " + each.name));
+        }
     }
 
-    private void trigger(SqlTokens sql) {
-        List<String> events = List.copyOf(sql.rest());
-        while (!sql.accept("on")) {
+    private void block(RoutineBody body) {
+        List<SqlTokens> statements = body.plainStatements();
+        if (statements.isEmpty()) {
+            run(body, Set.of());
+        } else if (!body.handlesErrors()
+                || !addsExistingObject(statements.get(0).copy())) {
+            statements.forEach(this::apply);
+        }
+    }
+
+    /** Returns true if a statement creates a table, or adds a column or constraint, whose name is taken. */
+    private boolean addsExistingObject(SqlTokens sql) {
+        if (sql.accept("create table")) {
+            return !sql.accept("if not exists")
+                    && schema.entryToCreate(sql.qualifiedName(), path).state == TableState.CREATED;
+        }
+        if (!sql.accept("alter table")) {
+            return false;
+        }
+        sql.accept("if exists");
+        sql.accept("only");
+        SqlTable table = schema.find(sql.qualifiedName(), path);
+        if (table != null && sql.accept("add constraint")) {
+            String name = sql.name();
+            return table.index(name) != null || table.foreignKey(name) != null;
+        }
+        return table != null && sql.acceptAny(List.of("add column", "add")) && table.columns.contains(sql.name());
+    }
+
+    /** Records the tables whose keys some code can change. {@code arguments} are the names in its call. */
+    private void run(RoutineBody body, Set<String> arguments) {
+        if (!body.changesKeys()) {
+            return;
+        }
+        Set<String> names = body.namesInKeyChanges();
+        names.addAll(arguments);
+        List<SqlTable> tables = tablesNamed(names);
+        obstacle(
+                tables,
+                "this code can change keys or triggers, and is not run; pass the output of pg_dump --schema-only");
+        if (tables.isEmpty() && body.isDynamic()) {
+            item.approximated("this dynamic SQL is assumed to change no key or trigger that the workload uses");
+        }
+    }
+
+    private void create(SqlTokens sql) {
+        sql.accept("or replace");
+        if (sql.acceptAny(OTHER_OBJECTS)) {
+            return;
+        }
+        sql.acceptAny(List.of("global", "local"));
+        boolean temporary = sql.acceptAny(List.of("temporary", "temp"));
+        sql.acceptAny(List.of("unlogged", "recursive"));
+        if (sql.accept("table")) {
+            SqlTable table = newTable(sql, temporary);
+            if (table != null) {
+                new TableDefinition(schema, path, item, table).create(sql);
+                item.exact();
+            }
+        } else if (sql.acceptAny(RELATIONS)) {
+            sql.accept("if not exists");
+            SqlTable view = schema.entryToCreate(nameToCreate(sql, temporary), path);
+            if (view.state != TableState.CREATED) {
+                view.state = TableState.VIEW;
+                view.hasUnknownColumns = true;
+            }
+        } else if (sql.accept("unique index")) {
+            createIndex(IndexKind.UNIQUE_INDEX, sql);
+        } else if (sql.accept("index")) {
+            createIndex(IndexKind.PLAIN_INDEX, sql);
+        } else if (sql.accept("trigger") || sql.accept("constraint trigger")) {
+            createTrigger(sql, false);
+        } else if (sql.accept("rule")) {
+            createTrigger(sql, true);
+        } else if (sql.acceptAny(ROUTINES)) {
+            schema.routines.put(sql.qualifiedName().name(), RoutineBody.of(sql));
+        } else {
+            sql.expect("schema");
+            sql.accept("if not exists");
+            sql.accept("authorization");
+            schema.namespaces.add(sql.name());
+        }
+    }
+
+    private static QualifiedName nameToCreate(SqlTokens sql, boolean temporary) {
+        QualifiedName name = sql.qualifiedName();
+        return temporary ? new QualifiedName(QualifiedName.TEMPORARY, name.name()) : name;
+    }
+
+    /** Creates an empty table. Returns null if IF NOT EXISTS skips the statement. */
+    private SqlTable newTable(SqlTokens sql, boolean temporary) {
+        boolean optional = sql.accept("if not exists");
+        QualifiedName name = nameToCreate(sql, temporary);
+        subject = schema.entryToCreate(name, path);
+        if (subject.state == TableState.CREATED && optional) {
+            item.irrelevant("the table exists already");
+            return null;
+        }
+        if (subject.state == TableState.CREATED) {
+            throw new UnsupportedSql("table " + subject.name + " exists already", "keep one definition");
+        }
+        if (subject.state != TableState.MENTIONED) { // A view may have been dropped with a table that it reads.
+            schema.drop(subject);
+            subject = schema.entryToCreate(name, path);
+        }
+        subject.state = TableState.CREATED;
+        return subject;
+    }
+
+    /** Reads the name of the table that the statement changes. */
+    private SqlTable existing(QualifiedName name) {
+        subject = schema.mention(name, path);
+        if (subject.state == TableState.MENTIONED) {
+            throw new UnsupportedSql(
+                    "table " + name + " does not exist yet", "pass the --schema files in the order in which they run");
+        }
+        return subject;
+    }
+
+    private void createIndex(IndexKind kind, SqlTokens sql) {
+        sql.acceptAny(List.of("concurrently", "async"));
+        boolean optional = sql.accept("if not exists");
+        String name = sql.peek().equals("on") ? null : sql.name();
+        sql.expect("on");
+        boolean only = sql.accept("only");
+        QualifiedName tableName = sql.qualifiedName();
+        try {
+            SqlTable table = existing(tableName);
+            if (optional && schema.hasRelation(new QualifiedName(table.name.schema(), name))) {
+                item.irrelevant("an index or table of this name exists already");
+                return;
+            }
+            SqlIndex index = new TableDefinition(schema, path, item, table).index(kind, name, sql);
+            schema.addIndex(table, index, only);
+            if (index.isKey() && table.state != TableState.VIEW) {
+                item.exact();
+            }
+        } catch (UnsupportedSql e) {
+            if (kind == IndexKind.UNIQUE_INDEX) {
+                throw e;
+            }
+        }
+    }
+
+    private void createTrigger(SqlTokens sql, boolean rule) {
+        String name = sql.name();
+        List<String> header = sql.rest();
+        sql.skipPast(rule ? "to" : "on");
+        List<String> events = header.subList(0, header.size() - sql.rest().size()).stream()
+                .filter(List.of("insert", "update", "delete")::contains)
+                .toList();
+        SqlTable table = existing(sql.qualifiedName());
+        String function = "";
+        if (!rule) {
+            sql.skipPast("execute");
             sql.next();
+            function = sql.qualifiedName().name();
         }
-        String name = sql.table();
-        if (!schema.views.contains(name)) {
-            schema.table(name)
-                    .triggerEvents
-                    .addAll(events.subList(0, events.indexOf("on")).stream()
-                            .filter(List.of("insert", "update", "delete")::contains)
-                            .toList());
+        table.triggers.removeIf(each -> each.name.equals(name) && each.function.isEmpty() == rule);
+        table.triggers.add(new SqlTrigger(name, events, function));
+        item.irrelevant("each statement that fires it is checked");
+    }
+
+    private void alter(SqlTokens sql) {
+        if (sql.acceptAny(RELATIONS) || sql.accept("index")) {
+            alterRelation(sql);
+        } else if (sql.acceptAny(List.of("trigger", "rule"))) {
+            String name = sql.name();
+            sql.expect("on");
+            SqlTable table = existing(sql.qualifiedName());
+            if (sql.accept("rename to")) {
+                String next = sql.name();
+                table.triggers.stream().filter(each -> each.name.equals(name)).forEach(each -> each.name = next);
+            }
+        } else {
+            ObjectChanges.alter(schema, item, sql, path);
         }
+    }
+
+    private void alterRelation(SqlTokens sql) {
+        sql.accept("async");
+        if (sql.accept("all in tablespace")) {
+            return;
+        }
+        boolean optional = sql.accept("if exists");
+        boolean only = sql.accept("only");
+        QualifiedName name = sql.qualifiedName();
+        sql.accept("*");
+        if (TableChange.isHarmless(sql)) {
+            return;
+        }
+        boolean found = schema.find(name, path) != null;
+        SqlTable owner = found ? null : schema.ownerOfIndex(name, path);
+        if (owner != null) {
+            alterIndex(owner.index(name.name()), sql);
+        } else if (found || !optional) {
+            SqlTable table = existing(name);
+            if (table.state != TableState.VIEW || sql.copy().acceptAny(List.of("rename to", "set schema"))) {
+                new TableChange(schema, path, item, table, only).apply(sql);
+            }
+        }
+    }
+
+    private void alterIndex(SqlIndex index, SqlTokens sql) {
+        if (sql.accept("rename to")) {
+            index.name = sql.name();
+        } else if (sql.accept("attach partition")) {
+            QualifiedName part = sql.qualifiedName();
+            SqlTable partition = schema.ownerOfIndex(part, path);
+            if (partition != null) {
+                partition.index(part.name()).parent = index;
+            }
+        }
+    }
+
+    private void drop(SqlTokens sql) {
+        if (sql.acceptAny(RELATIONS)) {
+            names(sql).forEach(each -> schema.drop(schema.mention(each, path)));
+            item.exact();
+        } else if (sql.accept("index")) {
+            sql.accept("concurrently");
+            names(sql).forEach(this::dropIndex);
+        } else if (sql.accept("schema")) {
+            names(sql).forEach(each -> dropNamespace(each.name()));
+        } else if (List.of("trigger", "rule").contains(sql.peek())) {
+            boolean rule = sql.next().equals("rule");
+            sql.accept("if exists");
+            String name = sql.name();
+            sql.expect("on");
+            schema.mention(sql.qualifiedName(), path)
+                    .triggers
+                    .removeIf(each -> each.name.equals(name) && each.function.isEmpty() == rule);
+        } else {
+            ObjectChanges.drop(schema, sql);
+        }
+    }
+
+    /** Reads the names that a DROP lists. */
+    static List<QualifiedName> names(SqlTokens sql) {
+        sql.accept("if exists");
+        return sql.elements().stream().map(SqlTokens::qualifiedName).toList();
+    }
+
+    private void dropIndex(QualifiedName name) {
+        SqlTable table = schema.ownerOfIndex(name, path);
+        if (table != null) {
+            SqlIndex index = table.index(name.name());
+            schema.dropIndex(table, index);
+            if (index.isUnique()) {
+                item.exact();
+            }
+        }
+    }
+
+    private void dropNamespace(String name) {
+        schema.namespaces.remove(name);
+        schema.tables().stream()
+                .filter(each -> each.name.schema().equals(name) && each.state != TableState.ASSUMED)
+                .forEach(schema::drop);
     }
 }

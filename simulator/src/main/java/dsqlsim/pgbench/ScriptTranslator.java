@@ -24,7 +24,6 @@ final class ScriptTranslator {
     private static final long REPETITIONS_MAX = 1_000;
 
     private static final List<String> HARMLESS_SETTINGS = List.of(
-            "search_path",
             "application_name",
             "timezone",
             "time zone",
@@ -43,18 +42,23 @@ final class ScriptTranslator {
     /** The mean time that one run of the script sleeps outside transactions. */
     double thinkMicros;
 
-    private final SqlSchema schema;
+    final SqlSession session;
+
     private final ImportOptions options;
     private final Branches branches = new Branches();
     private ImportedTransaction open;
     private String openCondition;
-    /** The statement directly before the current item; null after a meta-command. */
-    private StatementTranslator previous;
+    /** True if the open transaction has no BEGIN, and ends with its query. */
+    private boolean implicit;
+    /** The statements of the latest query, which {@code \;} joins. A meta-command clears it. */
+    private final List<StatementTranslator> query = new ArrayList<>();
+    /** True if the previous statement ended with {@code \;}. */
+    private boolean joined;
 
-    ScriptTranslator(String name, int weight, SqlSchema schema, ImportOptions options, List<SourceItem> items) {
+    ScriptTranslator(String name, int weight, WorkloadTables tables, ImportOptions options, List<SourceItem> items) {
         this.name = name;
         this.weight = weight;
-        this.schema = schema;
+        session = new SqlSession(tables);
         this.options = options;
         variables = new ScriptVariables(options);
         items.stream().filter(each -> !each.isUnsupported()).forEach(this::translate);
@@ -69,21 +73,39 @@ final class ScriptTranslator {
     }
 
     private void translate(SourceItem item) {
-        StatementTranslator before = previous;
-        previous = null;
         try {
             if (item.isMetaCommand()) {
+                List<StatementTranslator> results = List.copyOf(query);
+                query.clear();
                 String[] parts = (item.text + " ").split(" ", 2);
-                metaCommand(item, parts[0].toLowerCase(Locale.ROOT), parts[1].strip(), before);
+                metaCommand(item, parts[0].toLowerCase(Locale.ROOT), parts[1].strip(), results);
             } else {
-                statement(item, SqlTokens.of(item.text));
+                if (!joined) {
+                    query.clear();
+                }
+                statement(item, SqlTokens.of(item.sql));
             }
         } catch (UnsupportedSql e) {
             e.reportAt(item);
         }
+        joined = item.joinsNext;
+        if (joined) {
+            item.approximated("each statement of a query that is joined by \\; takes its own round trip");
+        } else if (implicit) {
+            endTransaction();
+        }
+        if (open == null && !joined) {
+            session.endTransaction();
+        }
     }
 
-    private void metaCommand(SourceItem item, String command, String arguments, StatementTranslator before) {
+    private void endTransaction() {
+        open = null;
+        implicit = false;
+        session.endTransaction();
+    }
+
+    private void metaCommand(SourceItem item, String command, String arguments, List<StatementTranslator> results) {
         switch (command) {
             case "\\set" -> set(item, arguments);
             case "\\sleep" -> sleep(item, arguments);
@@ -91,9 +113,13 @@ final class ScriptTranslator {
             case "\\else" -> branches.startBranch(null);
             case "\\endif" -> branches.closeBlock();
             case "\\gset", "\\aset" -> {
-                List<String> names = before == null ? List.of() : before.outputNames();
-                variables.setByQuery(
-                        names.stream().map(each -> arguments + each).toList(), item);
+                if (results.isEmpty()) {
+                    variables.setByUnnamedQuery(item);
+                }
+                int first = command.equals("\\gset") ? Math.max(0, results.size() - 1) : 0;
+                for (StatementTranslator each : results.subList(first, results.size())) {
+                    each.assignResult(arguments, item, branches.condition());
+                }
                 item.irrelevant("its value reaches no key and no condition");
             }
             default -> {
@@ -118,20 +144,42 @@ final class ScriptTranslator {
 
     private void set(SourceItem item, String arguments) {
         String[] parts = (arguments + " ").split(" ", 2);
+        String variable = parts[0];
         try {
-            variables.assign(parts[0], expression(parts[1], item), branches.condition());
-            item.exact();
-        } catch (UnsupportedSql e) {
-            if (e.query == null) {
-                variables.setUnknown(
-                        parts[0],
-                        new UnsupportedSql(
-                                ":" + parts[0] + " comes from the unsupported \\set at " + item.location(),
-                                "simplify that expression"));
-                throw e;
+            Expression parsed = parse(parts[1]);
+            parsed.variables().forEach(variables::requireDefined);
+            Expression condition = branches.condition();
+            item.irrelevant("its value reaches no key and no condition");
+            Expression value = valueOrNull(variable, parsed, item);
+            if (value != null) {
+                variables.assign(variable, value, condition, item);
+                if (!value.isDecimal()) {
+                    item.exact();
+                }
             }
-            variables.setUnknown(parts[0], e);
-            item.irrelevant("its value depends on a query result");
+        } catch (UnsupportedSql e) {
+            variables.setUnknown(
+                    variable,
+                    new UnsupportedSql(
+                            ":" + variable + " comes from the unsupported \\set at " + item.location(),
+                            "simplify that expression"));
+            throw e;
+        }
+    }
+
+    /** A value that cannot be computed is an error only where a key or a condition needs it. */
+    private Expression valueOrNull(String variable, Expression parsed, SourceItem item) {
+        try {
+            return variables.resolve(parsed, item);
+        } catch (UnsupportedSql e) {
+            variables.setUnknown(
+                    variable,
+                    e.query != null
+                            ? e
+                            : new UnsupportedSql(
+                                    ":" + variable + " from " + item.location() + " cannot be computed",
+                                    e.getMessage()));
+            return null;
         }
     }
 
@@ -140,7 +188,8 @@ final class ScriptTranslator {
             branches.openBlock(item);
         }
         try {
-            Expression condition = expression(arguments, item);
+            Expression value = expression(arguments, item);
+            Expression condition = value.isDecimal() ? ScriptVariables.truth(value) : value;
             variables.bounds(condition);
             branches.startBranch(condition instanceof Call ? variables.bind("condition", condition) : condition);
             item.exact();
@@ -166,9 +215,11 @@ final class ScriptTranslator {
         if (open == null) {
             thinkMicros += (bounds.min() / 2.0 + bounds.max() / 2.0) * MICROS_PER_UNIT.get(unit);
             item.approximated(
-                    options.isClosedLoop()
-                            ? "a pause outside a transaction becomes part of the clients' constant think time"
-                            : "with -R, a pause outside a transaction is omitted, because it holds no lock");
+                    !options.replacesLoad()
+                            ? "a pause outside a transaction is omitted, because the scenario keeps its own load"
+                            : options.isClosedLoop()
+                                    ? "a pause outside a transaction becomes part of the clients' constant think time"
+                                    : "with -R, a pause outside a transaction is omitted, because it holds no lock");
         } else if (bounds.isConstant()) {
             open.steps.add(new ImportedStep(item, List.of(), bounds.min() + unit, null, when));
         } else {
@@ -182,10 +233,14 @@ final class ScriptTranslator {
     }
 
     private Expression expression(String text, SourceItem item) {
+        return variables.resolve(parse(text), item);
+    }
+
+    private static Expression parse(String text) {
         try {
-            return variables.resolve(ExpressionParser.parsePgbench(text), item);
+            return ExpressionParser.parsePgbench(text);
         } catch (InvalidExpression e) {
-            throw new UnsupportedSql(e.getMessage(), "use integer arithmetic, comparisons and the random functions");
+            throw new UnsupportedSql(e.getMessage(), "check the expression");
         }
     }
 
@@ -200,40 +255,59 @@ final class ScriptTranslator {
                 open.steps.forEach(each -> each.item()
                         .unsupported("its transaction is rolled back at " + item.location()
                                 + "; write its locks as a transaction by hand"));
-                open = null;
+                endTransaction();
             }
             throw new UnsupportedSql("ROLLBACK is not modelled", "commit the transaction, or omit it");
         } else if (sql.accept("set transaction") || sql.accept("set session characteristics as transaction")) {
             modes(item, sql);
         } else if (sql.accept("set")) {
-            sql.acceptAny(List.of("local", "session"));
-            if (!sql.acceptAny(HARMLESS_SETTINGS)) {
-                throw new UnsupportedSql(
-                        "the setting " + sql.peek() + " may affect locks or timing",
-                        "remove it, and use the scenario's settings");
+            setting(item, sql);
+        } else {
+            StatementTranslator translator = new StatementTranslator(session, variables, item);
+            query.add(translator);
+            add(new ImportedStep(item, translator.translate(), null, null, branches.condition()));
+        }
+    }
+
+    private void setting(SourceItem item, SqlTokens sql) {
+        boolean local = sql.accept("local");
+        sql.accept("session");
+        if (sql.accept("search_path") || sql.accept("schema")) {
+            if (branches.condition() != null) {
+                throw new UnsupportedSql("the search path depends on a condition", "qualify the table names");
             }
+            session.setPath(sql, local);
+            item.exact();
+        } else if (sql.acceptAny(HARMLESS_SETTINGS)) {
             item.irrelevant("the setting does not affect conflicts");
         } else {
-            previous = new StatementTranslator(schema, variables, item);
-            add(new ImportedStep(item, previous.translate(), null, null, branches.condition()));
+            throw new UnsupportedSql(
+                    "the setting " + sql.peek() + " may affect locks or timing",
+                    "remove it, and use the scenario's settings");
         }
     }
 
     private void add(ImportedStep step) {
-        ImportedTransaction transaction = open;
-        if (transaction == null) {
-            transaction = start(step.item());
-            step.item().approximated("a statement in autocommit mode runs as a transaction with BEGIN and COMMIT");
+        if (open == null) {
+            openCondition = String.valueOf(branches.condition());
+            open = start(step.item());
+            implicit = true;
+            if (!step.item().joinsNext) {
+                step.item().approximated("a statement in autocommit mode runs as a transaction with BEGIN and COMMIT");
+            }
         }
-        transaction.steps.add(step);
+        open.steps.add(step);
     }
 
     private void begin(SourceItem item, SqlTokens sql) {
-        if (open != null) {
+        if (open != null && !implicit) {
             throw new UnsupportedSql("a transaction is already open", "remove this BEGIN");
         }
-        openCondition = String.valueOf(branches.condition());
-        open = start(item);
+        if (open == null) {
+            openCondition = String.valueOf(branches.condition());
+            open = start(item);
+        }
+        implicit = false; // As in PostgreSQL, the earlier statements of the query join this transaction.
         modes(item, sql);
     }
 
@@ -251,7 +325,7 @@ final class ScriptTranslator {
             throw new UnsupportedSql(
                     "there is no matching BEGIN in the same \\if branch", "write one script for each branch");
         }
-        open = null;
+        endTransaction();
         sql.acceptAny(List.of("work", "transaction"));
         requireEnd(sql);
         item.exact();

@@ -3,7 +3,6 @@ package dsqlsim.pgbench;
 import dsqlsim.expression.Builtin;
 import dsqlsim.expression.Expression;
 import dsqlsim.expression.Expression.Call;
-import dsqlsim.expression.Expression.DecimalLiteral;
 import dsqlsim.expression.Expression.Literal;
 import dsqlsim.expression.Expression.Variable;
 import dsqlsim.expression.ExpressionParser;
@@ -24,6 +23,17 @@ import java.util.Set;
  */
 final class ScriptVariables {
     private static final String CLIENT_ID = "client_id";
+    private static final int DECIMAL_LENGTH_MAX = 1_000;
+    /** The builtins that take a decimal as true unless it is zero. Others round it. */
+    private static final List<Builtin> CONDITIONAL = List.of(Builtin.AND, Builtin.OR, Builtin.NOT, Builtin.CASE);
+
+    /**
+     * A key that a query returns.
+     *
+     * @param value one span, or none for a newly generated key
+     * @param onUse records the assumptions, once the value reaches a key
+     */
+    record ReturnedKey(List<KeySpan> value, Runnable onUse) {}
 
     final Map<String, Expression> bindings = new LinkedHashMap<>();
 
@@ -34,6 +44,11 @@ final class ScriptVariables {
     /** Variables that the script has not assigned yet, so that they hold their value from the command line. */
     private final Set<String> initial = new LinkedHashSet<>();
 
+    private final Map<String, String> texts = new LinkedHashMap<>();
+    private final Map<String, ReturnedKey> keys = new LinkedHashMap<>();
+    /** The latest {@code \set} of each variable. */
+    private final Map<String, SourceItem> assignments = new LinkedHashMap<>();
+
     private final Set<String> readWhileInitial = new LinkedHashSet<>();
     private final ImportOptions options;
     /** The latest {@code \gset} whose variable names are not known; null if there is none. */
@@ -42,6 +57,9 @@ final class ScriptVariables {
     ScriptVariables(ImportOptions options) {
         this.options = options;
         current.put("scale", new Literal(options.scale(), 0));
+        current.put("default_seed", new Literal(0, 0));
+        current.put("random_seed", new Literal(0, 0));
+        unknown.put("null", new UnsupportedSql("the value can be NULL", "give each CASE an ELSE"));
         options.defines().forEach(this::define);
         initial.addAll(current.keySet());
         if (options.isClosedLoop()) {
@@ -51,31 +69,72 @@ final class ScriptVariables {
     }
 
     private void define(String name, String value) {
-        if (value.matches("-?\\d{1,18}|\\d{1,18}\\.\\d{1,18}")) {
-            current.put(name, fold(ExpressionParser.parse(value)));
+        if (value.matches("(?i)-?\\d{1,18}(\\.\\d{1,18})?(e[-+]?\\d{1,2})?|true|false")) {
+            current.put(name, ExpressionParser.parsePgbench(value));
         } else {
-            setUnknown(name, new UnsupportedSql(":" + name + " is not an integer", "use integer keys"));
+            setUnknown(name, new UnsupportedSql(":" + name + " is not a number", "use it only as a whole key"));
+            texts.put(name, value);
         }
     }
 
-    /** Replaces the pgbench variables in an expression that {@code item} uses. */
+    /** Replaces the pgbench variables in an expression that {@code item} uses. The result may be a decimal. */
     Expression resolve(Expression expression, SourceItem item) {
         Expression resolved = fold(expression.substitute(variable -> lookUp(variable.name(), item)));
-        if (!(resolved instanceof DecimalLiteral)) {
+        if (!resolved.isDecimal()) {
             bounds(resolved);
+        } else if (resolved.toString().length() > DECIMAL_LENGTH_MAX) {
+            throw new UnsupportedSql("the decimal expression is too long", "round a part of it with int()");
         }
         return resolved;
     }
 
-    /** Throws unless a variable is defined. Its value may be unknown. */
+    /** Like {@link #resolve}, for SQL, into which pgbench prints a whole decimal as an integer. */
+    Expression resolveInSql(Expression expression, SourceItem item) {
+        Expression resolved = fold(expression.substitute(variable -> {
+            Expression value = lookUp(variable.name(), item);
+            if (!value.isDecimal()) {
+                return value;
+            }
+            Expression rounded = call(Builtin.INT, value);
+            if (!value.variables().isEmpty()
+                    || bounds(call(Builtin.EQUAL, rounded, value)).min() == 0) {
+                throw new UnsupportedSql(":" + variable.name() + " is a decimal", "round it with int()");
+            }
+            return rounded;
+        }));
+        bounds(resolved);
+        return resolved;
+    }
+
+    /** Returns true if a variable exists. Its value may be unknown. */
+    boolean isDefined(String name) {
+        return current.containsKey(name) || unknown.containsKey(name) || name.equals(CLIENT_ID);
+    }
+
+    /** Throws unless a variable is defined, or may be the result of a query. */
     void requireDefined(String name) {
-        if (!current.containsKey(name)
-                && !unknown.containsKey(name)
-                && unnamedQuery == null
-                && !name.equals(CLIENT_ID)) {
+        if (!isDefined(name) && unnamedQuery == null) {
             throw new UnsupportedSql(
                     "variable :" + name + " is not defined", "set it with \\set or -D " + name + "=VALUE");
         }
+    }
+
+    /** Returns the value of a variable that holds text from the command line, or null. */
+    String text(String name) {
+        return texts.get(name);
+    }
+
+    /** Returns the key that a query has stored in a variable, or null. An empty list is a newly generated key. */
+    List<KeySpan> keyValue(String name) {
+        return keys.containsKey(name) ? keys.get(name).value() : null;
+    }
+
+    /** Like {@link #keyValue}, and records that the query's result reaches a key. */
+    List<KeySpan> useKeyValue(String name) {
+        if (keys.containsKey(name)) {
+            keys.get(name).onUse().run();
+        }
+        return keyValue(name);
     }
 
     private Expression lookUp(String name, SourceItem item) {
@@ -96,41 +155,52 @@ final class ScriptVariables {
         if (initial.contains(name)) {
             readWhileInitial.add(name);
         }
+        if (assignments.containsKey(name)) {
+            assignments.get(name).exact();
+        }
         return current.get(name);
     }
 
     /** Assigns a resolved value. {@code condition} is null outside {@code \if}. */
-    void assign(String name, Expression value, Expression condition) {
+    void assign(String name, Expression value, Expression condition, SourceItem item) {
         Expression old = current.get(name);
         if (readWhileInitial.contains(name) && !String.valueOf(old).equals(value.toString())) {
             throw new UnsupportedSql(
                     ":" + name + " carries its value from one transaction to the next", "draw it with random()");
         }
         if (condition != null && unknown.containsKey(name)) {
+            setUnknown(name, unknown.get(name));
             return; // The value stays unknown whenever the condition is false.
         }
-        Expression next = value;
-        if (condition != null && old != null) {
-            Bounds a = bounds(old);
-            Bounds b = bounds(value);
-            Expression chosen = call(
-                    Builtin.ADD,
-                    call(Builtin.MULTIPLY, truth(condition), value),
-                    call(Builtin.MULTIPLY, call(Builtin.NOT, condition), old));
-            // The clamp changes no value. It keeps the key ranges that are derived from this variable tight.
-            next = call(
-                    Builtin.GREATEST,
-                    new Literal(Math.min(a.min(), b.min()), 0),
-                    call(Builtin.LEAST, new Literal(Math.max(a.max(), b.max()), 0), chosen));
+        Expression next = condition != null && old != null ? call(Builtin.CASE, condition, value, old) : value;
+        if (next.isDecimal()) {
+            next = withBoundDraws(next);
+        } else if (next instanceof Call) {
+            next = bind(name, next);
         }
-        current.put(name, next instanceof Call ? bind(name, next) : next);
-        unknown.remove(name);
+        forget(name);
+        current.put(name, next);
+        assignments.put(name, item);
         initial.remove(name);
+    }
+
+    /** A binding holds only an integer, so each use repeats a decimal's expression. This keeps its random values the same. */
+    private Expression withBoundDraws(Expression expression) {
+        if (!(expression instanceof Call call)) {
+            return expression;
+        }
+        return call.builtin().isRandom()
+                ? bind("draw", call)
+                : new Call(
+                        call.builtin(),
+                        call.arguments().stream().map(this::withBoundDraws).toList(),
+                        0);
     }
 
     /** Binds a value to a new name, so that all its uses see one draw. */
     Variable bind(String wanted, Expression value) {
-        String base = ExpressionParser.isVariableName(wanted) && !wanted.equals(CLIENT_ID) ? wanted : "v";
+        String base =
+                ExpressionParser.isVariableName(wanted) && !wanted.matches("(?i)client_id|case|null") ? wanted : "v";
         String name = base;
         for (int i = 2; ranges.isDefined(name); i++) {
             name = base + "_" + i;
@@ -142,14 +212,30 @@ final class ScriptVariables {
     }
 
     void setUnknown(String name, UnsupportedSql reason) {
-        current.remove(name);
+        forget(name);
         unknown.put(name, reason);
     }
 
-    /** Records the variables that a {@code \gset} assigns. An empty list means that their names are not known. */
-    void setByQuery(List<String> names, SourceItem query) {
-        names.forEach(each -> setUnknown(each, queried(each, query)));
-        unnamedQuery = names.isEmpty() ? query : unnamedQuery;
+    private void forget(String name) {
+        List.of(current, unknown, texts, keys, assignments).forEach(each -> each.remove(name));
+    }
+
+    /**
+     * Records a variable that a {@code \gset} assigns.
+     *
+     * @param key the key that the variable holds; null if it holds another value
+     */
+    void setByQuery(String name, SourceItem query, ReturnedKey key, Expression condition) {
+        boolean certain = condition == null || !isDefined(name);
+        setUnknown(name, queried(name, query));
+        if (key != null && certain) {
+            keys.put(name, key);
+        }
+    }
+
+    /** Records a {@code \gset} whose variable names are not known. */
+    void setByUnnamedQuery(SourceItem query) {
+        unnamedQuery = query;
     }
 
     private static UnsupportedSql queried(String name, SourceItem query) {
@@ -170,32 +256,48 @@ final class ScriptVariables {
 
     KeySpan single(Expression value) {
         Bounds bounds = bounds(value);
-        return new KeySpan(value, null, bounds.min(), bounds.max(), 1);
+        return new KeySpan(value, null, bounds.min(), bounds.max(), 1, null);
     }
 
     KeySpan range(Expression from, Expression to) {
-        KeySpan span =
-                new KeySpan(fold(from), fold(to), bounds(from).min(), bounds(to).max(), ranges.countMax(from, to));
+        KeySpan span = new KeySpan(
+                fold(from), fold(to), bounds(from).min(), bounds(to).max(), ranges.countMax(from, to), null);
         if (span.count() == 0) {
             throw new UnsupportedSql("the range " + span + " is always empty", "check its bounds");
         }
         return span;
     }
 
-    /** Replaces each part without variables or random functions by its value. */
+    /** Converts decimals where pgbench does, and replaces each integer part without variables or random functions by its value. */
     private Expression fold(Expression expression) {
         if (!(expression instanceof Call call)) {
             return expression;
         }
+        Builtin builtin = call.builtin();
         List<Expression> arguments = new ArrayList<>();
-        call.arguments().forEach(each -> arguments.add(fold(each)));
-        Call folded = new Call(call.builtin(), arguments, 0);
-        return !call.builtin().isRandom() && arguments.stream().allMatch(Literal.class::isInstance)
+        for (Expression each : call.arguments()) {
+            Expression argument = fold(each);
+            if (argument.isDecimal() && !builtin.acceptsDecimal(arguments.size())) {
+                argument = fold(CONDITIONAL.contains(builtin) ? truth(argument) : call(Builtin.INT, argument));
+            }
+            if (builtin == Builtin.CASE && arguments.isEmpty() && argument instanceof Literal constant) {
+                return fold(call.argument(constant.value() != 0 ? 1 : 2));
+            }
+            arguments.add(argument);
+        }
+        Call folded = new Call(builtin, arguments, 0);
+        return isConstant(folded) && !folded.isDecimal()
                 ? new Literal(bounds(folded).min(), 0)
                 : folded;
     }
 
-    private static Expression truth(Expression condition) {
+    private static boolean isConstant(Expression expression) {
+        return expression instanceof Call call
+                ? !call.builtin().isRandom() && call.arguments().stream().allMatch(ScriptVariables::isConstant)
+                : !(expression instanceof Variable);
+    }
+
+    static Expression truth(Expression condition) {
         return call(Builtin.NOT_EQUAL, condition, new Literal(0, 0));
     }
 

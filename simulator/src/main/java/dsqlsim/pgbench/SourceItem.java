@@ -11,13 +11,19 @@ final class SourceItem {
     /** The text without comments, with each run of white space reduced to one space. */
     final String text;
 
+    /** The text with the white space inside its strings unchanged. */
+    final String sql;
+    /** True if {@code \;} joins it with the next statement into one query. */
+    boolean joinsNext;
+
     private ImportFate fate = ImportFate.IRRELEVANT;
     private final Set<String> reasons = new LinkedHashSet<>();
 
-    SourceItem(String file, int line, String text) {
+    SourceItem(String file, int line, String text, String sql) {
         this.file = file;
         this.line = line;
         this.text = text;
+        this.sql = sql;
     }
 
     boolean isMetaCommand() {
@@ -34,6 +40,12 @@ final class SourceItem {
 
     void irrelevant(String reason) {
         mark(ImportFate.IRRELEVANT, reason);
+    }
+
+    void irrelevantUnlessExplained(String reason) {
+        if (reasons.isEmpty()) {
+            irrelevant(reason);
+        }
     }
 
     void exact() {

@@ -1,6 +1,8 @@
 package dsqlsim.pgbench;
 
+import dsqlsim.pgbench.SqlIndex.IndexKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,8 +11,18 @@ import java.util.Set;
 
 /** The parts of a table's definition that decide conflicts. */
 final class SqlTable {
-    /** A primary key or unique constraint. {@code name} is empty if the schema gives none. */
-    record UniqueKey(String name, List<String> columns) {
+    /** The kinds of entry in the schema. */
+    enum TableState {
+        /** A statement has named the table, but none has created it. */
+        MENTIONED,
+        /** One of pgbench's own tables, which a CREATE TABLE may replace. */
+        ASSUMED,
+        CREATED,
+        VIEW
+    }
+
+    /** The columns of a primary key, unique constraint or unique index. */
+    record UniqueKey(List<String> columns) {
         boolean hasColumns(List<String> others) {
             return columns.size() == others.size() && columns.containsAll(others);
         }
@@ -21,55 +33,159 @@ final class SqlTable {
         }
     }
 
-    /**
-     * A foreign key. Empty {@code parentColumns} stand for the parent's primary key.
-     *
-     * @param cascades whether deleting a parent row also changes rows of this table
-     */
-    record ForeignKey(List<String> columns, String parent, List<String> parentColumns, boolean cascades) {}
+    /** A foreign key. */
+    static final class ForeignKey {
+        final SourceItem item;
+        final List<String> columns = new ArrayList<>();
+        /** Empty for the primary key of a parent that was not yet defined. */
+        final List<String> parentColumns = new ArrayList<>();
 
-    final String name;
-    final List<String> columns = new ArrayList<>();
-    /** The default of each column whose default is an integer. */
-    final Map<String, Long> integerDefaults = new LinkedHashMap<>();
-    /** The unique keys, with the primary key first. */
-    final List<UniqueKey> keys = new ArrayList<>();
+        String name;
+        SqlTable parent;
+        /** The parent's index that it depends on; null if that was not yet defined. */
+        SqlIndex target;
+        /** True if deleting a parent row also changes rows of this table. */
+        boolean cascades;
+        /** The foreign key of the partitioned table that this one is a part of, or null. */
+        ForeignKey inheritedFrom;
 
-    final List<ForeignKey> foreignKeys = new ArrayList<>();
-    /** The kinds of statement that fire a trigger: insert, update or delete. */
-    final Set<String> triggerEvents = new LinkedHashSet<>();
-
-    /** The key by which the scripts find rows; null until a statement does. */
-    UniqueKey lookupKey;
-
-    SqlTable(String name) {
-        this.name = name;
-    }
-
-    void addKey(String keyName, List<String> keyColumns, boolean primary) {
-        keyColumns.forEach(this::requireColumn);
-        if (keys.stream().noneMatch(each -> each.hasColumns(keyColumns))) {
-            keys.add(primary ? 0 : keys.size(), new UniqueKey(keyName, keyColumns));
+        ForeignKey(SourceItem item) {
+            this.item = item;
         }
     }
 
+    /** A trigger or a rule. {@code function} is empty for a rule. */
+    static final class SqlTrigger {
+        /** The kinds of statement that fire it: insert, update or delete. */
+        final List<String> events;
+
+        String name;
+        String function;
+        boolean enabled = true;
+
+        SqlTrigger(String name, List<String> events, String function) {
+            this.name = name;
+            this.events = events;
+            this.function = function;
+        }
+    }
+
+    final List<String> columns = new ArrayList<>();
+    /** The name of each column's type, without its schema. */
+    final Map<String, String> types = new LinkedHashMap<>();
+    /** The default of each column whose default is an integer or a string, as SQL. */
+    final Map<String, String> constantDefaults = new LinkedHashMap<>();
+
+    final List<SqlIndex> indexes = new ArrayList<>();
+    final List<ForeignKey> foreignKeys = new ArrayList<>();
+    final List<SqlTrigger> triggers = new ArrayList<>();
+    /** The given names of constraints that cause no conflicts, such as CHECK. */
+    final Set<String> otherConstraints = new LinkedHashSet<>();
+    /** Its partitions, or the tables that inherit from it. */
+    final List<SqlTable> children = new ArrayList<>();
+    /** The statements about this table that could not be applied, each with the reason. They are refused if the workload uses it. */
+    final Map<SourceItem, String> obstacles = new LinkedHashMap<>();
+    /** The assumptions about statements, which become caveats if the workload uses this table. */
+    final Map<SourceItem, String> assumptions = new LinkedHashMap<>();
+
+    QualifiedName name;
+    TableState state = TableState.MENTIONED;
+    /** The table that this one is a partition of, or null. */
+    SqlTable partitionOf;
+    /** True if it may have more columns than {@link #columns}, because a query or a type defined it. */
+    boolean hasUnknownColumns;
+
+    SqlTable(QualifiedName name) {
+        this.name = name;
+    }
+
+    /** Returns the distinct unique keys, with the primary key first. */
+    List<UniqueKey> keys() {
+        List<UniqueKey> keys = new ArrayList<>();
+        List<SqlIndex> ordered = new ArrayList<>(indexes);
+        ordered.sort((a, b) -> Boolean.compare(b.kind == IndexKind.PRIMARY_KEY, a.kind == IndexKind.PRIMARY_KEY));
+        for (SqlIndex index : ordered) {
+            if (index.isKey() && keys.stream().noneMatch(each -> each.hasColumns(index.columns))) {
+                keys.add(new UniqueKey(List.copyOf(index.columns)));
+            }
+        }
+        return keys;
+    }
+
+    /** Returns the first key index on some columns, or the primary key if the list is empty. Returns null if there is none. */
+    SqlIndex keyIndex(List<String> keyColumns) {
+        return indexes.stream()
+                .filter(each -> keyColumns.isEmpty()
+                        ? each.kind == IndexKind.PRIMARY_KEY
+                        : each.isKey() && new UniqueKey(each.columns).hasColumns(keyColumns))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the index of a name, or null. */
+    SqlIndex index(String indexName) {
+        for (SqlIndex each : indexes) {
+            if (indexName.equals(each.name)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the foreign key of a name, or null. */
+    ForeignKey foreignKey(String keyName) {
+        for (ForeignKey each : foreignKeys) {
+            if (keyName.equals(each.name)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    List<SqlTable> partitions() {
+        return children.stream().filter(each -> equals(each.partitionOf)).toList();
+    }
+
+    /** Returns this table, followed by its children and their descendants. */
+    List<SqlTable> withDescendants() {
+        List<SqlTable> all = new ArrayList<>(List.of(this));
+        for (int i = 0; i < all.size(); i++) {
+            all.addAll(all.get(i).children);
+        }
+        return all;
+    }
+
     void requireColumn(String column) {
-        if (!columns.contains(column)) {
+        if (!hasUnknownColumns && !columns.contains(column)) {
             throw new UnsupportedSql("table " + name + " has no column " + column, "check the schema");
         }
     }
 
     boolean isKeyColumn(String column) {
-        return keys.stream().anyMatch(each -> each.columns().contains(column));
+        return indexes.stream().anyMatch(each -> each.isKey() && each.columns.contains(column));
     }
 
-    /** Records that a statement finds rows by a key. A simulated table has one key, so a second one is unsupported. */
-    void findBy(UniqueKey key) {
-        if (lookupKey != null && !lookupKey.equals(key)) {
-            throw new UnsupportedSql(
-                    "the scripts find rows of " + name + " by two keys, " + lookupKey + " and " + key,
-                    "use one of them throughout");
+    void copyColumns(SqlTable source, boolean withDefaults) {
+        source.columns.stream().filter(each -> !columns.contains(each)).forEach(columns::add);
+        types.putAll(source.types);
+        hasUnknownColumns |= source.hasUnknownColumns;
+        if (withDefaults) {
+            constantDefaults.putAll(source.constantDefaults);
         }
-        lookupKey = key;
+    }
+
+    /** Renames a column in this table's own definition. */
+    void renameColumn(String from, String to) {
+        Collections.replaceAll(columns, from, to);
+        for (Map<String, String> each : List.of(types, constantDefaults)) {
+            if (each.containsKey(from)) {
+                each.put(to, each.remove(from));
+            }
+        }
+        for (SqlIndex index : indexes) {
+            Collections.replaceAll(index.columns, from, to);
+            Collections.replaceAll(index.otherColumns, from, to);
+        }
+        foreignKeys.forEach(each -> Collections.replaceAll(each.columns, from, to));
     }
 }

@@ -1,16 +1,22 @@
 package dsqlsim.pgbench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import dsqlsim.sql.internal.SqlLexer;
+import dsqlsim.sql.internal.SqlToken;
+import dsqlsim.sql.internal.SqlToken.TokenType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** A cursor over the tokens of a statement. Unquoted words are in lower case; quoted names and strings keep their quotes. */
+/**
+ * A cursor over the tokens of a statement. Unquoted words are in lower case. Quoted names keep their quotes, and every kind of string
+ * is a standard literal. A variable with its colon is one token, and so is {@code ::}.
+ */
 final class SqlTokens {
-    static final Pattern TOKEN =
-            Pattern.compile("(?:'[^']*+')++|(?:\"[^\"]*+\")++|::|:?[\\p{L}_][\\p{L}\\p{N}_$]*+|\\d++(?:\\.\\d++)?|\\S");
+    /** PostgreSQL truncates longer names. */
+    static final int NAME_BYTES_MAX = 63;
 
     private final List<String> tokens;
     private int at;
@@ -20,30 +26,72 @@ final class SqlTokens {
     }
 
     static SqlTokens of(String text) {
-        List<String> tokens = new ArrayList<>();
-        Matcher matcher = TOKEN.matcher(text);
-        while (matcher.find()) {
-            String token = matcher.group();
-            tokens.add("'\":".indexOf(token.charAt(0)) >= 0 ? token : token.toLowerCase(Locale.ROOT));
+        return new SqlTokens(lex(text).stream().map(SqlToken::value).toList());
+    }
+
+    /** Returns the tokens with their positions. Each value has the form that this class describes. */
+    static List<SqlToken> lex(String text) {
+        List<SqlToken> tokens = new ArrayList<>();
+        SqlLexer lexer = new SqlLexer(text);
+        for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
+            SqlToken last = tokens.isEmpty() ? null : tokens.get(tokens.size() - 1);
+            if (last != null && last.to() == token.from() && continues(last, token)) {
+                String joined = text.substring(last.from(), token.to());
+                tokens.set(tokens.size() - 1, new SqlToken(TokenType.SYMBOL, joined, last.from(), token.to()));
+            } else {
+                tokens.add(new SqlToken(token.type(), written(token), token.from(), token.to()));
+            }
         }
-        return new SqlTokens(tokens);
+        return tokens;
     }
 
-    /** Returns a name as PostgreSQL compares it: lower case, unless it is quoted. */
+    private static boolean continues(SqlToken last, SqlToken next) {
+        boolean word = next.type() == TokenType.WORD;
+        return last.is(":")
+                && (next.is(":") || (word && !Character.isDigit(next.value().charAt(0))));
+    }
+
+    private static String written(SqlToken token) {
+        return switch (token.type()) {
+            case STRING -> "'" + token.value().replace("'", "''") + "'";
+            case QUOTED_NAME -> '"' + token.value().replace("\"", "\"\"") + '"';
+            case WORD, SYMBOL -> token.value();
+        };
+    }
+
+    static boolean isString(String token) {
+        return token.startsWith("'");
+    }
+
+    /** Returns the text of a string token. */
+    static String content(String string) {
+        return string.substring(1, string.length() - 1).replace("''", "'");
+    }
+
+    /** Returns a name as PostgreSQL compares it: in lower case unless it is quoted, and truncated. */
     static String identifier(String written) {
-        return written.length() > 1 && written.startsWith("\"")
-                ? written.substring(1, written.length() - 1)
-                : written.toLowerCase(Locale.ROOT);
+        return truncated(
+                written.length() > 1 && written.startsWith("\"")
+                        ? written.substring(1, written.length() - 1).replace("\"\"", "\"")
+                        : Ascii.toLowerCase(written),
+                NAME_BYTES_MAX);
     }
 
-    /** Returns a table's name, without the schema {@code public}. The schema may be null. */
-    static String tableName(String schema, String name) {
-        return (schema == null || identifier(schema).equals("public") ? "" : identifier(schema) + ".")
-                + identifier(name);
+    static String truncated(String name, int bytesMax) {
+        String rest = name.substring(0, Math.min(name.length(), bytesMax + 1));
+        while (rest.getBytes(UTF_8).length > bytesMax) {
+            rest = rest.substring(0, rest.offsetByCodePoints(rest.length(), -1));
+        }
+        return rest;
     }
 
     List<String> rest() {
         return tokens.subList(at, tokens.size());
+    }
+
+    /** Returns an independent cursor at the same position. */
+    SqlTokens copy() {
+        return new SqlTokens(rest());
     }
 
     boolean atEnd() {
@@ -63,6 +111,9 @@ final class SqlTokens {
 
     /** Consumes a phrase of space-separated tokens if it comes next. */
     boolean accept(String phrase) {
+        if (!phrase.startsWith(peek())) {
+            return false;
+        }
         List<String> words = List.of(phrase.split(" ", -1));
         boolean found =
                 rest().size() >= words.size() && rest().subList(0, words.size()).equals(words);
@@ -80,14 +131,43 @@ final class SqlTokens {
         }
     }
 
+    /** Consumes all tokens up to and including a phrase outside parentheses. Returns false if there is none. */
+    boolean skipPast(String phrase) {
+        while (!atEnd()) {
+            if (accept(phrase)) {
+                return true;
+            }
+            skip();
+        }
+        return false;
+    }
+
     /** Returns true if a phrase occurs in the remaining tokens. */
     boolean contains(String phrase) {
         return Collections.indexOfSubList(rest(), List.of(phrase.split(" ", -1))) >= 0;
     }
 
-    String table() {
-        String first = next();
-        return accept(".") ? tableName(first, next()) : tableName(null, first);
+    boolean containsAny(List<String> phrases) {
+        return phrases.stream().anyMatch(this::contains);
+    }
+
+    /** Consumes one identifier. */
+    String name() {
+        String token = next();
+        char first = token.charAt(0);
+        if (first != '"' && first != '_' && first < 0x80 && !Character.isLetter(first)) {
+            throw new UnsupportedSql("expected a name but found " + token, "check the syntax");
+        }
+        return identifier(token);
+    }
+
+    /** Consumes a name with its optional schema and database. */
+    QualifiedName qualifiedName() {
+        QualifiedName name = new QualifiedName(null, name());
+        while (accept(".")) {
+            name = new QualifiedName(name.name(), name());
+        }
+        return name;
     }
 
     /** Consumes a list in parentheses, and returns its elements. */
@@ -102,12 +182,17 @@ final class SqlTokens {
 
     /** Consumes all remaining tokens, and splits them at commas outside parentheses. */
     List<SqlTokens> elements() {
+        return split(",");
+    }
+
+    /** Consumes all remaining tokens, and splits them at a separator outside parentheses. */
+    List<SqlTokens> split(String separator) {
         List<SqlTokens> elements = new ArrayList<>();
         int from = at;
         for (int depth = 0; !atEnd(); ) {
             String token = next();
             depth += nesting(token);
-            if (depth == 0 && token.equals(",")) {
+            if (depth == 0 && token.equals(separator)) {
                 elements.add(new SqlTokens(tokens.subList(from, at - 1)));
                 from = at;
             }
@@ -119,7 +204,7 @@ final class SqlTokens {
     }
 
     List<String> columnList() {
-        return group().stream().map(each -> identifier(each.next())).toList();
+        return group().stream().map(SqlTokens::name).toList();
     }
 
     /** Consumes one token, or one whole list in parentheses. */

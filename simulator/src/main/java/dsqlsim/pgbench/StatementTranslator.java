@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.sf.jsqlparser.expression.Expression;
+import net.sf.jsqlparser.expression.Function;
 import net.sf.jsqlparser.schema.Column;
 import net.sf.jsqlparser.schema.Table;
 import net.sf.jsqlparser.statement.Statement;
 import net.sf.jsqlparser.statement.delete.Delete;
 import net.sf.jsqlparser.statement.insert.Insert;
+import net.sf.jsqlparser.statement.select.AllColumns;
 import net.sf.jsqlparser.statement.select.FromItem;
 import net.sf.jsqlparser.statement.select.Join;
 import net.sf.jsqlparser.statement.select.PlainSelect;
@@ -27,19 +30,23 @@ final class StatementTranslator {
     private static final String UNKNOWN_READ = "only rows with known keys are read";
     private static final String ASSUMED_TRUE = "conditions besides the key are assumed to be true";
 
-    private final SqlSchema schema;
+    private final SqlSession session;
     private final ScriptVariables variables;
     private final SourceItem item;
     private final List<String> tokens;
     private final RowWrites writes;
     private List<SelectItem<?>> output;
+    /** The rows that the result describes; null if they are not known. */
+    private RowAccess subject;
+    /** The key columns whose values an INSERT generates. */
+    private Set<String> generated = Set.of();
 
-    StatementTranslator(SqlSchema schema, ScriptVariables variables, SourceItem item) {
-        this.schema = schema;
+    StatementTranslator(SqlSession session, ScriptVariables variables, SourceItem item) {
+        this.session = session;
         this.variables = variables;
         this.item = item;
-        writes = new RowWrites(schema, variables, item);
-        tokens = SqlTokens.of(item.text).rest();
+        writes = new RowWrites(session, variables, item);
+        tokens = SqlTokens.of(item.sql).rest();
     }
 
     /** Returns the accesses in the order of execution. An empty list is a round trip that touches no known row. */
@@ -49,7 +56,7 @@ final class StatementTranslator {
             throw new UnsupportedSql(item.text.split(" ", 2)[0] + " is not supported in a script", WRITE_STEPS);
         }
         rejectHiddenEffects();
-        Statement statement = SqlParser.parse(item.text, variables);
+        Statement statement = SqlParser.parse(item.sql, variables);
         item.exact();
         if (statement instanceof Select select) {
             select(select);
@@ -59,7 +66,13 @@ final class StatementTranslator {
             delete(delete);
         } else if (statement instanceof Insert insert) {
             output = insert.getReturningClause();
-            new InsertTranslator(writes, item).translate(insert);
+            InsertTranslator rows = new InsertTranslator(writes, item);
+            rows.translate(insert);
+            List<RowAccess> written = writes.accesses.stream()
+                    .filter(each -> !each.verb().equals(RowAccess.REFERENCES))
+                    .toList();
+            subject = written.size() == 1 ? written.get(0) : null;
+            generated = rows.generated;
         } else {
             throw new UnsupportedSql("this kind of statement is not supported", WRITE_STEPS);
         }
@@ -69,24 +82,40 @@ final class StatementTranslator {
         return writes.accesses;
     }
 
-    /** Returns the names of the result columns, which {@code \gset} assigns. Returns an empty list if one of them is not known. */
-    List<String> outputNames() {
-        List<String> names = new ArrayList<>();
-        for (SelectItem<?> each : output == null ? List.<SelectItem<?>>of() : output) {
-            if (each.getAlias() != null) {
-                names.add(SqlTokens.identifier(each.getAlias().getName()));
-            } else if (each.getExpression() instanceof Column column) {
-                names.add(SqlTokens.identifier(column.getColumnName()));
+    /** Assigns the result columns to variables, as {@code \gset} does. {@code condition} is null outside {@code \if}. */
+    void assignResult(String prefix, SourceItem query, dsqlsim.expression.Expression condition) {
+        if (output == null) {
+            variables.setByUnnamedQuery(query);
+            return;
+        }
+        ReturnedKeys keys = new ReturnedKeys(subject, generated, query);
+        for (SelectItem<?> each : output) {
+            Expression value = SqlValues.withoutCasts(each.getExpression());
+            String alias = each.getAlias() == null
+                    ? null
+                    : SqlTokens.identifier(each.getAlias().getName());
+            if (value instanceof Column column) {
+                String name = SqlTokens.identifier(column.getColumnName());
+                variables.setByQuery(prefix + (alias == null ? name : alias), query, keys.of(name), condition);
+            } else if (value instanceof Function function
+                    && function.getName().matches("(?i)nextval|currval|lastval|.*uuid.*")) {
+                String name = alias == null ? SqlTokens.identifier(function.getName()) : alias;
+                variables.setByQuery(prefix + name, query, keys.newKey(), condition);
+            } else if (alias != null) {
+                variables.setByQuery(prefix + alias, query, null, condition);
+            } else if (value instanceof AllColumns && subject != null && !subject.table().hasUnknownColumns) {
+                subject.table()
+                        .columns
+                        .forEach(name -> variables.setByQuery(prefix + name, query, keys.of(name), condition));
             } else {
-                return List.of();
+                variables.setByUnnamedQuery(query);
             }
         }
-        return names;
     }
 
     /** Rejects writes and locks anywhere but at the top level of the statement. */
     private void rejectHiddenEffects() {
-        SqlTokens all = SqlTokens.of(item.text);
+        SqlTokens all = SqlTokens.of(item.sql);
         for (String option : List.of("skip locked", "nowait", "for share", "for no key update", "current of")) {
             if (all.contains(option)) {
                 throw new UnsupportedSql(
@@ -112,7 +141,7 @@ final class StatementTranslator {
     }
 
     private void select(Select select) {
-        SqlTokens all = SqlTokens.of(item.text);
+        SqlTokens all = SqlTokens.of(item.sql);
         String verb = all.contains("for update")
                 ? RowAccess.LOCK
                 : all.contains("for key share") ? RowAccess.REFERENCES : RowAccess.READ;
@@ -131,11 +160,11 @@ final class StatementTranslator {
                     "lock each table in a statement of its own");
         }
         RowAccess access = byKey(verb, table, plain.getWhere());
-        if (!isSingleRow(access)
+        if (!access.isSingleRow()
                 && (plain.getLimit() != null || plain.getFetch() != null || plain.getOffset() != null)) {
             throw new UnsupportedSql("LIMIT makes the locked rows depend on the data", "lock a drawn key");
         }
-        if (!isSingleRow(access) && all.contains("desc")) {
+        if (!access.isSingleRow() && all.contains("desc")) {
             item.approximated("rows are locked in ascending key order");
         }
     }
@@ -154,7 +183,7 @@ final class StatementTranslator {
             conditions.addAll(join.getOnExpressions());
         }
         for (FromItem source : sources) {
-            if (!(source instanceof Table table) || schema.views.contains(RowWrites.name(table))) {
+            if (!(source instanceof Table table) || session.isView(table)) {
                 item.approximated(UNKNOWN_READ);
                 continue;
             }
@@ -168,14 +197,15 @@ final class StatementTranslator {
                 item.approximated(UNKNOWN_READ);
             }
             if (key.isPresent()) {
-                if (known.wholeKey().isPresent() && sources.size() == 1) {
-                    schema.table(RowWrites.name(table)).findBy(key.get());
+                RowAccess access = known.access(RowAccess.READ, key.get());
+                if (!access.findsOnlyNewRows()) {
+                    writes.accesses.add(access);
                 }
-                writes.accesses.add(known.access(RowAccess.READ, key.get()));
-                if (sources.size() == 1
-                        && (known.filtersFurther(key.get())
-                                || select.getLimit() != null && !isSingleRow(writes.accesses.get(0)))) {
-                    item.approximated(ASSUMED_TRUE);
+                if (sources.size() == 1) {
+                    subject = access;
+                    if (known.filtersFurther(key.get()) || (select.getLimit() != null && !access.isSingleRow())) {
+                        item.approximated(ASSUMED_TRUE);
+                    }
                 }
             }
         }
@@ -194,15 +224,10 @@ final class StatementTranslator {
 
     private void delete(Delete delete) {
         output = delete.getReturningClause();
-        if (SqlTokens.of(item.text).contains("using") || delete.getJoins() != null) {
+        if (SqlTokens.of(item.sql).contains("using") || delete.getJoins() != null) {
             throw new UnsupportedSql("DELETE with USING is not supported", "delete each row by its key");
         }
-        SqlTable table = writes.written(delete.getTable(), "delete");
-        if (schema.cascadesFrom(table)) {
-            throw new UnsupportedSql(
-                    "deleting from " + table.name + " cascades through a foreign key",
-                    "add a 'delete' of the dependent key range by hand");
-        }
+        writes.written(delete.getTable(), "delete");
         byKey(RowAccess.DELETE, delete.getTable(), delete.getWhere());
     }
 
@@ -213,29 +238,31 @@ final class StatementTranslator {
         if (obstacle.isPresent()) {
             throw obstacle.get();
         }
-        SqlTable table = schema.table(RowWrites.name(written));
+        SqlTable table = session.table(written, item);
         UniqueKey key = known.bestKey()
                 .orElseThrow(() -> new UnsupportedSql(
                         "the statement does not find rows of " + table.name + " by a primary or unique key",
                         "write a step that names their keys"));
-        table.findBy(key);
         if (known.filtersFurther(key)) {
             item.approximated(ASSUMED_TRUE);
         }
         RowAccess access = known.access(verb, key);
-        writes.accesses.add(access);
+        subject = access;
+        if (!access.findsOnlyNewRows()) {
+            session.tables.findBy(table, key);
+            writes.accesses.add(access);
+        } else if (!session.inserted.contains(table)
+                && (verb.equals(RowAccess.UPDATE) || verb.equals(RowAccess.DELETE))) {
+            item.approximated("a write to a row that the script has created counts as the insert of a new row");
+            writes.accesses.add(new RowAccess(RowAccess.INSERT, table, null, Map.of()));
+        }
         return access;
     }
 
     private KeyConditions conditions(Table table, List<Expression> conditions) {
         String alias = SqlTokens.identifier(
                 table.getAlias() == null ? table.getName() : table.getAlias().getName());
-        return new KeyConditions(schema.table(RowWrites.name(table)), alias, variables, item, conditions);
-    }
-
-    private static boolean isSingleRow(RowAccess access) {
-        return access.values().size() == access.key().columns().size()
-                && access.values().values().stream()
-                        .allMatch(each -> each.size() == 1 && each.get(0).count() == 1);
+        SqlTable found = session.table(table, item);
+        return new KeyConditions(found, session.tables.lookupKey(found), alias, variables, item, conditions);
     }
 }

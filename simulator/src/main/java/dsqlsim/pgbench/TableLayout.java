@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /** Maps SQL tables to the tables of a scenario. Each key column gets the smallest range that holds all values that the scripts can produce. */
 final class TableLayout {
     /** A read of more rows than this is omitted. Reads cause no conflicts, and each simulated row costs time. */
     private static final long READ_ROWS_MAX = 10_000;
     /** A key that is only inserted, from more values than this, counts as new each time. All tables together must fit into 31 bits. */
-    private static final double DRAWN_KEYS_MAX = 500e6;
+    static final double DRAWN_KEYS_MAX = 500e6;
 
     /** A table of the scenario. {@code indexOf} is null unless it is a unique index. */
     static final class ScenarioTable {
@@ -36,32 +37,44 @@ final class TableLayout {
         private void cover(RowAccess access) {
             for (String column : columns) {
                 for (KeySpan span : access.values().getOrDefault(column, List.of())) {
-                    ranges.merge(column, new long[] {span.min(), span.max()}, (a, b) ->
-                            new long[] {Math.min(a[0], b[0]), Math.max(a[1], b[1])});
+                    widen(ranges, column, span);
                 }
             }
         }
     }
 
+    private final WorkloadTables keys;
     private final List<ImportedStep> steps;
     /** The tables by SQL table name and role. */
     private final Map<List<String>, ScenarioTable> tables = new LinkedHashMap<>();
 
     private final Map<String, ScenarioTable> used = new LinkedHashMap<>();
 
-    TableLayout(List<ImportedStep> steps) {
+    TableLayout(WorkloadTables keys, List<ImportedStep> steps) {
+        this.keys = keys;
         this.steps = steps;
+        KeyNumbers numbers = new KeyNumbers(accesses());
+        rewrite((item, access) -> numbers.numbered(access));
         forEach(RowAccess.REFERENCES, this::chooseReferencedKey);
-        forEach(RowAccess.READ, (step, access) -> chooseKey(access.table(), access.key()));
+        forEach(RowAccess.READ, (step, access) -> {
+            if (access.values().size() == access.key().columns().size()) {
+                keys.prefer(access.table(), access.key());
+            }
+        });
+        forEach(RowAccess.READ, (step, access) -> keys.prefer(access.table(), access.key()));
+        substituteKeys();
         forEach(
                 RowAccess.INSERT,
-                (step, access) -> access.table().keys.stream()
+                (step, access) -> access.table().keys().stream()
                         .limit(1)
                         .filter(key -> isDrawn(key, access))
-                        .forEach(key -> chooseKey(access.table(), key)));
+                        .forEach(key -> keys.prefer(access.table(), key)));
         forEach(null, (step, access) -> targets(step.item(), access).forEach(table -> table.cover(access)));
         forEach(null, (step, access) -> rows(step.item(), access));
         used.clear();
+        forEach(
+                null,
+                (step, access) -> rows(step.item(), access)); // Again, without the statements that proved unsupported.
     }
 
     /** Returns the tables that calls of {@link #rows} have named. */
@@ -87,19 +100,65 @@ final class TableLayout {
 
     /** A reference conflicts only with a lock, an insert or a delete. Without those, a reference by a second key can be omitted. */
     private void chooseReferencedKey(ImportedStep step, RowAccess access) {
-        chooseKey(access.table(), access.key());
+        keys.prefer(access.table(), access.key());
         if (steps.stream()
                 .flatMap(each -> each.accesses().stream())
                 .anyMatch(each -> each.table().equals(access.table())
                         && List.of(RowAccess.LOCK, RowAccess.DELETE).contains(each.verb()))) {
-            access.table().findBy(access.key());
+            keys.findBy(access.table(), access.key());
         }
     }
 
-    private static void chooseKey(SqlTable table, UniqueKey key) {
-        if (table.lookupKey == null) {
-            table.lookupKey = key;
+    private List<RowAccess> accesses() {
+        return steps.stream()
+                .filter(each -> !each.item().isUnsupported())
+                .flatMap(each -> each.accesses().stream())
+                .toList();
+    }
+
+    private void rewrite(BiFunction<SourceItem, RowAccess, RowAccess> change) {
+        for (ImportedStep step : steps) {
+            if (!step.item().isUnsupported() && !step.accesses().isEmpty()) {
+                step.accesses().replaceAll(each -> change.apply(step.item(), each));
+            }
         }
+    }
+
+    /** Makes each access by a second single-column key one by the key of the simulated table. */
+    private void substituteKeys() {
+        Map<List<Object>, long[]> ranges = new LinkedHashMap<>();
+        for (RowAccess access : accesses()) {
+            if (access.key() != null) {
+                access.values().values().stream()
+                        .flatMap(List::stream)
+                        .forEach(span -> widen(ranges, List.of(access.table(), access.key()), span));
+            }
+        }
+        rewrite((item, access) -> {
+            SqlTable table = access.table();
+            if (access.key() == null || !keys.isSubstitute(table, access.key())) {
+                return access;
+            }
+            UniqueKey lookup = keys.lookupKey(table);
+            long[] own = ranges.get(List.of(table, access.key()));
+            long[] target = ranges.getOrDefault(List.of(table, lookup), own);
+            if (access.verb().equals(RowAccess.READ) && (double) own[1] - (double) own[0] > DRAWN_KEYS_MAX) {
+                return access;
+            }
+            long shift = own[0] > target[1] || own[1] < target[0] ? target[0] - own[0] : 0;
+            item.approximated("rows of " + table.name + " are found by " + lookup + " and by " + access.key()
+                    + ", and the n-th value of each is assumed to be the same row");
+            List<KeySpan> spans = access.values().get(access.key().columns().get(0)).stream()
+                    .map(each -> each.plus(shift))
+                    .toList();
+            return new RowAccess(
+                    access.verb(), table, lookup, Map.of(lookup.columns().get(0), spans));
+        });
+    }
+
+    private static <K> void widen(Map<K, long[]> ranges, K key, KeySpan span) {
+        ranges.merge(key, new long[] {span.min(), span.max()}, (a, b) ->
+                new long[] {Math.min(a[0], b[0]), Math.max(a[1], b[1])});
     }
 
     private static boolean isDrawn(UniqueKey key, RowAccess insert) {
@@ -115,25 +174,25 @@ final class TableLayout {
     private List<ScenarioTable> targets(SourceItem item, RowAccess access) {
         SqlTable table = access.table();
         if (access.key() != null) {
-            if (access.key().equals(table.lookupKey)) {
+            if (access.key().equals(keys.lookupKey(table))) {
                 return List.of(main(table));
             }
             item.approximated("rows of " + table.name + " that are read or referenced by " + access.key()
-                    + " are omitted, because other statements use " + table.lookupKey);
+                    + " are omitted, because other statements use " + keys.lookupKey(table));
             return List.of();
         }
         List<ScenarioTable> targets = new ArrayList<>();
-        if (table.lookupKey == null || isDrawn(table.lookupKey, access)) {
+        if (keys.lookupKey(table) == null || isDrawn(keys.lookupKey(table), access)) {
             targets.add(main(table));
         } else {
             targets.add(table(table, "new", null, List.of()));
             item.approximated("new rows of " + table.name + " go into the table " + targets.get(0).name
                     + ", where no other statement finds them");
         }
-        for (UniqueKey key : table.keys) {
+        for (UniqueKey key : table.keys()) {
             if (isDrawn(key, access)) {
                 item.approximated("inserting an existing key succeeds; only overlapping inserts of one key conflict");
-                if (!key.equals(table.lookupKey)) {
+                if (!key.equals(keys.lookupKey(table))) {
                     targets.add(table(table, String.join("_", key.columns()), main(table).name, key.columns()));
                 }
             } else if (access.values().keySet().containsAll(key.columns())) {
@@ -144,15 +203,21 @@ final class TableLayout {
     }
 
     private ScenarioTable main(SqlTable table) {
-        return table(table, "", null, table.lookupKey == null ? List.of() : table.lookupKey.columns());
+        return table(
+                table,
+                "",
+                null,
+                keys.lookupKey(table) == null
+                        ? List.of()
+                        : keys.lookupKey(table).columns());
     }
 
     private ScenarioTable table(SqlTable table, String role, String indexOf, List<String> columns) {
         return tables.computeIfAbsent(
-                List.of(table.name, role, String.valueOf(indexOf)),
+                List.of(table.name.toString(), role, String.valueOf(indexOf)),
                 key -> new ScenarioTable(
-                        ScenarioWriter.uniqueName(
-                                role.isEmpty() ? table.name : table.name + "_" + role,
+                        ImportedWorkload.uniqueName(
+                                role.isEmpty() ? table.name.toString() : table.name + "_" + role,
                                 name -> name.equals("none")
                                         || tables.values().stream().anyMatch(each -> each.name.equals(name))),
                         indexOf,
@@ -174,7 +239,7 @@ final class TableLayout {
                         "a read of an unknown number of rows, or of more than " + READ_ROWS_MAX + ", is omitted");
                 continue;
             }
-            List<String> keys = List.of("");
+            List<String> tuples = List.of("");
             for (String column : table.columns) {
                 List<KeySpan> spans = access.values().get(column);
                 List<String> parts = spans == null
@@ -182,11 +247,11 @@ final class TableLayout {
                         : access.verb().equals(RowAccess.READ)
                                 ? spans.stream().map(KeySpan::toString).toList()
                                 : KeyOrder.ascending(spans, item);
-                keys = keys.stream()
+                tuples = tuples.stream()
                         .flatMap(key -> parts.stream().map(part -> key.isEmpty() ? part : key + ", " + part))
                         .toList();
             }
-            keys.forEach(key -> rows.add(key.isEmpty() ? table.name : table.name + "(" + key + ")"));
+            tuples.forEach(key -> rows.add(key.isEmpty() ? table.name : table.name + "(" + key + ")"));
             used.put(table.name, table);
             if (table.indexOf != null) {
                 used.put(table.indexOf, main(access.table()));

@@ -1,12 +1,16 @@
 package dsqlsim.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,70 @@ class ImportCommandTest {
                 .isEqualTo(2);
         assertThat(run("import", "pgbench", "-f", script, "--report", script)).isEqualTo(2);
         assertThat(script).hasContent(before);
+    }
+
+    @Test
+    void aPgbenchCommandLineAndALatin1DumpAreAccepted() throws IOException {
+        Path dump = Files.writeString(
+                out.resolveSibling("dump.sql"), "SET client_encoding = 'LATIN1';\n-- Größe\n", ISO_8859_1);
+        assertThat(run(
+                        "import",
+                        "pgbench",
+                        "-nS",
+                        "-j",
+                        4,
+                        "-M",
+                        "prepared",
+                        "-P5",
+                        "-h",
+                        "db",
+                        "-t",
+                        9,
+                        "--schema",
+                        dump,
+                        "--out",
+                        out,
+                        "shop"))
+                .isZero();
+        assertThat(out).content().contains("select-only");
+        assertThat(printed.toString()).contains("-t was ignored");
+    }
+
+    @Test
+    void intoKeepsRegionsClientsAndRouting() throws IOException, InvalidScenario {
+        Path base = Files.writeString(out.resolveSibling("base.yaml"), """
+                dsqlsim: 1
+                duration: 5s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                workload:
+                  - &east
+                    name: east  # Our main site.
+                    clients: 2
+                    timeout: 2s
+                    routing: {home: us-east-1, failover: [us-east-2]}
+                    transactions: {name: old, writes: 1}
+                    keys: {space: 9}
+                  - {<<: *east, name: west, region: us-east-2, clients: 6}
+                expect: [abort-rate(east/old) < 5%, violations == 0]
+                """);
+        Files.writeString(script, "UPDATE pgbench_branches SET bbalance = 0 WHERE bid = :client_id;");
+        assertThat(run("import", "pgbench", "-f", script, "--into", base, "--out", out))
+                .isZero();
+        assertThat(Library.load(out.toString(), List.of()).workloads())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("transactions", "tables", "keys")
+                .isEqualTo(Library.load(base.toString(), List.of()).workloads());
+        assertThat(out)
+                .content()
+                .contains(
+                        "# Our main site.",
+                        "key: [0..7]",
+                        "(client_id + 2)",
+                        "Disabled: abort-rate",
+                        "[violations == 0]");
+
+        assertThat(run("import", "pgbench", "-S", "-R", 40, "--into", base, "--out", out, "--force"))
+                .isZero();
+        assertThat(out).content().contains("arrivals: 10/s", "arrivals: 30/s", "timeout: 2s");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PgbenchImportTest {
-    private static final ImportOptions CLOSED = new ImportOptions(2, Map.of("limit", "7"), 4, 0, 0, 1);
+    private static final ImportOptions CLOSED = new ImportOptions(2, Map.of("limit", "7", "code", "XMAS"), 4, 0, 0, 1);
     private static final String SCHEMA = """
             SET statement_timeout = 0;
             CREATE TABLE shop (id int PRIMARY KEY, code int UNIQUE, name text, "Total" numeric(9, 2) DEFAULT 0);
@@ -29,8 +29,10 @@ class PgbenchImportTest {
             CREATE UNIQUE INDEX ASYNC one_use ON sale (coupon);
             CREATE INDEX ASYNC ON sale (shop);
             CREATE TABLE audited (id int PRIMARY KEY, v int);
-            CREATE FUNCTION audit() RETURNS trigger AS $body$ BEGIN; RETURN NEW; END $body$ LANGUAGE plpgsql;
+            CREATE FUNCTION audit() RETURNS trigger AS $body$ BEGIN; DELETE FROM sale; RETURN NEW; END $body$ LANGUAGE plpgsql;
             CREATE TRIGGER t AFTER UPDATE OF v ON audited FOR EACH ROW EXECUTE FUNCTION audit();
+            CREATE TABLE member (id uuid PRIMARY KEY, mail text UNIQUE, org int, n int, v int, UNIQUE (org, n));
+            CREATE TABLE other.shop (id int PRIMARY KEY, v int);
             CREATE VIEW totals AS SELECT sum(qty) FROM item;
             COPY shop (id) FROM stdin;
             1
@@ -147,10 +149,94 @@ class PgbenchImportTest {
     }
 
     @Test
-    void findingRowsByTwoKeysIsUnsupported() {
-        assertThat(at(ofStatement("DELETE FROM sale WHERE id = :a;~DELETE FROM sale WHERE coupon = :a"), 5)
+    void aSecondKeyFindsTheSameRowsUnlessOneHasSeveralColumns() throws InvalidScenario {
+        PgbenchImport result = ofStatement("DELETE FROM sale WHERE id = :a;~DELETE FROM sale WHERE coupon = :b + 500");
+        assertThat(steps(result)).isEqualTo("- delete: sale(a) - delete: sale(b + 500 - 500)");
+        assertThat(at(result, 5).reason()).contains("assumed to be the same row");
+        assertThat(at(ofStatement("DELETE FROM member WHERE id = :a;~DELETE FROM member WHERE (org, n) = (1, 2)"), 5)
                         .reason())
                 .contains("two keys");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            UPDATE member SET v = 1 WHERE mail = 'u' || :a || '@x2.org'              # - update: member(a)
+            UPDATE member SET v = 1 WHERE mail = 'u:a@x'; DELETE FROM member WHERE mail = 'u7@x' # - update: member(a) - delete: member(7)
+            UPDATE member SET v = 1 WHERE id = md5(:a::text)::uuid                   # - update: member(a)
+            UPDATE member SET v = 1 WHERE mail IN ('XMAS', 'SALE'); DELETE FROM member WHERE mail = 'XMAS' # - update: member(1), member(2) - delete: member(1)
+            UPDATE member SET v = 1 WHERE mail = 'a' || :a; DELETE FROM member WHERE mail = 'b' || :a # - update: member(a) - delete: member(a + 10)
+            UPDATE member SET v = 1 WHERE mail = concat(:a, '-', :b)                 # - update: member((a - 1) * 9 + b)
+            UPDATE member SET v = 1 WHERE mail = :code; DELETE FROM member WHERE mail = ':code' # - update: member(1) - delete: member(1)
+            INSERT INTO member (mail) VALUES (md5(random()::text))                   # - insert: member
+            SELECT id FROM member WHERE mail = 'u' || :a \\gset~UPDATE member SET v = 1 WHERE id = :id # - read: member(a) - update: member(a)
+            INSERT INTO shop (name) VALUES ('x') RETURNING id \\gset s_~INSERT INTO item VALUES (:s_id, 1, 1); UPDATE shop SET name = 'y' WHERE id = :s_id # - insert: shop - insert: item - read: none
+            UPDATE shop SET name = 'x' WHERE id = :a RETURNING id AS s \\gset~DELETE FROM sale WHERE id = :s # - update: shop(a) - delete: sale(a)
+            \\set p random(1, 9) / 2.0~\\set k int(:p * :p)~UPDATE shop SET name = :p WHERE id = :k # - update: shop(k)
+            \\set p CASE WHEN :a > 1 THEN 1 END~UPDATE shop SET name = :p WHERE id = :a # - update: shop(a)
+            SET LOCAL search_path = other, public; UPDATE shop SET v = 1 WHERE id = :a; DELETE FROM sale WHERE id = 1 # - update: other.shop(a) - delete: sale(1)
+            """)
+    void keysComeFromTextAndResults(String statements, String expected) throws InvalidScenario {
+        PgbenchImport result = ofStatement(statements);
+        assertThat(result.items()).noneMatch(each -> each.fate() == ImportFate.UNSUPPORTED);
+        assertThat(steps(result)).isEqualTo(expected);
+    }
+
+    @Test
+    void joinedStatementsAreOneTransaction() throws InvalidScenario {
+        String first = "DELETE FROM sale WHERE id = 1";
+        assertThat(steps(of(first + " \\; DELETE FROM sale WHERE id = 2;", CLOSED)))
+                .isEqualTo("- delete: sale(1) - delete: sale(2)");
+        assertThat(of(first + " \\; COMMIT \\; SELECT 1 \\; BEGIN; SELECT 2; END; SELECT 3;", CLOSED)
+                        .scenario("out", null))
+                .contains("name: t-3")
+                .doesNotContain("name: t-4");
+    }
+
+    @Test
+    void aNameThatALaterSearchPathChangesIsUnsupported() {
+        assertThat(at(of("SELECT 1 FROM shop WHERE id = 1;\nSET search_path TO other;", CLOSED), 1)
+                        .reason())
+                .contains("SET search_path");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            CREATE UNIQUE INDEX i ON t (ref); DROP INDEX IF EXISTS i                 # - insert: t
+            CREATE TABLE IF NOT EXISTS t (ref int UNIQUE)                            # - insert: t
+            ALTER TABLE t ADD UNIQUE (ref); ALTER TABLE t DROP CONSTRAINT t_ref_key  # - insert: t
+            CREATE TABLE u (a int, EXCLUDE (a WITH =)); FROBNICATE u                 # - insert: t
+            CREATE FUNCTION f() RETURNS int BEGIN ATOMIC SELECT 1; SELECT 2; END     # - insert: t
+            DO $$ BEGIN IF true THEN UPDATE t SET ref = 1; END IF; END $$            # - insert: t
+            DO $$ BEGIN ALTER TABLE t ADD UNIQUE (ref); EXCEPTION WHEN duplicate_object THEN null; END $$ # - insert: t, t_ref(1)
+            CREATE FUNCTION f() RETURNS trigger AS 'BEGIN NEW.at = now(); RETURN NEW; END'; CREATE TRIGGER g BEFORE INSERT ON t EXECUTE FUNCTION f() # - insert: t
+            CREATE TRIGGER g AFTER INSERT ON t EXECUTE FUNCTION f(); DROP FUNCTION f CASCADE # - insert: t
+            CREATE FUNCTION f() RETURNS trigger AS 'BEGIN NEW.id := 1; RETURN NEW; END'; CREATE TRIGGER g BEFORE INSERT ON t EXECUTE FUNCTION f() # fires the trigger g
+            CREATE RULE r AS ON INSERT TO t DO INSTEAD NOTHING                       # fires the rule r
+            DO $$ BEGIN IF true THEN EXECUTE 'CREATE UNIQUE INDEX ON t (ref)'; END IF; END $$ # is not run
+            ALTER TABLE t ADD EXCLUDE (ref WITH =)                                   # exclusion constraint
+            ALTER TABLE t DROP CONSTRAINT other                                      # has no constraint other
+            FROBNICATE t                                                             # not a known schema statement
+            CREATE TABLE u (a int) CREATE UNIQUE INDEX ON t (ref)                    # missing semicolon
+            DROP TABLE t; CREATE UNIQUE INDEX ON t (ref); CREATE TABLE t (ref int)   # does not exist yet
+            BEGIN; CREATE UNIQUE INDEX ON t (ref); ROLLBACK                          # ROLLBACK
+            """)
+    void aSchemaStatementIsRefusedOnlyIfItAffectsTheWorkload(String statements, String expected)
+            throws InvalidScenario {
+        PgbenchImport result = new PgbenchImport(
+                List.of(new SqlFile(
+                        "s", "CREATE TABLE t (id serial PRIMARY KEY, ref int, at date);\n" + statements, 1)),
+                List.of(new SqlFile("t", "INSERT INTO t (ref) VALUES (1);", 1)),
+                CLOSED);
+        String refusals = result.items().stream()
+                .filter(each -> each.fate() == ImportFate.UNSUPPORTED)
+                .map(ImportItem::reason)
+                .collect(Collectors.joining());
+        if (expected.startsWith("- ")) {
+            assertThat(refusals).isEmpty();
+            assertThat(steps(result)).isEqualTo(expected);
+        } else {
+            assertThat(refusals).contains(expected);
+        }
     }
 
     @Test
@@ -204,7 +290,7 @@ class PgbenchImportTest {
                 "transfers-deadlock",
                 "detection-time")) {
             assertThat(result.scenario("out.yaml", Library.bundled(name)))
-                    .contains("name: " + name, "name: pgbench", "engine.isolation: repeatable-read");
+                    .contains("name: " + name, "delete: sale(1)", "engine.isolation: repeatable-read");
         }
         assertThat(result.scenario("out.yaml", "{\"dsqlsim\": 1, \"duration\": \"9s\", \"workload\": []}"))
                 .contains("9s", "name: pgbench");

@@ -8,9 +8,14 @@ public final class SqlSplitter {
     /** The depth of BEGIN ATOMIC and CASE in the body of a function. */
     private int blocks;
 
+    /** Returns true inside parentheses or a function body, where no semicolon ends the statement. */
+    public boolean isNested() {
+        return parentheses > 0 || blocks > 0;
+    }
+
     /** Takes the next token of the text, and returns true if it ends a statement. */
     public boolean endsStatement(SqlToken token) {
-        if (token.is(";") && parentheses <= 0 && blocks == 0) {
+        if (token.is(";") && !isNested()) {
             tokens = 0;
             parentheses = 0;
             return true;

@@ -1,0 +1,74 @@
+package dsqlsim.pgbench;
+
+import java.util.List;
+
+/** Applies ALTER and DROP of schemas, routines, types and roles, as far as tables depend on them. */
+final class ObjectChanges {
+    /** Objects that hold no key and cause no write. */
+    static final List<String> OTHER_OBJECTS = SchemaReader.phrases(
+            "database, sequence, temp sequence, temporary sequence, unlogged sequence, extension, type, domain, role, user, group, statistics, aggregate, collation, cast, operator, policy, publication, subscription, server, foreign data wrapper, text search, language, procedural language, trusted, conversion, default, tablespace, event trigger, access method, transform, system, large object");
+
+    static final List<String> ROUTINES = List.of("function", "procedure", "routine");
+
+    private static final List<String> TYPES = List.of("type", "domain");
+
+    private ObjectChanges() {}
+
+    /** Applies what follows ALTER. {@code path} is the session's search path. */
+    static void alter(SqlSchema schema, SourceItem item, SqlTokens sql, SearchPath path) {
+        String kind = sql.peek();
+        if (!sql.accept("schema") && !sql.acceptAny(ROUTINES) && !sql.acceptAny(OTHER_OBJECTS)) {
+            throw new UnsupportedSql("ALTER " + kind + " is not supported", TableDefinition.KEYS_BY_HAND);
+        }
+        if (List.of("database", "role", "user").contains(kind) && sql.skipPast("set search_path")) {
+            schema.defaultPath = sql.accept("from current") ? path : SearchPath.parse(sql, SearchPath.DEFAULT);
+            item.approximated("the workload is assumed to connect with the search path of this " + kind);
+        } else if (sql.contains("rename to")) {
+            String from = sql.qualifiedName().name();
+            sql.skipPast("rename to");
+            rename(schema, kind, from, sql.name());
+        }
+    }
+
+    private static void rename(SqlSchema schema, String kind, String from, String to) {
+        if (kind.equals("schema")) {
+            schema.namespaces.remove(from);
+            schema.namespaces.add(to);
+        } else if (ROUTINES.contains(kind) && schema.routines.containsKey(from)) {
+            schema.routines.put(to, schema.routines.remove(from));
+        }
+        for (SqlTable table : schema.tables()) {
+            if (kind.equals("schema") && table.name.schema().equals(from)) {
+                schema.rename(table, new QualifiedName(to, table.name.name()));
+            } else if (ROUTINES.contains(kind)) {
+                table.triggers.stream()
+                        .filter(each -> each.function.equals(from))
+                        .forEach(each -> each.function = to);
+            } else if (TYPES.contains(kind)) {
+                table.types.replaceAll((column, type) -> type.equals(from) ? to : type);
+            }
+        }
+    }
+
+    /** Applies what follows DROP. With CASCADE, a function takes its triggers with it, and a type its columns. */
+    static void drop(SqlSchema schema, SqlTokens sql) {
+        String kind = sql.peek();
+        if (!sql.acceptAny(ROUTINES) && !sql.acceptAny(OTHER_OBJECTS)) {
+            throw new UnsupportedSql("DROP " + kind + " is not supported", TableDefinition.KEYS_BY_HAND);
+        }
+        if (!sql.contains("cascade") || !(ROUTINES.contains(kind) || TYPES.contains(kind))) {
+            return;
+        }
+        for (QualifiedName dropped : SchemaReader.names(sql)) {
+            for (SqlTable table : schema.tables()) {
+                if (ROUTINES.contains(kind)) {
+                    table.triggers.removeIf(each -> each.function.equals(dropped.name()));
+                } else {
+                    List.copyOf(table.columns).stream()
+                            .filter(each -> dropped.name().equals(table.types.get(each)))
+                            .forEach(each -> schema.dropColumn(table, each));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dsqlsim.pgbench;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The code of a function, procedure or DO block. It is never run; its words show what it can do. */
+final class RoutineBody {
+    private static final List<String> SQL_COMMANDS = List.of(
+            "insert", "update", "delete", "merge", "select", "perform", "execute", "call", "lock", "return null");
+    private static final List<String> KEY_CHANGES = List.of(
+            "unique",
+            "primary key",
+            "references",
+            "exclude using",
+            "create trigger",
+            "constraint trigger",
+            "replace trigger",
+            "enable trigger",
+            "disable trigger",
+            "create rule",
+            "rename",
+            "attach partition",
+            "detach partition",
+            "set schema",
+            "drop table",
+            "drop index",
+            "drop constraint",
+            "drop column",
+            "drop trigger",
+            "drop rule");
+    private static final List<String> DDL = List.of("create", "alter", "drop", "comment", "grant", "revoke");
+
+    private final String code;
+    private final String language;
+
+    private RoutineBody(String code, String language) {
+        this.code = code;
+        this.language = language;
+    }
+
+    /** Reads the rest of a CREATE FUNCTION or CREATE PROCEDURE after its name, or the rest of a DO. */
+    static RoutineBody of(SqlTokens sql) {
+        String code = "";
+        String language = "plpgsql";
+        while (!sql.atEnd()) {
+            if (sql.accept("language")) {
+                language = sql.next().replaceAll("['\"]", "");
+            } else if (sql.accept("as") || (code.isEmpty() && SqlTokens.isString(sql.peek()))) {
+                code = SqlTokens.isString(sql.peek()) ? SqlTokens.content(sql.next()) : code;
+            } else {
+                sql.skip();
+            }
+        }
+        return new RoutineBody(code, language);
+    }
+
+    /** Returns true if, as a trigger on a table, it can only set columns of the new row that belong to no key or foreign key. */
+    boolean onlySetsValuesOf(SqlTable table) {
+        SqlTokens sql = SqlTokens.of(code);
+        if (!language.equals("plpgsql") || sql.containsAny(SQL_COMMANDS) || SqlParser.unknownCall(sql.rest()) != null) {
+            return false;
+        }
+        List<String> tokens = sql.rest();
+        for (int i = 0; i + 3 < tokens.size(); i++) {
+            if (!tokens.get(i).equals("new")) {
+                continue;
+            }
+            boolean field = tokens.get(i + 1).equals(".");
+            String column = SqlTokens.identifier(tokens.get(i + 2));
+            boolean assigned = List.of(":", "=").contains(tokens.get(i + (field ? 3 : 1)));
+            if (assigned
+                    && (!field
+                            || table.isKeyColumn(column)
+                            || table.foreignKeys.stream().anyMatch(each -> each.columns.contains(column)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Returns the statements of a block that runs only DDL, without conditions. Migration tools wrap a statement in such a block to
+     * ignore "already exists". Returns an empty list for any other block.
+     */
+    List<SqlTokens> plainStatements() {
+        SqlTokens sql = SqlTokens.of(code);
+        List<SqlTokens> statements = new ArrayList<>();
+        if (!sql.accept("begin")) {
+            return statements;
+        }
+        for (SqlTokens each : sql.split(";")) {
+            if (DDL.contains(each.peek())) {
+                statements.add(each);
+            } else {
+                String rest = String.join(" ", each.rest());
+                boolean ignoresDuplicate = statements.size() == 1
+                        && rest.matches("(exception )?when duplicate_\\w+( or duplicate_\\w+)* then( null)?( end)?");
+                if (!ignoresDuplicate && !rest.equals("end")) {
+                    return List.of();
+                }
+            }
+        }
+        return statements;
+    }
+
+    /** Returns true if it ignores the error that an object exists. */
+    boolean handlesErrors() {
+        return SqlTokens.of(code).contains("exception when");
+    }
+
+    /** Returns true if it can change a key, a foreign key or a trigger. */
+    boolean changesKeys() {
+        return withStrings(SqlTokens.of(code)).containsAny(KEY_CHANGES);
+    }
+
+    /** Returns the names in those statements that can change keys. With dynamic SQL, that is every name. */
+    Set<String> namesInKeyChanges() {
+        Set<String> names = new LinkedHashSet<>();
+        boolean dynamic = isDynamic();
+        for (SqlTokens each : SqlTokens.of(code).split(";")) {
+            if (dynamic || withStrings(each).containsAny(KEY_CHANGES)) {
+                names.addAll(names(each));
+            }
+        }
+        return names;
+    }
+
+    /** Returns true if it builds SQL from text. */
+    boolean isDynamic() {
+        String tokens = String.join(" ", SqlTokens.of(code).rest());
+        return tokens.replaceAll("execute (function|procedure) ", "").contains("execute ");
+    }
+
+    /** Returns every name in the remaining tokens, including those inside strings. */
+    static Set<String> names(SqlTokens sql) {
+        Set<String> names = new LinkedHashSet<>();
+        for (String token : sql.rest()) {
+            names.add(SqlTokens.isString(token) ? SqlTokens.content(token) : SqlTokens.identifier(token));
+        }
+        withStrings(sql).rest().forEach(each -> names.add(SqlTokens.identifier(each)));
+        return names;
+    }
+
+    /** Returns the tokens with each string replaced by the words in it. */
+    private static SqlTokens withStrings(SqlTokens sql) {
+        StringBuilder text = new StringBuilder();
+        for (String token : sql.rest()) {
+            text.append(SqlTokens.isString(token) ? token.replaceAll("[^\\p{L}\\p{N}_]", " ") : token)
+                    .append(' ');
+        }
+        return SqlTokens.of(text.toString());
+    }
+}
