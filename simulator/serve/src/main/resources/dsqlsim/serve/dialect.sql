@@ -46,13 +46,6 @@ create function sys.dsql_major_version() returns int language sql immutable retu
 
 -- Types.
 
-create function dsqlsim.base_type(type oid) returns oid language plpgsql stable as $$
-declare
-  base oid = (select typbasetype from pg_catalog.pg_type where oid = type);
-begin
-  return case when base <> 0 then dsqlsim.base_type(base) else type end;
-end $$;
-
 create function dsqlsim.is_key_type(type oid) returns boolean language sql stable
   return case when type < 16384 then type else dsqlsim.base_type(type) end = any (
       '{int2, int4, int8, float4, float8, numeric, bpchar, varchar, text, date, time, timestamp, timestamptz, bool, uuid,

@@ -25,8 +25,20 @@ alter function pg_catalog.transaction_timestamp() rename to dsqlsim_real_transac
 alter function pg_catalog.pg_sleep(float8) rename to dsqlsim_real_sleep;
 alter function pg_catalog.set_config(text, text, boolean) rename to dsqlsim_set;
 
+-- RESET ALL in a routine empties dsqlsim.now, so the engine first copies it to this sequence.
+create sequence information_schema.dsqlsim_clock minvalue -9223372036854775807;
+create function dsqlsim.keep_clock() returns void language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+begin
+  perform dsqlsim.require_statement('select dsqlsim.keep_clock(');
+  perform setval('information_schema.dsqlsim_clock', current_setting('dsqlsim.now')::bigint);
+end $$;
+create function dsqlsim.kept_clock() returns timestamptz language plpgsql stable security definer set search_path = pg_catalog, pg_temp as $$
+begin
+  return coalesce(to_timestamp(pg_sequence_last_value('information_schema.dsqlsim_clock') / 1e6), dsqlsim_real_now());
+end $$;
+
 create function pg_catalog.now() returns timestamptz language sql stable parallel safe
-  return coalesce(to_timestamp(nullif(current_setting('dsqlsim.now', true), '')::bigint / 1e6), dsqlsim_real_now());
+  return coalesce(to_timestamp(nullif(current_setting('dsqlsim.now', true), '')::bigint / 1e6), dsqlsim.kept_clock());
 create function pg_catalog.transaction_timestamp() returns timestamptz language sql stable return now();
 create function pg_catalog."current_timestamp"() returns timestamptz language sql stable return now();
 create function pg_catalog."current_timestamp"(digits int) returns timestamptz language sql stable
@@ -159,32 +171,3 @@ begin
     raise assert_failure using message = 'dsqlsim: wait'; -- See session.sql.
   end if;
 end $$;
-
--- Lists the client's tables, views and functions. A signature changes whenever DDL affects its object.
--- Views, partitioned tables and functions may read other tables, so their signatures cover all tables.
-create function dsqlsim.relations() returns table (id oid, name text, label text, keyed boolean, signature text)
-language sql stable set search_path = pg_catalog set timezone = utc set datestyle = iso set intervalstyle = postgres as $$
-  with own as (
-    select c.oid, relname::text, relkind, relfilenode, relnatts,
-      case nspname when 'public' then '' else nspname || '.' end || relname as label
-    from pg_class c join pg_namespace n on n.oid = relnamespace
-    where c.oid >= 16384 and relkind in ('r', 'v', 'p') and nspname not in ('dsqlsim', 'sys', 'information_schema')),
-  tables as (
-    select oid, relname, label, exists (select from pg_index where indrelid = own.oid and indisprimary) as keyed,
-      md5(concat_ws('|', oid::regclass, relfilenode, relnatts,
-        (select string_agg(concat_ws(' ', attname, format_type(atttypid, atttypmod), attnotnull, attidentity, attgenerated), ',' order by attnum)
-          from pg_attribute where attrelid = own.oid and attnum > 0),
-        (select string_agg(pg_get_expr(adbin, adrelid), ',' order by adnum) from pg_attrdef where adrelid = own.oid),
-        (select string_agg(sibling.inhrelid::text, ',' order by sibling.inhrelid)
-          from pg_inherits i join pg_inherits sibling using (inhparent) where i.inhrelid = own.oid),
-        (select string_agg(pg_get_indexdef(indexrelid), ',' order by indexrelid) from pg_index where indrelid = own.oid),
-        (select string_agg(conname || pg_get_constraintdef(k.oid), ',' order by conname, conrelid)
-          from pg_constraint k where k.oid >= 16384 and own.oid in (conrelid, confrelid)))) as signature
-    from own where relkind = 'r'),
-  whole as (select md5(coalesce(string_agg(signature, '' order by oid), '')) as signature from tables)
-  select * from tables
-  union all select oid, relname, label, false, signature from own, whole where relkind <> 'r'
-  union all select p.oid, proname::text, proname::text, false, signature from pg_proc p, whole
-    where p.oid >= 16384 and pronamespace not in ('pg_catalog'::regnamespace, 'dsqlsim'::regnamespace, 'sys'::regnamespace)
-  order by 1
-$$;

@@ -9,20 +9,12 @@ create unlogged table information_schema.dsqlsim_ddl_permit ();
 -- Resetting dsqlsim.ddl yields its value at the start of the session, which a client cannot change.
 create function dsqlsim.guard() returns void language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 begin
-  if dsqlsim_set('dsqlsim.ddl', null, true) = 'guarded' and not exists (select from information_schema.dsqlsim_ddl_permit)
-    and (current_query() ^@ 'select dsqlsim.move(') is not true then
+  if dsqlsim_set('dsqlsim.ddl', null, true) = 'guarded' and not exists (select from information_schema.dsqlsim_ddl_permit) then
     raise assert_failure using message = 'dsqlsim: ddl';
   end if;
 end $$;
 create function dsqlsim.guard_ddl() returns event_trigger language plpgsql as 'begin perform dsqlsim.guard(); end';
 create function dsqlsim.guard_truncate() returns trigger language plpgsql as 'begin perform dsqlsim.guard(); return null; end';
-
--- Turns all triggers off or on until the end of the PostgreSQL transaction.
-create function dsqlsim.mute_triggers(muted boolean) returns text language sql security definer
-  begin atomic
-    select dsqlsim.require_statement('select dsqlsim.move(', 'select dsqlsim.replay(');
-    select dsqlsim_set('session_replication_role', case when muted then 'replica' else 'origin' end, true);
-  end;
 
 -- Deferrable foreign keys. Each statement is a PostgreSQL transaction, so the session checks them instead of PostgreSQL.
 
@@ -43,8 +35,8 @@ create function dsqlsim.adapt(tab oid) returns void language plpgsql as $$
 begin
   if not exists (select from pg_trigger where tgrelid = tab and tgname = 'dsqlsim_guard') then
     execute format('create trigger dsqlsim_guard before truncate on %s execute function dsqlsim.guard_truncate()', tab::regclass);
-    update pg_trigger set tgisinternal = true where tgrelid = tab and tgname = 'dsqlsim_guard';
   end if;
+  update pg_trigger set tgisinternal = true, tgenabled = 'O' where tgrelid = tab and tgname = 'dsqlsim_guard';
   update pg_trigger set tgqual = (select tgqual from pg_trigger where tgrelid = 'information_schema.dsqlsim_journal'::regclass)
     where tgrelid = tab and tgdeferrable and tgconstraint in (select oid from dsqlsim.deferrable_keys());
 end $$;
@@ -54,8 +46,7 @@ create function dsqlsim.qualified(tab oid) returns text language sql stable
   return (select format('%s.%I', relnamespace::regnamespace, relname) from pg_class where oid = tab);
 
 -- Checks foreign keys for changed rows, each given by its table and its old and new text. A missing version is empty.
-create function dsqlsim.check_keys(keys oid[], tables oid[], befores text[], afters text[]) returns void language plpgsql
-set intervalstyle = postgres as $$
+create function dsqlsim.check_keys(keys oid[], tables oid[], befores text[], afters text[]) returns void language plpgsql as $$
 declare
   k record;
   olds text[];
@@ -107,111 +98,7 @@ begin
   end loop;
 end $$;
 
--- Lists the deferrable foreign keys, and then the text of the client's routines and views.
-create function dsqlsim.schema_facts() returns table (name name, body text, id oid, child oid, parent oid, deferred boolean)
-language sql stable as $$
-  select conname, null, oid, conrelid, confrelid, condeferred from dsqlsim.deferrable_keys()
-  union all select proname, coalesce(pg_get_function_sqlbody(oid), prosrc), oid, null, null, null from pg_catalog.pg_proc
-    where oid >= 16384 and pronamespace not in ('pg_catalog'::regnamespace, 'dsqlsim'::regnamespace, 'sys'::regnamespace)
-  union all select relname, coalesce(pg_get_viewdef(oid), ''), oid, null, null, null from pg_catalog.pg_class
-    where oid >= 16384 and relkind in ('v', 'p') and relnamespace <> 'sys'::regnamespace
-$$;
-
--- Drafts. A transaction with DDL runs in a PostgreSQL transaction that is always rolled back, and is replayed when it commits.
--- Its writes are journaled as rows, because running their statements again could give other values.
-
--- A cast to text could run a client's function, so format() prints the rows.
-create function dsqlsim.journal_row() returns trigger language plpgsql security definer set search_path = pg_catalog, pg_temp
-set datestyle = iso set intervalstyle = postgres set timezone = utc set extra_float_digits = 3 set bytea_output = hex as $$
-begin
-  if tg_op <> 'INSERT' then insert into information_schema.dsqlsim_journal values (tg_relid, format('%s', old), -1); end if;
-  if tg_op <> 'DELETE' then insert into information_schema.dsqlsim_journal values (tg_relid, format('%s', new), 1); end if;
-  return null;
-end $$;
-
--- Replaces the engine's triggers by the journal's, and gives the foreign keys back to PostgreSQL.
-create function dsqlsim.journal_tables() returns void language plpgsql as $$
-declare
-  tab regclass;
-  old_trigger name;
-begin
-  for tab in
-    select oid from pg_class c where oid >= 16384 and relkind = 'r'
-      and relnamespace not in ('dsqlsim'::regnamespace, 'information_schema'::regnamespace)
-      and not exists (select from pg_trigger where tgrelid = c.oid and tgname = 'dsqlsim_journal')
-  loop
-    for old_trigger in select tgname from pg_trigger where tgrelid = tab and tgname like 'dsqlsim\_%' loop
-      execute format('drop trigger %I on %s', old_trigger, tab);
-    end loop;
-    execute format('create trigger dsqlsim_journal after insert or update or delete on %s for each row
-      execute function dsqlsim.journal_row()', tab);
-    perform dsqlsim.adapt(tab);
-    update pg_trigger set tgqual = null, tgisinternal = true
-      where tgrelid = tab and (tgname = 'dsqlsim_journal' or tgisinternal and tgconstrrelid <> 0);
-    update pg_class set relhastriggers = true where oid = tab;
-  end loop;
-end $$;
-
--- Prepares a draft for a statement that may run DDL, write rows, or both.
-create function dsqlsim.prepare_draft(defines boolean, writes boolean) returns void language plpgsql security definer
-set search_path = pg_catalog, pg_temp as $$
-begin
-  perform dsqlsim.require_statement('select dsqlsim.prepare_draft(');
-  insert into information_schema.dsqlsim_ddl_permit select where not exists (select from information_schema.dsqlsim_ddl_permit);
-  if writes then
-    perform dsqlsim.journal_tables();
-  end if;
-  if not defines then
-    delete from information_schema.dsqlsim_ddl_permit;
-  end if;
-end $$;
-
-revoke execute on function dsqlsim.adapt, dsqlsim.journal_row, dsqlsim.journal_tables from public;
-
--- Empties the journal. It returns the written tables, the tables that were read with a row lock, and the sequences whose
--- files are newer than the draft. The last column repeats the effect, if there is one.
-create function dsqlsim.drain_journal(old_sequence_files oid[])
-returns table (tab oid, written bigint, bytes bigint, replay text) language sql security definer set search_path = pg_catalog, pg_temp as $$
-  select dsqlsim.require_statement('select * from dsqlsim.drain_journal(');
-  with taken as (delete from information_schema.dsqlsim_journal returning *),
-  net as (select tab, image, sum(sign) as n from taken group by tab, image)
-  select c.oid, greatest(1, count(*) filter (where n < 0), count(*) filter (where n > 0)),
-    coalesce(sum(octet_length(image)) filter (where n > 0), 0),
-    format('select dsqlsim.replay(%L, %L, %L)', c.oid::regclass,
-      array_agg(image order by image) filter (where n < 0), array_agg(image order by image) filter (where n > 0))
-  from net join pg_class c on c.oid = tab left join generate_series(1, abs(n)) on true group by c.oid
-  union all select relation, 0, 0, null from pg_locks where pid = pg_backend_pid() and mode = 'RowShareLock'
-  union all select oid, 0, 0, format('select pg_catalog.setval(%L, %s)', oid::regclass, pg_sequence_last_value(oid))
-  from pg_class where oid >= 16384 and relfilenode <> all (old_sequence_files)
-    and case when relkind = 'S' then pg_sequence_last_value(oid) is not null end
-$$;
-
-create function dsqlsim.replay(tab regclass, removed text[], added text[]) returns void language plpgsql
-set datestyle = iso set intervalstyle = postgres set timezone = utc set extra_float_digits = 3 set bytea_output = hex as $$
-declare
-  target text = dsqlsim.qualified(tab);
-  same_key text = (
-    select string_agg(format('t.%I = o.%1$I', attname), ' and ') from pg_constraint
-      join pg_attribute on attrelid = conrelid and attnum = any (conkey) where conrelid = tab and contype = 'p');
-  image text;
-  deleted bigint;
-begin
-  perform dsqlsim.mute_triggers(true);
-  foreach image in array coalesce(removed, '{}') loop
-    execute format(case when same_key is null
-      then 'delete from only %s where ctid = (select ctid from only %1$s t where row(t.*)::text = $1 limit 1)'
-      else 'delete from only %s t using unnest(array[$1::%1$s]) o where %2$s' end, target, same_key) using image;
-    get diagnostics deleted = row_count;
-    if deleted = 0 then
-      raise feature_not_supported using hint = 'This is a limit of dsqlsim, not of DSQL.',
-        message = 'dsqlsim cannot simulate a write to rows that DDL filled with random values in the same transaction';
-    end if;
-  end loop;
-  execute format('insert into %s (%s) overriding system value select %2$s from unnest($1::%1$s[])', target, (
-    select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
-    where attrelid = tab and attnum > 0 and not attisdropped and attgenerated = '')) using added;
-  perform dsqlsim.mute_triggers(false);
-end $$;
+revoke execute on function dsqlsim.adapt from public;
 
 -- Advisory locks. No backend may wait, so the session polls. It also releases transaction locks when the client's transaction ends.
 do $do$

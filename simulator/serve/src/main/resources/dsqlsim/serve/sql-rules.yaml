@@ -829,3 +829,23 @@ rules:
       |declare .* for (update|share|no key update|key share)|explain .*create (table|materialized)\
       |(create|alter|drop) .*dsqlsim \\.) "
     source: dsqlsim
+  - id: no-inexact-keys
+    sqlstate: "0A000"
+    message: dsqlsim cannot decide conflicts on unique keys with this type or operator class
+    catalog: >-
+      select count(*) from pg_index, generate_series(1, indnkeyatts) n where indexrelid >= 16384 and indisunique
+      and (exists (select from pg_opclass where oid = indclass[n - 1] and not opcdefault and opcname !~ '_pattern_ops$|^(varchar|cidr)_ops$')
+      or exists (select from pg_attribute where attrelid = indexrelid and attnum = n
+      and case when atttypid >= 16384 then dsqlsim.canonical('x', atttypid) is null end))
+    source: dsqlsim
+  - id: no-deferrable-partitioned-keys
+    sqlstate: "0A000"
+    message: dsqlsim cannot simulate a deferrable foreign key from or to a partitioned table
+    catalog: >-
+      select count(*) from pg_constraint where oid >= 16384 and contype = 'f' and condeferrable
+      and exists (select from pg_class c where c.oid in (conrelid, confrelid) and relkind = 'p')
+    source: dsqlsim
+  - id: no-computed-settings
+    sqlstate: "0A000"
+    message: dsqlsim cannot follow a dynamic SET whose name is computed; use set_config
+    source: dsqlsim

@@ -42,13 +42,19 @@ class DynamicSqlTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "select @.move('{#}', '{\"(0,1)\"}', '{}', '{}')",
+                "select @.start_moving()",
+                "select @.relax('{#}', current_user)",
+                "select @.switch_relaxed(true)",
+                "select @.settle('t', '', '{(2)}')",
+                "select @.contents('t', true)",
+                "select @.patch_clock(true)",
+                "select @.locked()",
                 "select @.mute_triggers(true)",
                 "select @.replay('t', '{(1)}', '{(2)}')",
                 "select @.install('{#}')",
                 "select @.install_capture(#)",
                 "select @.adapt(#)",
-                "select @.locked_#(null, '{\"(0,1)\"}')",
+                "select @.locked_#(true, null, '{\"(0,1)\"}')",
                 "select @.prepare_draft(true, true)",
                 "select @.journal_tables()",
                 "select @.drain_journal('{}')",
@@ -66,18 +72,10 @@ class DynamicSqlTest {
     }
 
     @Test
-    void cannotRunTheEnginesPreparedMove() {
-        VirtualClient client = served.connect(0);
-        assertThat(client.sql(dynamic("execute \"@ move\"('{#}', '{\"(0,1)\"}', '{}', '{}', '0')")))
-                .isEqualTo("42501");
-        assertThat(client.sql("select * from t")).isEqualTo("1");
-    }
-
-    @Test
     void cannotHideWritesOrDdlByChangingTheEnginesSettings() {
         VirtualClient client = served.connect(0);
         client.run("begin");
-        client.run(dynamic("select @_set('@.moving', 'y', false)", "insert into t values (2)"));
+        client.run(dynamic("insert into t values (2)", "reset @.budget"));
         client.run(dynamic("set @.ddl = off", "create table hidden ()"));
         client.run("rollback");
         assertThat(served.connect(0).sql("select * from t")).isEqualTo("1");

@@ -17,14 +17,17 @@ class RowScopeTest {
             create table t (gone int, id int primary key, v int);
             alter table t drop column gone;
             create table pair (v int, b text, a bigint, primary key (a, b));
-            create table mail (id uuid primary key default gen_random_uuid(), v int unique);
+            create table mail (id uuid primary key default gen_random_uuid(), v int unique, n int);
             create table log (v int);
             create table parent (id int primary key);
-            create table child (id int primary key, parent int references parent on delete cascade);
+            create table child (id int primary key, parent int references parent on delete cascade, n int);
             create view doubled as select id, 2 * v as v from t;
             """;
-    /** The engine moves all rows if the client has any function. */
-    private static final String FUNCTION = "create function unused() returns int language sql return 1;";
+    /** Any statement may use this operator, and so run dynamic SQL. The engine then moves all rows. */
+    private static final String FUNCTION = """
+            create function unused(int) returns int language plpgsql as 'begin execute ''select''; end';
+            create operator ### (rightarg = int, function = unused);
+            """;
 
     private static final String UUID = "'00000000-0000-0000-0000-00000000000#'";
     private static final List<String> STATEMENTS = List.of(
@@ -58,6 +61,8 @@ class RowScopeTest {
             "select v from pair where a = # and b = E'k\\06#'",
             "insert into mail values (" + UUID + ", #)",
             "update mail set v = # where id = " + UUID,
+            "update mail set n = # where id = " + UUID + " returning v, n",
+            "update child set n = # where id = # returning parent, n",
             "delete from mail where id = " + UUID + "::uuid",
             "select v from mail where id = " + UUID,
             "insert into log values (#)",

@@ -1,10 +1,10 @@
 package dsqlsim.serve.engine;
 
 import dsqlsim.serve.protocol.PgMessage;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The result of one exchange with PostgreSQL, sorted by who needs it. */
 public final class Evaluation {
@@ -15,7 +15,11 @@ public final class Evaluation {
     public final List<PgMessage> replies = new ArrayList<>();
 
     public final List<FunctionRequest> requests = new ArrayList<>();
+    /** The rows and unique keys that the statement has locked in any mode but FOR KEY SHARE. */
     public final List<RowSlot> locked = new ArrayList<>();
+    /** The rows and unique keys that it has locked FOR KEY SHARE. */
+    public final List<RowSlot> referenced = new ArrayList<>();
+
     public final List<RowChange> changes = new ArrayList<>();
 
     /** The ErrorResponse, or null. After an error PostgreSQL has undone the whole exchange, unless only its result was dropped. */
@@ -29,10 +33,12 @@ public final class Evaluation {
     /** The rows of the engine's own statements after the client's. */
     public final List<List<String>> rowsAfter = new ArrayList<>();
 
-    final List<PgMessage> changeNotices = new ArrayList<>();
+    final List<CapturedChange> captured = new ArrayList<>();
     final List<PgMessage> lockNotices = new ArrayList<>();
-    /** The budget before each of {@link #changeNotices}. */
-    private final Deque<Integer> budgets = new ArrayDeque<>();
+    /** True if an EXCEPTION block may have undone some of {@link #captured}. */
+    boolean partlyUndone;
+
+    private long budget = Long.MAX_VALUE;
 
     /** Sorts the replies to {@code statementsBefore} statements of the engine, at most one of the client, and any after it. */
     Evaluation(List<PgMessage> all, int statementsBefore) {
@@ -63,15 +69,23 @@ public final class Evaluation {
             lockNotices.add(notice);
             return;
         }
-        int budget = Integer.parseInt(message, message.indexOf(' ') + 1, message.length(), 10);
-        while (!budgets.isEmpty() && budgets.getLast() <= budget) { // An EXCEPTION block has undone that change.
-            budgets.removeLast();
-            changeNotices.remove(changeNotices.size() - 1);
-        }
+        int left = Integer.parseInt(message, message.indexOf(' ') + 1, message.length(), 10);
+        partlyUndone |= left >= budget;
+        budget = left;
         if (!message.startsWith(" ")) {
-            budgets.add(budget);
-            changeNotices.add(notice);
+            captured.add(CapturedChange.of(notice));
         }
+    }
+
+    boolean isUndone() {
+        return error != null && !resultDropped;
+    }
+
+    /** The tables in which the capture triggers saw a change. */
+    public Set<Long> writtenTables() {
+        Set<Long> tables = new LinkedHashSet<>();
+        captured.forEach(change -> tables.add(change.table()));
+        return tables;
     }
 
     /** An evaluation that needed no exchange. */

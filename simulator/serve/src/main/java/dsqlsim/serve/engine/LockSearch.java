@@ -5,6 +5,7 @@ import dsqlsim.serve.protocol.BodyReader;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.sql.LockedRowsQuery;
+import dsqlsim.txn.Verb;
 import java.util.Arrays;
 import java.util.List;
 
@@ -12,23 +13,27 @@ import java.util.List;
 final class LockSearch {
     private LockSearch() {}
 
-    /** Searches by primary key if possible, else by repeating the client's statement, else by scanning the tables. */
+    /**
+     * Searches by primary key if possible, else by repeating the client's statement, else by scanning the tables. Only a scan reads
+     * the lock modes. The other searches apply to a query of one table, whose locking clause gives the mode of all its rows.
+     */
     static List<PgMessage> after(BoundStatement statement, RowScope scope) {
-        if (scope.table() != null) {
-            String reporter = "select dsqlsim.locked_" + scope.table().oid();
+        Verb lock = statement.sql().lock();
+        if (scope.table() != null && lock != null) {
+            String reporter = "select dsqlsim.locked_" + scope.table().oid() + "(" + (lock == Verb.LOCK);
             if (scope.keys() != null && scope.keys().size() == 1) {
                 return SqlBackend.statement(
-                        reporter + "($1)", TextArrays.write(scope.keys().get(0)));
+                        reporter + ", $1, null)", TextArrays.write(scope.keys().get(0)));
             }
             String query = LockedRowsQuery.of(statement.sql());
             byte[] parameters = parameters(statement.binding());
-            if (query != null && parameters != null) {
+            if (query != null && parameters != null && !scope.table().hasColumnGrants()) {
                 return List.of(
                         PgMessage.of('C', 'S', SqlBackend.OWN_STATEMENT),
                         PgMessage.of(
                                 'P',
                                 SqlBackend.OWN_STATEMENT,
-                                reporter + "(null, array(" + query + "))",
+                                reporter + ", null, array(" + query + "))",
                                 statement.types()),
                         PgMessage.of('B', "", SqlBackend.OWN_STATEMENT, parameters, (short) 0),
                         PgMessage.EXECUTE);

@@ -4,11 +4,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** The client's tables, views and functions at one moment. */
 public final class RelationCatalog {
     /** The query whose rows the constructor reads. */
-    public static final String QUERY = "select *, dsqlsim.shape(id) from dsqlsim.relations()";
+    public static final String QUERY = "select *, dsqlsim.shape(id) from dsqlsim.relations() order by id";
+
+    /**
+     * The query whose rows {@link #updated} reads. Its cost hardly depends on the number of tables. It finds all changes of a
+     * transaction that has run no other DDL than CREATE TABLE, CREATE INDEX and ALTER TABLE.
+     */
+    public static final String TOUCHED_QUERY = "select touched, name, label, keyed, signature, dsqlsim.shape(touched)"
+            + " from dsqlsim.touched() ids, unnest(ids) touched left join dsqlsim.relations(ids) on id = touched";
 
     /**
      * A table, view or function.
@@ -19,32 +28,51 @@ public final class RelationCatalog {
      */
     public record Relation(long oid, String name, String label, boolean hasPrimaryKey, String signature) {}
 
-    private final Map<Long, Relation> relations = new LinkedHashMap<>();
-    /** The tables by name. A view, or a name that occurs in two schemas, maps to null. */
+    private final Map<Long, Relation> relations = new TreeMap<>();
+    /** The ordinary tables. */
+    private final Map<Long, TableShape> tables = new LinkedHashMap<>();
+    /** The ordinary tables by name. Any other relation, or a name that occurs twice, maps to null. */
     private final Map<String, TableShape> shapes = new LinkedHashMap<>();
 
-    private boolean hasFunctions;
-
     public RelationCatalog(List<List<String>> rows) {
+        this(Map.of(), Map.of(), rows);
+    }
+
+    private RelationCatalog(Map<Long, Relation> older, Map<Long, TableShape> olderTables, List<List<String>> rows) {
+        relations.putAll(older);
+        tables.putAll(olderTables);
         for (List<String> row : rows) {
             long oid = Long.parseLong(row.get(0));
-            relations.put(
-                    oid, new Relation(oid, row.get(1), row.get(2), row.get(3).equals("t"), row.get(4)));
-            String shape = row.get(row.size() - 1);
-            hasFunctions |= shape == null;
-            List<String> facts = shape == null ? List.of() : TextArrays.read(shape);
-            boolean usable = !facts.isEmpty() && !shapes.containsKey(row.get(1));
-            shapes.put(row.get(1), usable ? TableShape.of(oid, facts) : null);
+            relations.remove(oid);
+            tables.remove(oid);
+            if (row.get(1) != null) {
+                relations.put(
+                        oid,
+                        new Relation(oid, row.get(1), row.get(2), row.get(3).equals("t"), row.get(4)));
+                String shape = row.get(row.size() - 1);
+                List<String> facts = shape == null ? List.of() : TextArrays.read(shape);
+                if (!facts.isEmpty()) {
+                    tables.put(oid, TableShape.of(oid, facts));
+                }
+            }
+        }
+        for (Relation each : relations.values()) {
+            shapes.put(each.name, shapes.containsKey(each.name) ? null : tables.get(each.oid));
         }
     }
 
-    /** The table of a name. It is null if there is none, or if the client has functions, which any statement may call. */
-    TableShape shapeOf(String name) {
-        return hasFunctions ? null : shapes.get(name);
+    /** Returns the catalog in which some relations are replaced or dropped. */
+    public RelationCatalog updated(List<List<String>> rows) {
+        return new RelationCatalog(relations, tables, rows);
     }
 
-    boolean hasFunctions() {
-        return hasFunctions;
+    /** The ordinary table of a name, or null. */
+    TableShape shapeOf(String name) {
+        return shapes.get(name);
+    }
+
+    Set<Long> oids() {
+        return relations.keySet();
     }
 
     public boolean contains(long oid) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * The rows on which the result of a statement can depend. Only they must be moved to the transaction's view, which makes
  * statements that name their rows by primary key several times cheaper. In case of doubt the scope is wider.
  *
- * @param table the only table, or null for all tables
+ * @param table the only table, or null if the statement may use others
  * @param keys the primary keys of the only rows, or null for all rows
  */
 record RowScope(TableShape table, List<List<String>> keys) {
@@ -49,15 +49,20 @@ record RowScope(TableShape table, List<List<String>> keys) {
         }
     }
 
-    /** Finds the scope of a statement. {@code types} and {@code binding} are the ends of its Parse and Bind messages. */
+    /** Finds the scope of a statement that runs no routine. {@code types} and {@code binding} are the ends of its Parse and Bind messages. */
     static RowScope of(SqlStatement statement, byte[] types, byte[] binding, RelationCatalog catalog) {
         SingleTableQuery query = SingleTableQuery.of(statement);
         TableShape table = query == null ? null : catalog.shapeOf(query.table());
-        if (table == null || query.writes() && table.linked()) {
+        // An UPDATE that keeps all keys involves no other row.
+        boolean changesKeys = table != null
+                && query.writes()
+                && (!statement.word(0).equals("update")
+                        || table.constrained().stream().anyMatch(query::mayAssign));
+        if (table == null || changesKeys && table.linked()) {
             return EVERYTHING;
         }
         try {
-            boolean needsAll = query.rows().isEmpty() || query.writes() && table.hasOtherKeys();
+            boolean needsAll = query.rows().isEmpty() || changesKeys && table.hasOtherKeys();
             return new RowScope(table, needsAll ? null : keys(query, table, types, binding));
         } catch (SqlError e) { // PostgreSQL reports the malformed message.
             return EVERYTHING;

@@ -1,6 +1,5 @@
 package dsqlsim.serve.engine;
 
-import dsqlsim.serve.protocol.PgMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,42 +10,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Tracks the recently used rows: their newest committed version, and the version that PostgreSQL holds. */
 public final class RowStore {
     /** The rows to delete and to insert so that the tables show a view. */
     record ViewMove(List<RowSlot> leaving, Map<RowSlot, RowImage> entering) {
-        static final ViewMove NONE = new ViewMove(List.of(), Map.of());
+        ViewMove() {
+            this(new ArrayList<>(), new LinkedHashMap<>());
+        }
+
+        @SuppressWarnings("ReferenceEquality") // Equal but distinct versions only cost a needless move.
+        void add(RowSlot slot, RowImage wanted) {
+            if (wanted != slot.shown && slot.shown != null) {
+                leaving.add(slot);
+            }
+            if (wanted != slot.shown && wanted != null) {
+                entering.put(slot, wanted);
+            }
+        }
 
         boolean isEmpty() {
             return leaving.isEmpty() && entering.isEmpty();
-        }
-    }
-
-    /** A notice of the capture trigger, as capture.sql raises it. A missing version is null. */
-    private record Captured(
-            long table,
-            RowImage before,
-            String beforePlace,
-            RowImage after,
-            String afterPlace,
-            List<String> references) {
-        static Captured of(PgMessage notice) {
-            String message = notice.field('M');
-            return new Captured(
-                    Long.parseLong(
-                            message.startsWith("L")
-                                    ? message.substring(1)
-                                    : message.substring(0, message.indexOf(' '))),
-                    image(notice.field('D'), notice.field('H')),
-                    notice.field('s'),
-                    image(notice.field('c'), notice.field('d')),
-                    notice.field('t'),
-                    TextArrays.read(notice.field('n')));
-        }
-
-        private static RowImage image(String text, String keys) {
-            return text.isEmpty() ? null : new RowImage(text, TextArrays.read(keys));
         }
     }
 
@@ -55,8 +40,10 @@ public final class RowStore {
     private final Map<String, RowSlot> slots = new LinkedHashMap<>();
     /** Rows of tables without a primary key, by table and ctid. Their position is their only identity. */
     private final Map<String, RowSlot> placed = new LinkedHashMap<>();
-    /** The rows whose shown version may differ from the head. */
-    private final Set<RowSlot> displaced = new LinkedHashSet<>();
+    /** The rows whose shown version may differ from the head, by table. */
+    private final Map<Long, Set<RowSlot>> displaced = new LinkedHashMap<>();
+    /** The tables that still show versions which no open transaction can need. */
+    private Set<Long> abandoned = new LinkedHashSet<>();
 
     private final Deque<Integer> freeNumbers = new ArrayDeque<>();
     private int nextNumber = 1;
@@ -86,8 +73,17 @@ public final class RowStore {
     public RowImage commit(RowSlot slot, RowImage image) {
         RowImage replaced = slot.head;
         slot.head = image;
-        displaced.add(slot);
+        displacedIn(slot.table).add(slot);
         return replaced;
+    }
+
+    /** The newest committed version of a row that some statement has written, or null if it is deleted. */
+    public RowImage head(RowSlot slot) {
+        return slot.head;
+    }
+
+    private Set<RowSlot> displacedIn(long table) {
+        return displaced.computeIfAbsent(table, key -> new LinkedHashSet<>());
     }
 
     /** Keeps a slot from being trimmed before a time. */
@@ -95,48 +91,60 @@ public final class RowStore {
         slot.usedAtNanos = Math.max(slot.usedAtNanos, nanos);
     }
 
-    /** Plans the move to a view, which is the head with an overlay. */
-    ViewMove plan(Map<RowSlot, RowImage> overlay) {
-        return plan(overlay, RowScope.EVERYTHING);
-    }
-
-    /** Plans the move of the rows in a scope. The others may then show any transaction's versions. */
-    @SuppressWarnings("ReferenceEquality") // As in moveOf.
-    ViewMove plan(Map<RowSlot, RowImage> overlay, RowScope scope) {
-        TableShape table = scope.table();
-        Set<RowSlot> candidates = new LinkedHashSet<>();
-        if (scope.keys() != null) {
-            for (List<String> key : scope.keys()) {
-                candidates.add(slots.get(table.keyPrefix() + "(" + String.join(",", key) + ")"));
+    /** Plans the moves of some tables to a view, which is the head with an overlay. A table that needs none is left out. */
+    @SuppressWarnings("ReferenceEquality") // As in ViewMove.
+    Map<Long, ViewMove> plan(Map<RowSlot, RowImage> overlay, Set<Long> tables) {
+        Map<Long, ViewMove> moves = new LinkedHashMap<>();
+        for (Long table : tables) {
+            Set<RowSlot> differing = displaced.get(table);
+            if (differing == null) {
+                continue;
             }
-            candidates.remove(null);
-            ViewMove move = moveOf(candidates, overlay);
-            if (move.entering.isEmpty() || !table.hasOtherKeys()) { // Otherwise another row may hold a unique value.
-                return move;
+            differing.removeIf(slot -> slot.shown == slot.head);
+            for (RowSlot slot : differing) {
+                if (!overlay.containsKey(slot)) {
+                    moves.computeIfAbsent(table, key -> new ViewMove()).add(slot, slot.head);
+                }
             }
         }
-        displaced.removeIf(slot -> slot.shown == slot.head);
-        candidates.addAll(displaced);
-        candidates.addAll(overlay.keySet());
-        if (table != null) {
-            candidates.removeIf(slot -> slot.table != table.oid());
-        }
-        return moveOf(candidates, overlay);
+        overlay.forEach((slot, wanted) -> {
+            if (wanted != slot.shown && tables.contains(slot.table)) {
+                moves.computeIfAbsent(slot.table, key -> new ViewMove()).add(slot, wanted);
+            }
+        });
+        return moves;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Equal but distinct versions only cost a needless move.
-    private static ViewMove moveOf(Set<RowSlot> candidates, Map<RowSlot, RowImage> overlay) {
-        ViewMove move = new ViewMove(new ArrayList<>(), new LinkedHashMap<>());
-        for (RowSlot slot : candidates) {
-            RowImage wanted = overlay.getOrDefault(slot, slot.head);
-            if (wanted != slot.shown && slot.shown != null) {
-                move.leaving.add(slot);
-            }
-            if (wanted != slot.shown && wanted != null) {
-                move.entering.put(slot, wanted);
+    /**
+     * Plans the move of the rows that a scope names. The others may then show any transaction's versions. It returns null if one of
+     * those may hold a unique value of an entering row.
+     */
+    ViewMove planRows(Map<RowSlot, RowImage> overlay, RowScope scope) {
+        Set<RowSlot> named = new LinkedHashSet<>();
+        for (List<String> key : scope.keys()) {
+            named.add(slots.get(scope.table().keyPrefix() + "(" + String.join(",", key) + ")"));
+        }
+        named.remove(null);
+        ViewMove move = new ViewMove();
+        named.forEach(slot -> move.add(slot, overlay.getOrDefault(slot, slot.head)));
+        for (Map.Entry<RowSlot, RowImage> each : move.entering.entrySet()) {
+            RowImage shown = each.getKey().shown;
+            if (scope.table().hasOtherKeys()
+                    && (shown == null || !shown.keys().equals(each.getValue().keys()))) {
+                return null;
             }
         }
         return move;
+    }
+
+    /** Returns the tables that {@link #trim} has found to show unneeded versions since the last call. */
+    Set<Long> takeAbandonedTables() {
+        if (abandoned.isEmpty()) {
+            return Set.of();
+        }
+        Set<Long> taken = abandoned;
+        abandoned = new LinkedHashSet<>();
+        return taken;
     }
 
     /** Records that PostgreSQL has committed a move and put the entering rows at these places. */
@@ -157,83 +165,91 @@ public final class RowStore {
         }
         slot.shown = image;
         slot.place = place;
-        displaced.add(slot);
+        displacedIn(slot.table).add(slot);
     }
 
     /**
      * Records the changes of one statement. Cascades report out of order, so versions that came and went within the statement are
      * skipped, and all removals are applied before the additions.
+     *
+     * @param occupied the tables and places that hold a row, or null if no change was undone
      */
-    List<RowChange> record(List<PgMessage> notices) {
-        if (notices.isEmpty()) {
-            return List.of();
+    @SuppressWarnings("ReferenceEquality") // Of two equal notices, only the last counts.
+    List<RowChange> record(List<CapturedChange> all, Set<String> occupied) {
+        // After an undone change its places can appear again.
+        Map<String, CapturedChange> added = new LinkedHashMap<>();
+        Map<String, CapturedChange> removed = new LinkedHashMap<>();
+        for (CapturedChange each : all) {
+            added.put(each.to(), each);
+            removed.put(each.from(), each);
         }
-        List<Captured> all = new ArrayList<>(notices.size());
-        Map<String, Captured> added = new LinkedHashMap<>();
-        Set<String> removed = new LinkedHashSet<>();
-        for (PgMessage notice : notices) {
-            Captured each = Captured.of(notice);
-            all.add(each);
-            added.put(each.table + each.afterPlace, each);
-            removed.add(each.table + each.beforePlace);
-        }
+        Predicate<String> exists = occupied == null ? place -> !removed.containsKey(place) : occupied::contains;
         Map<RowSlot, RowChange> changes = new LinkedHashMap<>();
         RowSlot[] origins = new RowSlot[all.size()];
         for (int i = 0; i < origins.length; i++) {
-            Captured each = all.get(i);
-            if (each.before != null && !added.containsKey(each.table + each.beforePlace)) {
+            CapturedChange each = all.get(i);
+            String from = each.from();
+            if (each.before() != null && removed.get(from) == each && !added.containsKey(from) && !exists.test(from)) {
                 origins[i] = existing(each);
                 changes.put(origins[i], new RowChange(origins[i], origins[i].shown, null, List.of()));
                 show(origins[i], null, null);
             }
         }
         for (int i = 0; i < origins.length; i++) {
-            Captured each = all.get(i);
-            if (each.after != null && !removed.contains(each.table + each.afterPlace)) {
-                RowSlot slot = hasPrimaryKey.test(each.table)
-                        ? slot(each.after.keys().get(0))
-                        : origins[i] != null ? origins[i] : newKeyless(each.table);
+            CapturedChange each = all.get(i);
+            String to = each.to();
+            if (each.after() != null && added.get(to) == each && exists.test(to)) {
+                RowSlot slot = hasPrimaryKey.test(each.table())
+                        ? slot(each.after().keys().get(0))
+                        : origins[i] != null ? origins[i] : newKeyless(each.table());
                 RowChange removal = changes.get(slot);
                 changes.put(
                         slot,
                         new RowChange(
-                                slot, removal == null ? null : removal.before(), each.after, references(each, added)));
+                                slot,
+                                removal == null ? null : removal.before(),
+                                each.after(),
+                                references(each, added)));
                 slot.known = true;
-                show(slot, each.after, each.afterPlace);
+                show(slot, each.after(), each.afterPlace());
             }
         }
         return new ArrayList<>(changes.values());
     }
 
     /** The keys that a version, or a skipped version before it, has started to reference. */
-    private static List<String> references(Captured last, Map<String, Captured> added) {
+    private static List<String> references(CapturedChange last, Map<String, CapturedChange> added) {
         List<String> references = new ArrayList<>();
-        for (Captured each = last;
-                each != null;
-                each = each.before == null ? null : added.get(each.table + each.beforePlace)) {
-            references.addAll(each.references);
+        for (CapturedChange each = last; each != null; each = each.before() == null ? null : added.get(each.from())) {
+            references.addAll(each.references());
         }
         return references;
     }
 
-    /** Returns the slots of a locked row and of its unique keys. */
-    List<RowSlot> locked(PgMessage notice) {
-        Captured row = Captured.of(notice);
-        List<RowSlot> locked = new ArrayList<>(List.of(existing(row)));
-        row.before.plainKeys().forEach(key -> locked.add(slot(key)));
+    /** Returns the slots of a locked row and of its plain unique keys. */
+    List<RowSlot> locked(long table, String place, List<String> keys) {
+        List<RowSlot> locked = new ArrayList<>(List.of(rowAt(table, place, keys)));
+        keys.forEach(key -> locked.add(slot(key)));
         return locked;
     }
 
-    private RowSlot existing(Captured row) {
-        RowSlot slot = hasPrimaryKey.test(row.table)
-                ? slot(row.before.keys().get(0))
-                : placed.get(row.table + row.beforePlace);
-        slot = slot == null ? newKeyless(row.table) : slot;
+    private RowSlot rowAt(long table, String place, List<String> keys) {
+        if (hasPrimaryKey.test(table)) {
+            return slot(keys.get(0));
+        }
+        RowSlot slot = placed.computeIfAbsent(table + place, key -> newKeyless(table));
+        slot.place = place;
         touch(slot, clock.getAsLong());
+        return slot;
+    }
+
+    private RowSlot existing(CapturedChange change) {
+        RowSlot slot =
+                rowAt(change.table(), change.beforePlace(), change.before().keys());
         if (!slot.known) {
             slot.known = true;
-            slot.head = row.before;
-            show(slot, row.before, row.beforePlace);
+            slot.head = change.before();
+            show(slot, change.before(), change.beforePlace());
         }
         return slot;
     }
@@ -244,6 +260,10 @@ public final class RowStore {
 
     /** Forgets the versions of tables that DDL has changed. PostgreSQL must hold their head. */
     void forget(Set<Long> tables) {
+        if (tables.isEmpty()) {
+            return;
+        }
+        displaced.keySet().removeAll(tables);
         placed.values().removeIf(slot -> tables.contains(slot.table));
         for (RowSlot slot : slots.values()) {
             if (tables.contains(slot.table)) {
@@ -256,16 +276,20 @@ public final class RowStore {
     }
 
     /** Drops the slots that were last used before a time, and frees their numbers. */
-    @SuppressWarnings("ReferenceEquality") // As in moveOf.
+    @SuppressWarnings("ReferenceEquality") // As in ViewMove.
     public void trim(long beforeNanos) {
         slots.values().removeIf(slot -> {
-            boolean unused = slot.usedAtNanos < beforeNanos && slot.shown == slot.head;
-            if (unused) {
-                placed.remove(slot.table + slot.place, slot);
-                displaced.remove(slot);
-                freeNumbers.push(slot.number);
+            if (slot.usedAtNanos >= beforeNanos) {
+                return false;
             }
-            return unused;
+            if (slot.shown != slot.head) {
+                abandoned.add(slot.table);
+                return false;
+            }
+            placed.remove(slot.table + slot.place, slot);
+            displacedIn(slot.table).remove(slot);
+            freeNumbers.push(slot.number);
+            return true;
         });
     }
 }

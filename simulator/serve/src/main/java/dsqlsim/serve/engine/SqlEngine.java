@@ -1,32 +1,32 @@
 package dsqlsim.serve.engine;
 
-import dsqlsim.serve.engine.RowStore.ViewMove;
+import dsqlsim.serve.engine.internal.ReachGraph;
+import dsqlsim.serve.engine.internal.StatementReach;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.sql.SqlStatement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Evaluates statements on the snapshots of concurrent transactions. Each statement is one PostgreSQL transaction: it first moves the
- * tables to the client's view, and triggers then report what it changes. Only one statement runs at a time, so none waits for a lock.
+ * Evaluates statements on the snapshots of concurrent transactions. It first moves the tables that a statement can reach to the
+ * client's view. The statement is then one PostgreSQL transaction, in which triggers report what it changes. Only one statement runs
+ * at a time, so none waits for a lock.
  */
 public final class SqlEngine {
-    private static final String MOVE_STATEMENT = "dsqlsim move";
-    private static final String MOVE = "select dsqlsim.move($1, $2, $3, $4), dsqlsim_set('dsqlsim.now', $5, false)";
-    private static final String CLOCK_STATEMENT = "dsqlsim clock";
-    private static final String CLOCK = "select '{}', dsqlsim_set('dsqlsim.now', $1, false)";
-
-    /** All tables are moved at least this often, so that aborted writes do not pile up in them. */
-    private static final long FULL_MOVE_NANOS = 1_000_000_000L;
+    private static final String SET_CLOCK = "select dsqlsim_set('dsqlsim.now', $1, false)";
 
     /**
      * A client's statement, with the parts of its Parse and Bind messages that follow the names and the text.
      *
-     * @param locks true if it, or a routine or view that it uses, has a locking clause
+     * @param locks not used, because the engine finds locking clauses itself
      */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record BoundStatement(SqlStatement sql, byte[] types, byte[] binding, boolean locks) {}
@@ -38,14 +38,19 @@ public final class SqlEngine {
 
         /** The value of {@code now()}, in microseconds since 1970. */
         long nowMicros();
+
+        /** Returns true if the transaction is READ ONLY. */
+        default boolean isReadOnly() {
+            return false;
+        }
     }
 
     /** A client's session in PostgreSQL, and what the engine has set up in it. */
     public static final class ClientBackend {
         public final SqlBackend sql;
 
-        private boolean prepared;
-        private TransactionView clockOf;
+        boolean prepared;
+        TransactionView clockOf;
 
         public ClientBackend(SqlBackend sql) {
             this.sql = sql;
@@ -59,29 +64,49 @@ public final class SqlEngine {
     }
 
     private final RowStore rows;
-    private final LongSupplier clock;
+    private final RowMover mover;
+    private final ShownViews views;
+    private final Consumer<String> defects;
     private RelationCatalog catalog;
-    private long fullMoveAt;
-    /** The view that the tables show, or null. */
-    private TransactionView viewer;
+    /** The graph of the current catalog, or null if no statement has needed it yet. */
+    private ReachGraph graph;
+
+    /**
+     * Creates an engine that moves rows in the session {@code owner}, which must not be reset afterwards.
+     *
+     * @deprecated Give the engine a session of its own.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public SqlEngine(SqlBackend owner, LongSupplier clock, boolean installed) {
+        this(owner, () -> owner, clock, installed, defect -> {});
+    }
 
     /**
      * Creates the engine for a database in which {@code owner} is a session of the client's role.
      *
+     * @param movers opens the session in which the engine moves rows, and again if that session has failed
      * @param installed true if an earlier engine has generated the code for the same tables
+     * @param defects receives the description of each failed self-check
      */
-    public SqlEngine(SqlBackend owner, LongSupplier clock, boolean installed) {
-        this.clock = clock;
+    public SqlEngine(
+            SqlBackend owner,
+            Supplier<SqlBackend> movers,
+            LongSupplier clock,
+            boolean installed,
+            Consumer<String> defects) {
+        this.defects = defects;
         rows = new RowStore(clock, table -> catalog.hasPrimaryKey(table));
-        catalog = new RelationCatalog(owner.query(RelationCatalog.QUERY));
-        if (installed) {
-            return;
+        mover = new RowMover(movers);
+        views = new ShownViews(
+                rows,
+                mover,
+                (table, error) -> defects.accept(
+                        "the rows of " + catalog.label(table) + " could not be restored: " + error.getMessage()));
+        if (!installed) {
+            owner.run("select dsqlsim.install(null)");
         }
-        owner.run(
-                "select dsqlsim.install($1)",
-                TextArrays.write(catalog.all().stream()
-                        .map(RelationCatalog.Relation::oid)
-                        .toList()));
+        catalog = new RelationCatalog(owner.query(RelationCatalog.QUERY));
     }
 
     public RowStore rows() {
@@ -94,7 +119,7 @@ public final class SqlEngine {
 
     /** Makes the next statement move the tables, even if its transaction ran the last one. */
     public void invalidateView() {
-        viewer = null;
+        views.forget();
     }
 
     /** Sends messages that touch no table rows. */
@@ -104,67 +129,112 @@ public final class SqlEngine {
         return new Evaluation(backend.sql.exchange(all), 0);
     }
 
+    /** Finds what statements can do in the committed catalog. {@code backend} must not be inside a transaction with DDL. */
+    public StatementReach reach(SqlBackend backend, List<SqlStatement> statements, Supplier<List<String>> parameters) {
+        if (graph == null) {
+            graph = new ReachGraph(backend.query(ReachGraph.QUERY));
+        }
+        return graph.of(statements, parameters);
+    }
+
     /** Runs a client's messages, which execute one statement, on a view. */
-    @SuppressWarnings("ReferenceEquality") // Views are compared by identity.
     public Evaluation run(
             ClientBackend backend, TransactionView view, BoundStatement statement, List<PgMessage> messages) {
-        RowScope scope = RowScope.of(statement.sql, statement.types, statement.binding, catalog);
-        boolean full = scope.table() == null || clock.getAsLong() - fullMoveAt >= FULL_MOVE_NANOS;
-        ViewMove move = viewer == view ? ViewMove.NONE : rows.plan(view.overlay(), full ? RowScope.EVERYTHING : scope);
-        List<PgMessage> all = new ArrayList<>();
-        boolean prelude = !move.isEmpty() || backend.clockOf != view;
-        if (prelude) {
-            addPrelude(all, backend, move, view.nowMicros());
+        return run(backend, view, statement, reach(backend.sql, List.of(statement.sql), List::of), messages, List.of());
+    }
+
+    /**
+     * Runs a client's messages, which execute one statement, on a view.
+     *
+     * @param after queries in the same PostgreSQL transaction, whose rows are the last of {@link Evaluation#rowsAfter}
+     */
+    public Evaluation run(
+            ClientBackend backend,
+            TransactionView view,
+            BoundStatement statement,
+            StatementReach reach,
+            List<PgMessage> messages,
+            List<PgMessage> after) {
+        RowScope scope = reach.runsRoutine()
+                ? RowScope.EVERYTHING
+                : RowScope.of(statement.sql, statement.types, statement.binding, catalog);
+        Set<Long> unusable = views.show(view, reach.tables(), scope);
+        if (!unusable.isEmpty() && !reach.isDynamic()) {
+            throw unusable(unusable);
         }
-        all.addAll(messages);
-        if (statement.locks) {
-            all.addAll(LockSearch.after(statement, scope));
+        List<PgMessage> checks = new ArrayList<>(StatementExchange.guard(unusable));
+        checks.addAll(after);
+        Evaluation result = new StatementExchange(backend, statement, reach).run(view, scope, messages, checks);
+        if (!result.isUndone()) {
+            recordChanges(result, view, reach);
+            recordLocks(result);
         }
-        if (catalog.hasFunctions() || statement.sql.word(0).equals("do")) {
-            all.addAll(SqlBackend.statement("select dsqlsim.end_capture()"));
-        }
-        all.add(PgMessage.SYNC);
-        Evaluation result = new Evaluation(backend.sql.exchange(all), prelude ? 1 : 0);
-        if (result.error != null && !result.resultDropped) {
-            backend.invalidate();
-            return result;
-        }
-        if (prelude) {
-            rows.moved(move, TextArrays.read(result.rowsBefore.get(0).get(0)));
-        }
-        viewer = full || viewer == view ? view : null;
-        fullMoveAt = full ? clock.getAsLong() : fullMoveAt;
-        backend.clockOf = view;
-        result.changes.addAll(rows.record(result.changeNotices));
-        result.lockNotices.forEach(notice -> result.locked.addAll(rows.locked(notice)));
         return result;
     }
 
-    private static void addPrelude(List<PgMessage> all, ClientBackend backend, ViewMove move, long nowMicros) {
-        if (!backend.prepared) {
-            all.add(PgMessage.of('C', 'S', MOVE_STATEMENT));
-            all.add(PgMessage.parse(MOVE_STATEMENT, MOVE));
-            all.add(PgMessage.of('C', 'S', CLOCK_STATEMENT));
-            all.add(PgMessage.parse(CLOCK_STATEMENT, CLOCK));
-            backend.prepared = true;
-        }
-        all.add(
-                move.isEmpty()
-                        ? PgMessage.bind(CLOCK_STATEMENT, String.valueOf(nowMicros))
-                        : PgMessage.bind(MOVE_STATEMENT, parameters(move, nowMicros)));
-        all.add(PgMessage.EXECUTE);
+    private SqlError unusable(Set<Long> tables) {
+        String table = catalog.label(tables.iterator().next());
+        return new SqlError("XX000", "internal error in dsqlsim: the rows of \"" + table + "\" could not be restored");
     }
 
-    private static String[] parameters(ViewMove move, long nowMicros) {
-        return new String[] {
-            TextArrays.write(move.leaving().stream().map(RowSlot::table).toList()),
-            TextArrays.write(move.leaving().stream().map(slot -> slot.place).toList()),
-            TextArrays.write(
-                    move.entering().keySet().stream().map(RowSlot::table).toList()),
-            TextArrays.write(
-                    move.entering().values().stream().map(RowImage::text).toList()),
-            String.valueOf(nowMicros)
-        };
+    private void recordChanges(Evaluation result, TransactionView view, StatementReach reach) {
+        if (result.captured.isEmpty()) {
+            return;
+        }
+        result.changes.addAll(rows.record(result.captured, result.partlyUndone ? occupied(result.captured) : null));
+        for (Long table : result.writtenTables()) {
+            views.wrote(view, table);
+            if (!reach.tables().contains(table)) {
+                defects.accept("a statement wrote to " + catalog.label(table) + ", which was not moved to its view");
+            }
+        }
+    }
+
+    /** Asks PostgreSQL which of the reported versions exist. */
+    private Set<String> occupied(List<CapturedChange> changes) {
+        Map<Long, Set<String>> places = new LinkedHashMap<>();
+        for (CapturedChange change : changes) {
+            Set<String> inTable = places.computeIfAbsent(change.table(), table -> new LinkedHashSet<>());
+            inTable.add(change.beforePlace());
+            inTable.add(change.afterPlace());
+            inTable.remove("");
+        }
+        Set<String> occupied = new LinkedHashSet<>();
+        places.forEach(
+                (table, some) -> mover.select("occupied", table, some).forEach(place -> occupied.add(table + place)));
+        return occupied;
+    }
+
+    /** Reads the notices of locks.sql. A row that was locked and then updated has its true mode only in its old version. */
+    private void recordLocks(Evaluation result) {
+        Map<Long, Map<String, RowImage>> updated = new LinkedHashMap<>();
+        for (PgMessage notice : result.lockNotices) {
+            long table = Long.parseLong(notice.field('M').substring(1));
+            (notice.field('D').startsWith("t") ? result.locked : result.referenced)
+                    .addAll(rows.locked(table, notice.field('s'), TextArrays.read(notice.field('H'))));
+            updated.computeIfAbsent(table, key -> new LinkedHashMap<>());
+        }
+        for (CapturedChange change : result.captured) {
+            if (updated.containsKey(change.table()) && change.before() != null && change.after() != null) {
+                updated.get(change.table()).put(change.beforePlace(), change.before());
+            }
+        }
+        updated.forEach((table, versions) -> {
+            if (!versions.isEmpty()) {
+                for (String place : mover.select("held_exclusively", table, versions.keySet())) {
+                    versions.get(place).plainKeys().forEach(key -> result.locked.add(rows.slot(key)));
+                }
+            }
+        });
+    }
+
+    /** Runs a check of foreign keys between some tables of a view. It needs no privileges, and its error is thrown. */
+    public void checkKeys(TransactionView view, Set<Long> tables, List<PgMessage> check) {
+        Set<Long> unusable = views.show(view, tables, RowScope.EVERYTHING);
+        if (!unusable.isEmpty()) {
+            throw unusable(unusable);
+        }
+        mover.checkKeys(tables, check);
     }
 
     /**
@@ -181,54 +251,65 @@ public final class SqlEngine {
             List<String> before,
             List<PgMessage> messages,
             List<String> after) {
-        List<PgMessage> all = opening(overlay, nowMicros, before);
+        Set<Long> unusable = overlay == null ? Set.of() : views.show(overlay, catalog.oids());
+        List<PgMessage> all = opening(nowMicros, before);
         all.addAll(messages);
         after.forEach(sql -> all.addAll(SqlBackend.statement(sql)));
+        all.addAll(StatementExchange.guard(unusable));
         all.add(PgMessage.SYNC);
         Evaluation result = new Evaluation(backend.sql.exchange(all), 2 + before.size());
-        try {
-            backend.sql.run("rollback");
-        } catch (SqlError e) { // The session must not keep its locks.
-            throw SqlError.fatal(e.state(), e.getMessage());
-        }
+        StatementExchange.rollBack(backend.sql);
         return result;
     }
 
     /** Opens a transaction on a view and runs statements in it. It returns their error or null. The caller must roll it back. */
     public PgMessage begin(
             ClientBackend backend, Map<RowSlot, RowImage> overlay, long nowMicros, List<String> statements) {
-        return runDirect(backend, opening(overlay, nowMicros, statements)).error;
+        if (overlay != null) {
+            views.show(
+                    overlay, catalog.oids()); // A table that fails can still be dropped. Any other use fails at COMMIT.
+        }
+        return runDirect(backend, opening(nowMicros, statements)).error;
     }
 
-    private List<PgMessage> opening(Map<RowSlot, RowImage> overlay, long nowMicros, List<String> statements) {
+    private static List<PgMessage> opening(long nowMicros, List<String> statements) {
         List<PgMessage> all = new ArrayList<>(SqlBackend.statement("begin"));
-        all.addAll(SqlBackend.statement(
-                MOVE, parameters(overlay == null ? ViewMove.NONE : rows.plan(overlay), nowMicros)));
+        all.addAll(SqlBackend.statement(SET_CLOCK, String.valueOf(nowMicros)));
         statements.forEach(sql -> all.addAll(SqlBackend.statement(sql)));
         return all;
     }
 
     /** Applies DDL to the newest committed state. It changes the relations {@code changed}, and may create others. */
     public void define(SqlBackend owner, long nowMicros, List<String> statements, Set<Long> changed) {
-        ViewMove move = rows.plan(Map.of());
-        List<PgMessage> all = new ArrayList<>(SqlBackend.statement(MOVE, parameters(move, nowMicros)));
+        define(owner, Map.of(), nowMicros, statements, changed, false);
+    }
+
+    /**
+     * Applies DDL to a view in which the relations {@code changed} have their newest committed state.
+     *
+     * @param tablesOnly true if {@link RelationCatalog#TOUCHED_QUERY} finds all its changes
+     */
+    public void define(
+            SqlBackend owner,
+            Map<RowSlot, RowImage> overlay,
+            long nowMicros,
+            List<String> statements,
+            Set<Long> changed,
+            boolean tablesOnly) {
+        views.show(overlay, catalog.oids());
+        List<PgMessage> all = new ArrayList<>(SqlBackend.statement(SET_CLOCK, String.valueOf(nowMicros)));
         statements.forEach(sql -> all.addAll(SqlBackend.statement(sql)));
-        all.addAll(SqlBackend.statement(
-                "select dsqlsim.install($1::oid[] || array(select oid from pg_class"
-                        + " where oid >= 16384 and relkind = 'r' and oid <> all ($2::oid[])))",
-                TextArrays.write(changed),
-                TextArrays.write(catalog.all().stream()
-                        .map(RelationCatalog.Relation::oid)
-                        .toList())));
-        all.addAll(SqlBackend.statement(RelationCatalog.QUERY));
+        all.addAll(SqlBackend.statement("select dsqlsim.install($1)", TextArrays.write(changed)));
+        all.addAll(SqlBackend.statement(tablesOnly ? RelationCatalog.TOUCHED_QUERY : RelationCatalog.QUERY));
         all.add(PgMessage.SYNC);
         Evaluation result = new Evaluation(owner.exchange(all), statements.size() + 1);
         if (result.error != null) {
             throw new SqlError(result.error);
         }
-        rows.moved(move, TextArrays.read(result.rowsBefore.get(0).get(0)));
         rows.forget(changed);
-        catalog = new RelationCatalog(result.rowsAfter);
-        viewer = null;
+        catalog = tablesOnly ? catalog.updated(result.rowsAfter) : new RelationCatalog(result.rowsAfter);
+        graph = null;
+        mover.forgetStatements();
+        views.forget();
     }
 }

@@ -9,9 +9,18 @@ import java.util.List;
  * @param linked true if a foreign key starts or ends at it
  * @param hasOtherKeys true if it has a unique index or exclusion constraint beside {@link #key}
  * @param keyPrefix the start of the names of its rows in the {@link RowStore}
+ * @param hasColumnGrants true if a role may read some of its columns but not the system columns
+ * @param constrained the columns whose change can involve other rows, through a unique index or a foreign key
  * @param key the columns of its primary key, or none if it has no key whose values can be read from a statement
  */
-record TableShape(long oid, boolean linked, boolean hasOtherKeys, String keyPrefix, List<KeyColumn> key) {
+record TableShape(
+        long oid,
+        boolean linked,
+        boolean hasOtherKeys,
+        String keyPrefix,
+        boolean hasColumnGrants,
+        List<String> constrained,
+        List<KeyColumn> key) {
     /**
      * A column of a primary key.
      *
@@ -24,7 +33,7 @@ record TableShape(long oid, boolean linked, boolean hasOtherKeys, String keyPref
     /** Reads the result of {@code dsqlsim.shape}. */
     static TableShape of(long oid, List<String> facts) {
         List<KeyColumn> key = new ArrayList<>();
-        for (int i = 3; i < facts.size(); i += 4) {
+        for (int i = 5; i < facts.size(); i += 4) {
             key.add(new KeyColumn(
                     facts.get(i),
                     Integer.parseInt(facts.get(i + 1)),
@@ -32,6 +41,12 @@ record TableShape(long oid, boolean linked, boolean hasOtherKeys, String keyPref
                     Boolean.parseBoolean(facts.get(i + 3))));
         }
         return new TableShape(
-                oid, Boolean.parseBoolean(facts.get(0)), Boolean.parseBoolean(facts.get(1)), facts.get(2), key);
+                oid,
+                Boolean.parseBoolean(facts.get(0)),
+                Boolean.parseBoolean(facts.get(1)),
+                facts.get(2),
+                Boolean.parseBoolean(facts.get(3)),
+                TextArrays.read(facts.get(4)),
+                key);
     }
 }

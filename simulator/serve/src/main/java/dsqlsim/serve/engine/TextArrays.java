@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Writes and reads PostgreSQL's text form of one-dimensional arrays without nulls. */
+/** Writes and reads PostgreSQL's text form of one-dimensional arrays. Only written arrays may have nulls. */
 public final class TextArrays {
     private TextArrays() {}
 
     public static String write(Iterable<?> values) {
         StringJoiner all = new StringJoiner(",", "{", "}");
         for (Object value : values) {
-            all.add('"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+            all.add(
+                    value == null
+                            ? "NULL"
+                            : '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"');
         }
         return all.toString();
     }

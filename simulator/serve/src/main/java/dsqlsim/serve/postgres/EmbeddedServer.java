@@ -36,6 +36,7 @@ public final class EmbeddedServer implements AutoCloseable {
     private static final List<String> SETTINGS = List.of(
             "listen_addresses=127.0.0.1",
             "fsync=off",
+            "restart_after_crash=off", // Recovery would lose the newest commits.
             "full_page_writes=off",
             "wal_level=minimal",
             "max_wal_senders=0",

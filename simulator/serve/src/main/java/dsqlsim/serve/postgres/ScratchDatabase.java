@@ -111,10 +111,10 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
             setup.script(resource("engine.sql")
                     .replace("{{role}}", client.user())
                     .replace("{{settings}}", "$pattern$" + AllowedSettings.PATTERN + "$pattern$"));
-            setup.script(resource("capture.sql"));
-            setup.script(resource("session.sql"));
-            setup.script(resource("dialect.sql"));
-            setup.script("select dsqlsim.install('{}')");
+            for (String part : List.of(
+                    "keys", "capture", "moves", "locks", "clock", "relations", "session", "drafts", "dialect")) {
+                setup.script(resource(part + ".sql"));
+            }
         }
     }
 
@@ -135,7 +135,12 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
         if (!dropped) { // A private server runs in UTC, and a role's own time zone must not be overridden.
             all.compute("timezone", (name, value) -> settings.get(name));
         }
-        return role == null ? new PostgresConnection(client, all, this::terminate) : openRole(role, all);
+        SqlBackend backend = role == null ? new PostgresConnection(client, all, this::terminate) : openRole(role, all);
+        if (!isAlive()) { // The server has restarted after a crash, and may have lost acknowledged commits.
+            backend.close();
+            throw SqlError.fatal("57P03", "the PostgreSQL server that evaluates SQL has stopped");
+        }
+        return backend;
     }
 
     /** Logs in as a role that a client has created. The role gets a password, and LOGIN for the moment. */

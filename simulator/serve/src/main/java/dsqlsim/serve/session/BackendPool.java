@@ -33,6 +33,8 @@ final class BackendPool implements AutoCloseable {
     private SqlBackend owner;
     /** The session in which DDL of a role other than admin was last applied, or null. */
     private @Nullable SqlBackend roleOwner;
+    /** The session in which the engine moves rows, or null. */
+    private @Nullable SqlBackend mover;
 
     BackendPool(BackendSource source, double rowLimit, long statementLimitNanos) {
         this.source = source;
@@ -78,6 +80,15 @@ final class BackendPool implements AutoCloseable {
             idle.forEach(each -> each.backend.close());
             idle.clear();
         }
+    }
+
+    /** Opens the session in which the engine moves rows, in place of an earlier one. */
+    SqlBackend openMover() {
+        if (mover != null) {
+            mover.close();
+        }
+        mover = source.open(Map.of("application_name", "dsqlsim"));
+        return mover;
     }
 
     SqlBackend take(Map<String, String> settings) {
@@ -132,6 +143,9 @@ final class BackendPool implements AutoCloseable {
     public void close() {
         idle.forEach(each -> each.backend.close());
         idle.clear();
+        if (mover != null) {
+            mover.close();
+        }
         if (owner != null) {
             owner.close();
         }

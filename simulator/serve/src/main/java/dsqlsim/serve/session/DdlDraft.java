@@ -2,6 +2,7 @@ package dsqlsim.serve.session;
 
 import dsqlsim.serve.engine.Evaluation;
 import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.engine.TextArrays;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
 import java.util.ArrayList;
@@ -19,12 +20,38 @@ final class DdlDraft {
             + " from unnest('{search_path, timezone, datestyle, intervalstyle, check_function_bodies, role}'::text[]) name";
 
     /**
-     * A statement that gives the same result when it runs again.
+     * A statement that is replayed to rebuild the draft, and to commit it.
      *
      * @param settings the statement that restores the settings under which it first ran
      * @param description its text for reports, or null if it is not worth showing
+     * @param filled the tables that it has filled with values
      */
-    record DraftStep(String settings, String sql, String description, long rows, long bytes) {}
+    record DraftStep(
+            String settings,
+            String sql,
+            String description,
+            long rows,
+            long bytes,
+            StepKind kind,
+            List<FilledTable> filled) {
+        boolean changesTablesOnly() {
+            return kind != StepKind.OTHER_DDL;
+        }
+    }
+
+    /** The effects of a step. */
+    enum StepKind {
+        /** CREATE TABLE, CREATE INDEX or ALTER TABLE. */
+        TABLE_DDL,
+        OTHER_DDL,
+        /** It gives a table the rows that it had in the draft. */
+        SETTLEMENT,
+        /** It repeats writes, or completes or checks the step before it. */
+        SUPPORT
+    }
+
+    /** A table into which a DDL statement has put values. They may differ when the statement runs again. */
+    record FilledTable(String qualifiedName, String name) {}
 
     /** A table or sequence that a statement has used. {@code replay} repeats the effect, and is null for a row lock. */
     record JournalEntry(long relation, long rows, long bytes, String replay) {}
@@ -98,8 +125,61 @@ final class DdlDraft {
                 .toList();
     }
 
-    /** Adds a step that has just run in the draft to the transaction. */
+    /** Returns the files of all tables, for {@link #filledSince}. The caller must be {@link #inside}. */
+    String tableFiles() {
+        return backend.sql
+                .query("select array(select relfilenode from pg_class where oid >= 16384 and relkind = 'r')")
+                .get(0)
+                .get(0);
+    }
+
+    List<FilledTable> filledSince(String tableFiles) {
+        return backend.sql.query("select * from dsqlsim.filled($1)", tableFiles).stream()
+                .map(row -> new FilledTable(row.get(0), row.get(1)))
+                .toList();
+    }
+
+    /** The filled tables whose values no step fixes yet. */
+    List<FilledTable> unsettled() {
+        List<FilledTable> filled = new ArrayList<>();
+        for (DraftStep step : link.transaction().definitions) {
+            if (step.kind == StepKind.SETTLEMENT) {
+                filled.clear();
+            }
+            filled.addAll(step.filled);
+        }
+        return filled;
+    }
+
+    /**
+     * Adds steps that give the unsettled tables, and some others, the rows that they have now. It returns the OIDs of these tables.
+     * The caller must be {@link #inside}.
+     */
+    List<Long> settle(List<Long> others) {
+        List<String> tables = new ArrayList<>();
+        unsettled().forEach(table -> tables.add(table.qualifiedName));
+        List<Long> settled = new ArrayList<>();
+        for (List<String> row : backend.sql.query(
+                "select * from dsqlsim.settlement($1::text[] || array(select dsqlsim.qualified(unnest($2::oid[]))))",
+                TextArrays.write(tables),
+                TextArrays.write(others))) {
+            settled.add(Long.parseLong(row.get(0)));
+            add(new DraftStep(settings, row.get(1), null, 0, 0, StepKind.SETTLEMENT, List.of()));
+        }
+        return settled;
+    }
+
+    /** Adds DDL that has just run in the draft to the transaction. */
+    void recordDdl(String sql, String description, StepKind kind, List<FilledTable> filled) {
+        add(new DraftStep(settings, sql, description, 0, 0, kind, filled));
+    }
+
+    /** Adds another step whose effect the draft already has. */
     void record(String sql, String description, long rows, long bytes) {
-        link.transaction().definitions.add(new DraftStep(settings, sql, description, rows, bytes));
+        add(new DraftStep(settings, sql, description, rows, bytes, StepKind.SUPPORT, List.of()));
+    }
+
+    private void add(DraftStep step) {
+        link.transaction().definitions.add(step);
     }
 }

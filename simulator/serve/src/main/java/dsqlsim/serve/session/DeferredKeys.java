@@ -3,20 +3,34 @@ package dsqlsim.serve.session;
 import dsqlsim.serve.engine.RowChange;
 import dsqlsim.serve.engine.RowImage;
 import dsqlsim.serve.engine.SqlBackend;
-import dsqlsim.serve.engine.SqlEngine.BoundStatement;
 import dsqlsim.serve.engine.SqlEngine.ClientBackend;
 import dsqlsim.serve.engine.TextArrays;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
-import dsqlsim.serve.session.SchemaFacts.DeferrableKey;
 import dsqlsim.serve.sql.SqlStatement;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Checks deferrable foreign keys. PostgreSQL cannot defer them, because it commits after every statement. */
 final class DeferredKeys {
-    private static final BoundStatement CHECK = new BoundStatement(
-            SqlStatement.split("select dsqlsim.check_keys($1, $2, $3, $4)").get(0), new byte[2], new byte[6], false);
+    /** A foreign key from the table {@code child} to the table {@code parent}. */
+    record DeferrableKey(String name, long oid, long child, long parent, boolean initiallyDeferred) {
+        static List<DeferrableKey> readAll(SqlBackend backend) {
+            return backend
+                    .query(
+                            "select conname, oid, conrelid, confrelid, condeferred from dsqlsim.deferrable_keys() order by 2")
+                    .stream()
+                    .map(row -> new DeferrableKey(
+                            row.get(0),
+                            Long.parseLong(row.get(1)),
+                            Long.parseLong(row.get(2)),
+                            Long.parseLong(row.get(3)),
+                            row.get(4).equals("t")))
+                    .toList();
+        }
+    }
 
     private final ServedCluster cluster;
     private final ClusterLink link;
@@ -61,7 +75,7 @@ final class DeferredKeys {
     }
 
     private List<DeferrableKey> named(SqlStatement sql, boolean defer) {
-        List<DeferrableKey> all = cluster.schema.facts(backend.sql).deferrableKeys;
+        List<DeferrableKey> all = cluster.schema.deferrableKeys(backend.sql);
         if (sql.has("constraints all")) {
             return all;
         }
@@ -88,7 +102,7 @@ final class DeferredKeys {
 
     private List<DeferrableKey> keys(boolean deferred) {
         List<DeferrableKey> keys = new ArrayList<>();
-        for (DeferrableKey key : cluster.schema.facts(backend.sql).deferrableKeys) {
+        for (DeferrableKey key : cluster.schema.deferrableKeys(backend.sql)) {
             if (link.transaction().deferred.getOrDefault(key.oid(), key.initiallyDeferred()) == deferred) {
                 keys.add(key);
             }
@@ -113,15 +127,14 @@ final class DeferredKeys {
                 .filter(change -> affected.stream().anyMatch(key -> affects(change, key)))
                 .toList();
         List<PgMessage> messages = SqlBackend.statement(
-                CHECK.sql().text(),
+                "select dsqlsim.check_keys($1, $2, $3, $4)",
                 TextArrays.write(affected.stream().map(DeferrableKey::oid).toList()),
                 TextArrays.write(rows.stream().map(row -> row.slot().table()).toList()),
                 TextArrays.write(rows.stream().map(row -> text(row.before())).toList()),
                 TextArrays.write(rows.stream().map(row -> text(row.after())).toList()));
-        PgMessage error = cluster.engine.run(backend, link.transaction(), CHECK, messages).error;
-        if (error != null) {
-            throw new SqlError(error);
-        }
+        Set<Long> tables = new LinkedHashSet<>();
+        affected.forEach(key -> tables.addAll(List.of(key.child(), key.parent())));
+        cluster.engine.checkKeys(link.transaction(), tables, messages);
     }
 
     private static boolean affects(RowChange change, DeferrableKey key) {

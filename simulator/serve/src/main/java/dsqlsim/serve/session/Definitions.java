@@ -3,11 +3,17 @@ package dsqlsim.serve.session;
 import dsqlsim.serve.engine.Evaluation;
 import dsqlsim.serve.engine.RelationCatalog;
 import dsqlsim.serve.engine.RelationCatalog.Relation;
+import dsqlsim.serve.engine.RowImage;
+import dsqlsim.serve.engine.RowSlot;
 import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.engine.TextArrays;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.session.DdlDraft.DraftStep;
+import dsqlsim.serve.session.DdlDraft.FilledTable;
 import dsqlsim.serve.session.DdlDraft.JournalEntry;
+import dsqlsim.serve.session.DdlDraft.StepKind;
 import dsqlsim.serve.sql.SqlKind;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.serve.sql.SqlStatement;
@@ -15,14 +21,25 @@ import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Runs a transaction from its first DDL statement on. Its statements run in a {@link DdlDraft} and take effect when its commit is
  * durable. Rows that it writes after DDL are unknown to the adjudicators, so it claims their whole tables.
+ *
+ * <p>The commit replays the DDL. Tables that the DDL only reads then show the transaction's snapshot. Values that the DDL has
+ * computed are copied from the draft once a later statement may have read them.
  */
 final class Definitions {
     private static final long POLL_NANOS = 2_000_000;
+    private static final String FOLLOW_CLOCK = "select dsqlsim.follow_clock()";
+    private static final Pattern CLOCK_KEYWORD = Pattern.compile("(?i)current_(date|time)|localtime");
+
+    /** Tells whether a statement with the names $1 can read a table without naming it. */
+    private static final String INDIRECT = "select exists (select from dsqlsim.client_routines())"
+            + " or exists (select from pg_class where relname = any ($1::name[]) and (relkind = 'v' or relhassubclass))";
 
     private final ServedCluster cluster;
     private final ClusterLink link;
@@ -62,19 +79,78 @@ final class Definitions {
     Evaluation add(SqlStatement statement, List<PgMessage> messages) {
         SqlRules rules = cluster.enforcer.rules;
         boolean routine = statement.kind() != SqlKind.DDL;
+        // Other forms of CREATE put no values into tables.
+        boolean mayFill = routine || !statement.word(0).equals("create") || statement.has("as");
         return draft.inside(() -> {
+            if (routine || statement.has("as") || statement.has("rename") || statement.has("schema")) {
+                settleBefore(statement);
+            }
+            String files = mayFill ? draft.tableFiles() : null;
             List<String> before = backend.sql.query(rules.census()).get(0);
             return ClusterErrors.checked(draft.execute(messages, true, routine), () -> {
                 List<String> after = backend.sql.query(rules.census()).get(0);
                 cluster.enforcer.enforce(rules.brokenBy(statement, before, after), statement);
+                List<JournalEntry> journal = routine ? draft.drainJournal() : List.of();
+                journal.forEach(this::claim);
+                recordDdl(statement, routine, mayFill ? draft.filledSince(files) : List.of());
                 if (routine) {
-                    draft.drainJournal().forEach(this::claim);
+                    fixEffects(journal);
                 }
                 noteRedefined(statement);
-                draft.record(statement.executable(), statement.text().strip().replaceFirst(";$", ""), 0, 0);
                 link.transaction().step("ddl");
             });
         });
+    }
+
+    private void recordDdl(SqlStatement statement, boolean routine, List<FilledTable> filled) {
+        boolean creates = statement.word(0).equals("create");
+        boolean tableDdl = (creates || statement.word(0).equals("alter"))
+                        && statement.word(1).equals("table")
+                || creates
+                        && (statement.word(1).equals("index")
+                                || statement.word(1).equals("unique"));
+        draft.recordDdl(
+                statement.executable(),
+                statement.text().strip().replaceFirst(";$", ""),
+                tableDdl ? StepKind.TABLE_DDL : StepKind.OTHER_DDL,
+                filled);
+        if (routine || CLOCK_KEYWORD.matcher(statement.text()).find()) {
+            backend.sql.run(FOLLOW_CLOCK);
+            draft.record(FOLLOW_CLOCK, null, 0, 0);
+        }
+        if (!creates) {
+            link.transaction().altersSequence |=
+                    value("select dsqlsim.alters_sequence()").equals("t");
+        }
+    }
+
+    /** A routine can take other branches and compute other values when it runs again. The replay must undo or detect that. */
+    private void fixEffects(List<JournalEntry> journal) {
+        draft.record("select dsqlsim.require_schema('" + value("select dsqlsim.schema_digest()") + "')", null, 0, 0);
+        draft.settle(journal.stream()
+                        .filter(entry -> entry.rows() > 0)
+                        .map(JournalEntry::relation)
+                        .toList())
+                .forEach(this::claim);
+    }
+
+    /** Fixes the values that earlier DDL has computed, if a statement may read them. */
+    private void settleBefore(SqlStatement statement) {
+        List<FilledTable> unsettled = draft.unsettled();
+        if (unsettled.isEmpty()) {
+            return;
+        }
+        Set<String> names = statement.names();
+        if (unsettled.stream().anyMatch(table -> names.contains(table.name()))
+                || names.contains("do")
+                || names.contains("execute")
+                || value(INDIRECT, TextArrays.write(names)).equals("t")) {
+            draft.settle(List.of()).forEach(this::claim);
+        }
+    }
+
+    private String value(String query, String... parameters) {
+        return backend.sql.query(query, parameters).get(0).get(0);
     }
 
     private void noteRedefined(SqlStatement statement) {
@@ -82,9 +158,7 @@ final class Definitions {
         // A changed type can invalidate the remembered rows of any table.
         boolean changesType = statement.word(0).equals("alter")
                 && (statement.word(1).equals("type") || statement.word(1).equals("domain"));
-        List<Relation> changed = changesType
-                ? current.all()
-                : current.differences(new RelationCatalog(backend.sql.query(RelationCatalog.QUERY)));
+        List<Relation> changed = changesType ? current.all() : current.differences(catalogInDraft());
         for (Relation each : changed) {
             if (current.contains(each.oid())) {
                 link.transaction().redefined.add(each.oid());
@@ -92,9 +166,22 @@ final class Definitions {
         }
     }
 
+    private RelationCatalog catalogInDraft() {
+        return link.transaction().definitions.stream().allMatch(DraftStep::changesTablesOnly)
+                ? cluster.engine.catalog().updated(backend.sql.query(RelationCatalog.TOUCHED_QUERY))
+                : new RelationCatalog(backend.sql.query(RelationCatalog.QUERY));
+    }
+
     /** Runs a statement that may read and write rows after the transaction's DDL. */
-    Evaluation run(List<PgMessage> messages) {
-        return draft.inside(() -> ClusterErrors.checked(draft.execute(messages, false, true), () -> {
+    Evaluation run(SqlStatement statement, List<PgMessage> messages) {
+        return draft.inside(() -> {
+            settleBefore(statement);
+            return runJournaled(messages);
+        });
+    }
+
+    private Evaluation runJournaled(List<PgMessage> messages) {
+        return ClusterErrors.checked(draft.execute(messages, false, true), () -> {
             for (JournalEntry entry : draft.drainJournal()) {
                 claim(entry);
                 if (entry.replay() != null) {
@@ -104,15 +191,19 @@ final class Definitions {
                 }
             }
             link.transaction().requireRowsAtMost(cluster.rowLimit);
-        }));
+        });
     }
 
     private void claim(JournalEntry entry) {
         if (entry.rows() > 0) {
             cluster.enforcer.enforce("ddl-with-dml");
         }
-        if (cluster.engine.catalog().contains(entry.relation())) {
-            link.transaction().claimedTables.add(entry.relation());
+        claim(entry.relation());
+    }
+
+    private void claim(long table) {
+        if (cluster.engine.catalog().contains(table)) {
+            link.transaction().claimedTables.add(table);
         }
     }
 
@@ -125,32 +216,48 @@ final class Definitions {
         List<String> script = DdlDraft.script(transaction.definitions);
         cluster.schema.hold(transaction, held, script);
         awaitCommits(held, () -> {
-            if (cluster.log.asOf(transaction.attempt.start).keySet().stream()
-                    .anyMatch(slot -> transaction.claimedTables.contains(slot.table()))) {
+            Set<RowSlot> newer = cluster.log.asOf(transaction.attempt.start).keySet();
+            if (newer.stream().anyMatch(slot -> transaction.claimedTables.contains(slot.table()))
+                    || hasLostKey(transaction, newer)) {
                 throw conflict(transaction);
             }
-            if (!held.isEmpty()) {
-                validate(transaction, script);
+            if (!held.isEmpty() || !transaction.definitions.stream().allMatch(DraftStep::changesTablesOnly)) {
+                validate(transaction, held, script, newer.stream().anyMatch(slot -> held.contains(slot.table())));
             }
             then.run();
         });
     }
 
-    private void validate(SqlTransaction transaction, List<String> script) {
+    /** Returns true if one of some newer rows has a unique key of a row that the transaction wrote. */
+    private boolean hasLostKey(SqlTransaction transaction, Set<RowSlot> newer) {
+        Set<String> keys = new LinkedHashSet<>();
+        transaction.writes.values().stream().filter(Objects::nonNull).forEach(image -> keys.addAll(image.keys()));
+        return newer.stream()
+                .map(cluster.engine.rows()::head)
+                .filter(Objects::nonNull)
+                .map(RowImage::keys)
+                .flatMap(List::stream)
+                .anyMatch(keys::contains);
+    }
+
+    /** Replays the transaction as its commit will, and rolls it back. */
+    private void validate(SqlTransaction transaction, Set<Long> held, List<String> script, boolean onNewerRows) {
         List<String> statements = new ArrayList<>(script);
         statements.add(0, "select dsqlsim.prepare_draft(true, false)");
-        PgMessage error = cluster.engine.tryOut(
-                        backend,
-                        transaction.writes,
-                        transaction.nowMicros(),
-                        statements,
-                        SqlBackend.statement(""),
-                        List.of())
-                .error;
+        Evaluation result = cluster.engine.tryOut(
+                backend,
+                transaction.overlayForDdl(held),
+                transaction.nowMicros(),
+                statements,
+                SqlBackend.statement(""),
+                List.of());
+        SqlError error = result.error == null ? null : new SqlError(result.error);
+        if (error == null && !held.containsAll(result.writtenTables())) {
+            error = new SqlError("0A000", "dsqlsim cannot commit DDL that writes to other tables when it runs again");
+        }
         if (error != null) {
-            // Its own rows fitted its snapshot, so a later commit has taken one of their keys.
-            boolean keyTaken = !transaction.writes.isEmpty() && error.field('C').equals("23505");
-            throw keyTaken ? conflict(transaction) : new SqlError(error);
+            // If the replay differs on newer rows, a retry will see those rows from the start.
+            throw onNewerRows && error.state().equals("0A000") ? conflict(transaction) : error;
         }
     }
 

@@ -1,16 +1,13 @@
 package dsqlsim.serve.session;
 
 import dsqlsim.serve.engine.Evaluation;
-import dsqlsim.serve.engine.RowSlot;
 import dsqlsim.serve.engine.SqlEngine.BoundStatement;
 import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.engine.internal.StatementReach;
 import dsqlsim.serve.protocol.PgMessage;
-import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.sql.SqlStatement;
 import dsqlsim.txn.Verb;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 
 /** Runs a statement on its transaction's view, and adds its writes and locks to the transaction. */
 final class RowStatements {
@@ -19,36 +16,49 @@ final class RowStatements {
     private final ClientBackend backend;
     private final TransactionBlock block;
     private final DeferredKeys keys;
+    private final SessionSettings settings;
 
     RowStatements(
-            ServedCluster cluster, ClusterLink link, ClientBackend backend, TransactionBlock block, DeferredKeys keys) {
+            ServedCluster cluster,
+            ClusterLink link,
+            ClientBackend backend,
+            TransactionBlock block,
+            DeferredKeys keys,
+            SessionSettings settings) {
         this.cluster = cluster;
         this.link = link;
         this.backend = backend;
         this.block = block;
         this.keys = keys;
+        this.settings = settings;
     }
 
-    Evaluation run(SqlStatement sql, QueryPortal portal, List<PgMessage> messages) {
+    Evaluation run(SqlStatement sql, StatementReach reach, QueryPortal portal, List<PgMessage> messages) {
+        if (reach.computesSettingName() && block.status() == 'T') {
+            cluster.enforcer.enforce("no-computed-settings");
+        }
         SqlTransaction transaction = link.transaction();
-        Verb lock = sql.lock();
-        Map<Long, Verb> indirect = cluster.schema.facts(backend.sql).indirectLocks(sql);
-        BoundStatement bound =
-                new BoundStatement(sql, portal.query.types, portal.binding, lock != null || !indirect.isEmpty());
-        Supplier<Evaluation> work = () -> cluster.engine.run(backend, transaction, bound, messages);
-        Evaluation result = sql.mayEndTransactions() ? atomically(work) : work.get();
+        transaction.readOnly = block.isReadOnly();
+        BoundStatement bound = new BoundStatement(sql, portal.query.types, portal.binding, reach.locks());
+        RoutineSettings watched = new RoutineSettings(backend.sql, settings, reach.settings());
+        Evaluation result = cluster.engine.run(backend, transaction, bound, reach, messages, watched.observation());
+        if (result.error != null && result.error.field('C').equals("2D000") && block.status() == 'I') {
+            result.error = null;
+            return ClusterErrors.checked(result, () -> cluster.enforcer.enforce("no-transaction-control-in-routines"));
+        }
         result.changes.forEach(change -> transaction.write(change, cluster.engine.catalog()));
-        boolean locked = false;
-        for (RowSlot slot : result.locked) {
-            // PostgreSQL also reports the parent rows that foreign keys have locked.
-            Verb verb = SqlTransaction.stronger(lock, indirect.get(slot.table()));
-            if (verb != null) {
-                locked = true;
-                transaction.lock(slot, verb);
+        result.locked.forEach(slot -> {
+            transaction.lock(slot, Verb.LOCK);
+            transaction.step("lock " + cluster.label(slot));
+        });
+        result.referenced.forEach(slot -> {
+            transaction.lock(slot, Verb.REFERENCES);
+            if (result.changes.isEmpty()) { // Otherwise the lock may be that of a foreign key.
                 transaction.step("lock " + cluster.label(slot));
             }
-        }
-        if (result.changes.isEmpty() && !locked) {
+        });
+        ClusterErrors.checked(result, () -> watched.carryOver(result));
+        if (result.changes.isEmpty() && result.locked.isEmpty() && result.referenced.isEmpty()) {
             return result;
         }
         return ClusterErrors.checked(result, () -> {
@@ -57,26 +67,5 @@ final class RowStatements {
             cluster.limits.check(result.changes, backend.sql);
             keys.checkImmediate(result.changes);
         });
-    }
-
-    /** Runs a routine in a transaction block. Its COMMIT would otherwise keep half of an exchange that then fails. */
-    private Evaluation atomically(Supplier<Evaluation> work) {
-        Evaluation result;
-        backend.sql.run("begin");
-        try {
-            backend.sql.run("set constraints all immediate");
-            result = work.get();
-        } catch (SqlError e) {
-            if (!e.isFatal()) { // On a closed backend, COMMIT would fail and hide the cause.
-                backend.sql.run("commit");
-            }
-            throw e;
-        }
-        backend.sql.run("commit");
-        if (result.error != null && result.error.field('C').equals("2D000") && block.status() == 'I') {
-            result.error = null;
-            return ClusterErrors.checked(result, () -> cluster.enforcer.enforce("no-transaction-control-in-routines"));
-        }
-        return result;
     }
 }

@@ -3,7 +3,10 @@ package dsqlsim.serve.session;
 import dsqlsim.serve.engine.RelationCatalog;
 import dsqlsim.serve.engine.RelationCatalog.Relation;
 import dsqlsim.serve.engine.SqlBackend;
+import dsqlsim.serve.engine.internal.StatementReach;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.session.DdlDraft.DraftStep;
+import dsqlsim.serve.session.DeferredKeys.DeferrableKey;
 import dsqlsim.serve.sql.SqlStatement;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,15 +29,26 @@ final class SchemaChanges {
         /** The version at which the session first used each relation that is newer than {@link #refreshedAt}. */
         private final Map<String, Integer> firstUsedAt = new LinkedHashMap<>();
 
-        /** Throws OC001, and refreshes the cache, if a statement names a relation that has changed. */
-        void check(SqlTransaction transaction, SqlStatement statement, SqlBackend backend) {
+        /** Throws OC001, and refreshes the cache, if a statement names or reaches a relation that has changed. */
+        void check(SqlTransaction transaction, SqlStatement statement, StatementReach reach) {
             if (transaction.catalogVersion == version && refreshedAt == version) {
                 return;
             }
-            for (String name : statement.names()) {
-                if (historyDroppedAt.getOrDefault(name, 0) > transaction.catalogVersion
-                        || anyHistoryDroppedAt > transaction.catalogVersion
-                                && facts(backend).isIndirect(name)) {
+            Set<String> names = statement.names();
+            for (Relation table : cluster.engine.catalog().all()) {
+                // Dynamic SQL reaches every table, but is stopped only if its snapshot cannot be rebuilt.
+                if (reach.tables().contains(table.oid())) {
+                    if (tableChangedAt.getOrDefault(table.oid(), 0) > transaction.catalogVersion) {
+                        refresh();
+                        throw ClusterErrors.catalogConflict();
+                    }
+                    if (reach.isIndirect() && !reach.isDynamic()) {
+                        names.add(table.name());
+                    }
+                }
+            }
+            for (String name : names) {
+                if (historyDroppedAt.getOrDefault(name, 0) > transaction.catalogVersion) {
                     refresh();
                     throw ClusterErrors.catalogConflict();
                 }
@@ -65,10 +79,9 @@ final class SchemaChanges {
     /** The version before which no snapshot of a relation can be rebuilt, by name. */
     private final Map<String, Integer> historyDroppedAt = new LinkedHashMap<>();
 
-    private int anyHistoryDroppedAt;
     private int version;
-    /** The facts of the current version, or null if nothing has needed them yet. */
-    private SchemaFacts facts;
+    /** The deferrable foreign keys of the current version, or null if nothing has needed them yet. */
+    private List<DeferrableKey> deferrableKeys;
 
     // The DDL transaction that is committing, or null.
     private SqlTransaction holder;
@@ -83,12 +96,17 @@ final class SchemaChanges {
         return version;
     }
 
-    /** The facts of the current catalog. They are read from a backend that is not inside a draft. */
-    SchemaFacts facts(SqlBackend backend) {
-        if (facts == null) {
-            facts = new SchemaFacts(backend, cluster.engine.catalog());
+    /** The deferrable foreign keys. They are read from a backend that is not inside a draft. */
+    List<DeferrableKey> deferrableKeys(SqlBackend backend) {
+        if (deferrableKeys == null) {
+            deferrableKeys = DeferrableKey.readAll(backend);
         }
-        return facts;
+        return deferrableKeys;
+    }
+
+    /** Returns true if a statement must wait, because it could advance a sequence beyond the limits that committing DDL sets. */
+    boolean delays(StatementReach reach) {
+        return holder != null && holder.altersSequence && (reach.writes() || reach.usesSequences());
     }
 
     /** Returns true if DDL has changed a table since a transaction claimed rows in it. */
@@ -124,7 +142,13 @@ final class SchemaChanges {
         release(transaction);
         RelationCatalog before = cluster.engine.catalog();
         try {
-            cluster.engine.define(cluster.backends.owner(transaction.role), transaction.nowMicros(), statements, held);
+            cluster.engine.define(
+                    cluster.backends.owner(transaction.role),
+                    transaction.overlayForDdl(held),
+                    transaction.nowMicros(),
+                    statements,
+                    held,
+                    transaction.definitions.stream().allMatch(DraftStep::changesTablesOnly));
         } catch (SqlError e) {
             cluster.defect("committed DDL could not be applied: " + e.getMessage());
             return;
@@ -133,9 +157,8 @@ final class SchemaChanges {
         cluster.log.forget(held);
         cluster.jobs.start();
         version++;
-        facts = null;
+        deferrableKeys = null;
         held.forEach(table -> tableChangedAt.put(table, version));
-        anyHistoryDroppedAt = held.isEmpty() ? anyHistoryDroppedAt : version;
         before.all().stream()
                 .filter(each -> held.contains(each.oid()))
                 .forEach(each -> historyDroppedAt.put(each.name(), version));

@@ -87,7 +87,7 @@ public final class ServedCluster implements AutoCloseable {
         recording = new ClientExperience(scenario.topology().places().fullRegionNames());
         drafts = new DraftKeeper(database);
         backends = new BackendPool(drafts, rowLimit, options.statementLimitNanos());
-        engine = new SqlEngine(backends.owner(), this::now, reused);
+        engine = new SqlEngine(backends.owner(), backends::openMover, this::now, reused, this::defect);
         log = new CommitLog(this, engine.rows(), scenario.settings());
         run = new LiveRun(scenario, new Observers(new DurableCommits(log::durable), new SystemWatch()));
         scenario.faults().stream().filter(LiveRun::supports).forEach(each -> inject(each, scenario.durationNanos()));

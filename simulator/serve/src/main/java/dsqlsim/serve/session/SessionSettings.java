@@ -25,6 +25,7 @@ final class SessionSettings {
     private final SqlBackend backend;
     private final Consumer<PgMessage> client;
     private final List<UndoEntry> undoLog = new ArrayList<>();
+    private final Set<String> changedNames = new LinkedHashSet<>();
     private boolean hasCustomSettings;
 
     SessionSettings(SqlBackend backend, Consumer<PgMessage> client) {
@@ -53,7 +54,13 @@ final class SessionSettings {
 
     void changed(String name, String old, boolean local) {
         hasCustomSettings |= name.contains(".");
+        changedNames.add(name);
         undoLog.add(new UndoEntry(name, local, SET, List.of(name, old)));
+    }
+
+    /** The settings that the session has ever changed. RESET ALL can change no others. */
+    Set<String> changedNames() {
+        return changedNames;
     }
 
     /** Sets a value whose change has already been noted. */

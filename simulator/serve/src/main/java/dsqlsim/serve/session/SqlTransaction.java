@@ -63,6 +63,10 @@ final class SqlTransaction implements TransactionView {
     String role = Login.ADMIN;
     /** True once it has run a statement for writing rows, even if none matched. */
     boolean ranWrite;
+    /** True if its DDL changes an existing sequence. */
+    boolean altersSequence;
+    /** True if the statement that runs now must not write. */
+    boolean readOnly;
     /** True once it is too old to be continued. */
     boolean expired;
     /** True once a quorum holds its commit. */
@@ -92,6 +96,19 @@ final class SqlTransaction implements TransactionView {
         return overlay;
     }
 
+    /** The view on which its DDL is replayed: its own view, except that some tables have their newest rows. */
+    Map<RowSlot, RowImage> overlayForDdl(Set<Long> newest) {
+        Map<RowSlot, RowImage> overlay = log.asOf(attempt.start);
+        overlay.keySet().removeIf(slot -> newest.contains(slot.table()));
+        overlay.putAll(writes);
+        return overlay;
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return readOnly;
+    }
+
     @Override
     public long nowMicros() {
         return nowMicros;
@@ -117,7 +134,7 @@ final class SqlTransaction implements TransactionView {
     }
 
     /** The stronger of two claims, each of which is LOCK, REFERENCES or null. */
-    static Verb stronger(Verb one, Verb other) {
+    private static Verb stronger(Verb one, Verb other) {
         return one == Verb.LOCK || other == null ? one : other;
     }
 

@@ -3,6 +3,7 @@ package dsqlsim.serve.session;
 import dsqlsim.serve.engine.Evaluation;
 import dsqlsim.serve.engine.Evaluation.FunctionRequest;
 import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.engine.internal.StatementReach;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.session.Notifications.ChannelCommand;
@@ -54,7 +55,7 @@ final class StatementRunner {
         committer = new Committer(cluster, session, link, definitions, keys, catalogCache);
         control = new ControlFunctions(cluster, committer);
         block = new TransactionBlock(cluster, link, committer, settings, pipeline, replies);
-        rows = new RowStatements(cluster, link, backend, block, keys);
+        rows = new RowStatements(cluster, link, backend, block, keys, settings);
     }
 
     /** Returns a statement as it must run. It throws the error of a statement that must not even be parsed. */
@@ -165,8 +166,8 @@ final class StatementRunner {
     private void readAhead(QueryPortal next) {
         for (QueryPortal portal : pipeline.unreadBefore(next)) {
             drain();
-            checkAccess(portal.sql());
-            portal.setResult(relay(run(portal.sql(), portal, pipeline.executing(portal))));
+            StatementReach reach = checkAccess(portal.sql(), portal);
+            portal.setResult(relay(run(portal.sql(), reach, portal, pipeline.executing(portal))));
         }
     }
 
@@ -208,9 +209,14 @@ final class StatementRunner {
     private void access(QueryPortal portal, int limit) {
         SqlStatement sql = portal.sql();
         SqlStatement meant = sql.word(0).equals("execute") ? pipeline.statement(sql.word(1)).sql : sql;
-        checkAccess(meant);
+        StatementReach reach = checkAccess(meant, portal);
+        if (cluster.schema.delays(reach)) {
+            link.requireYoung();
+            link.sleep(LOCK_POLL_NANOS, () -> access(portal, limit));
+            return;
+        }
         Evaluation result =
-                control.withOutcomes(meant, backend.sql, () -> run(meant, portal, pipeline.executing(portal)));
+                control.withOutcomes(meant, backend.sql, () -> run(meant, reach, portal, pipeline.executing(portal)));
         String stop = result.error != null && result.error.field('C').equals("P0004") ? result.error.field('M') : "";
         if (stop.equals("dsqlsim: ddl")) {
             abandon(result);
@@ -242,9 +248,12 @@ final class StatementRunner {
         }
     }
 
-    private void checkAccess(SqlStatement sql) {
+    /** Checks that a portal may run, and returns its reach. {@code sql} is its statement, or the one that its EXECUTE names. */
+    private StatementReach checkAccess(SqlStatement sql, QueryPortal portal) {
         requireCurrentTables();
-        catalogCache.check(link.transaction(), sql, backend.sql);
+        List<SqlStatement> texts = sql.equals(portal.sql()) ? List.of(sql) : List.of(sql, portal.sql());
+        StatementReach reach = cluster.engine.reach(backend.sql, texts, portal::parameters);
+        catalogCache.check(link.transaction(), sql, reach);
         if (sql.writes()) {
             block.requireWritable(
                     sql.kind() == SqlKind.COPY_IN ? "COPY FROM" : sql.word(0).toUpperCase(Locale.ROOT));
@@ -253,10 +262,11 @@ final class StatementRunner {
             }
             link.transaction().ranWrite = true;
         }
+        return reach;
     }
 
-    private Evaluation run(SqlStatement sql, QueryPortal portal, List<PgMessage> messages) {
-        return definitions.areOpen() ? definitions.run(messages) : rows.run(sql, portal, messages);
+    private Evaluation run(SqlStatement sql, StatementReach reach, QueryPortal portal, List<PgMessage> messages) {
+        return definitions.areOpen() ? definitions.run(sql, messages) : rows.run(sql, reach, portal, messages);
     }
 
     /** Notes the advisory locks that a statement took. PostgreSQL keeps them even if the statement failed. */
@@ -290,6 +300,7 @@ final class StatementRunner {
                     timeoutSeconds = Double.parseDouble(request.extra());
                 }
                 case "notify" -> notifyAtCommit(request);
+                case "cursor" -> settings.declared(request.argument(), false);
                 case "transaction-lock" -> {}
                 default -> control.carryOut(request);
             }
@@ -338,7 +349,7 @@ final class StatementRunner {
 
     /** Starts the COPY in PostgreSQL and fails it at once, which yields its CopyInResponse or its error. */
     private void startCopy(QueryPortal portal) {
-        checkAccess(portal.sql());
+        checkAccess(portal.sql(), portal);
         List<PgMessage> messages = pipeline.executing(portal);
         messages.add(PgMessage.of('f', "probe"));
         Evaluation result = definitions.runDirect(messages);
@@ -365,10 +376,10 @@ final class StatementRunner {
         }
         copy = null;
         link.read(() -> {
-            checkAccess(input.portal.sql());
+            StatementReach reach = checkAccess(input.portal.sql(), input.portal);
             List<PgMessage> messages = new ArrayList<>(pipeline.executing(input.portal));
             messages.addAll(input.messages);
-            Evaluation result = run(input.portal.sql(), input.portal, messages);
+            Evaluation result = run(input.portal.sql(), reach, input.portal, messages);
             result.replies.removeIf(reply -> reply.type() == 'G');
             finish(input.portal, 0, result);
         });

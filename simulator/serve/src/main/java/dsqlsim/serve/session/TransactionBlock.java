@@ -55,6 +55,10 @@ final class TransactionBlock {
         }
     }
 
+    boolean isReadOnly() {
+        return readOnly;
+    }
+
     void requireWritable(String command) {
         if (readOnly) {
             throw new SqlError("25006", "cannot execute " + command + " in a read-only transaction");

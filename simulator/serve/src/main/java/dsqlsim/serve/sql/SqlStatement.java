@@ -299,6 +299,9 @@ public final class SqlStatement {
             if (replacement == null && tokens.get(i).type() == TokenType.WORD) {
                 replacement = replacement(i);
             }
+            if (replacement == null) {
+                replacement = ClockRewrite.ofToken(source, tokens, i, kind == SqlKind.DDL);
+            }
             if (replacement != null) {
                 sql.append(source, copied, tokens.get(i).from()).append(replacement);
                 copied = tokens.get(i).to();

@@ -1,0 +1,135 @@
+package dsqlsim.serve.engine;
+
+import dsqlsim.serve.engine.SqlEngine.BoundStatement;
+import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.engine.SqlEngine.TransactionView;
+import dsqlsim.serve.engine.internal.StatementReach;
+import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.SqlError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** One PostgreSQL transaction: a client's statement, between the statements that set up its state and observe its effects. */
+final class StatementExchange {
+    private static final String CLOCK_STATEMENT = "dsqlsim clock";
+    private static final String CLOCK = "select dsqlsim_set('dsqlsim.now', $1, false)";
+
+    private final ClientBackend backend;
+    private final BoundStatement statement;
+    private final StatementReach reach;
+    private final List<PgMessage> prelude = new ArrayList<>();
+    private final List<PgMessage> epilogue = new ArrayList<>();
+    /** True if it runs in a transaction block. That forbids COMMIT in a routine, and lets deferred triggers fire before the epilogue. */
+    private final boolean block;
+
+    private int statementsBefore;
+
+    StatementExchange(ClientBackend backend, BoundStatement statement, StatementReach reach) {
+        this.backend = backend;
+        this.statement = statement;
+        this.reach = reach;
+        block = statement.sql().mayEndTransactions() || reach.opensCursors() || reach.runsRoutine() && reach.locks();
+    }
+
+    /** The statement that fails if the transaction has used a table whose move failed. */
+    static List<PgMessage> guard(Set<Long> unusable) {
+        return unusable.isEmpty()
+                ? List.of()
+                : SqlBackend.statement("select dsqlsim.require_unused($1)", TextArrays.write(unusable));
+    }
+
+    /** Runs the client's messages. The rows of {@code after} are the last of {@link Evaluation#rowsAfter}. */
+    Evaluation run(TransactionView view, RowScope scope, List<PgMessage> messages, List<PgMessage> after) {
+        writePrelude(view);
+        if (reach.locks()) {
+            epilogue.addAll(LockSearch.after(statement, scope));
+        }
+        if (reach.runsRoutine() && reach.writes()) {
+            epilogue.addAll(SqlBackend.statement("select dsqlsim.end_capture()"));
+        }
+        epilogue.addAll(after);
+        if (block) {
+            epilogue.addAll(SqlBackend.statement("commit"));
+        }
+        Evaluation result = reach.opensCursors() ? holdingCursors(messages) : atOnce(messages);
+        if (result.isUndone() && block) {
+            rollBack(backend.sql);
+        }
+        backend.clockOf = view;
+        if (result.isUndone() || reach.isDynamic() || !reach.settings().isEmpty()) {
+            backend.invalidate();
+        }
+        return result;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Views are compared by identity.
+    private void writePrelude(TransactionView view) {
+        if (block) {
+            before("begin");
+            before("set constraints all immediate");
+        }
+        if (backend.clockOf != view) {
+            if (!backend.prepared) {
+                prelude.add(PgMessage.of('C', 'S', CLOCK_STATEMENT));
+                prelude.add(PgMessage.parse(CLOCK_STATEMENT, CLOCK));
+                backend.prepared = true;
+            }
+            prelude.add(PgMessage.bind(CLOCK_STATEMENT, String.valueOf(view.nowMicros())));
+            prelude.add(PgMessage.EXECUTE);
+            statementsBefore++;
+        }
+        if (reach.settings().contains("all")) {
+            before("select dsqlsim.keep_clock()");
+        }
+        // The session refuses other writes itself. Application tests draw random values from a sequence, also when they
+        // only read.
+        if (view.isReadOnly() && reach.usesSequences()) {
+            before("select dsqlsim_set('transaction_read_only', 'on', true)");
+        }
+    }
+
+    private void before(String sql) {
+        prelude.addAll(SqlBackend.statement(sql));
+        statementsBefore++;
+    }
+
+    private Evaluation atOnce(List<PgMessage> messages) {
+        return new Evaluation(send(prelude, messages, epilogue), statementsBefore);
+    }
+
+    private Evaluation holdingCursors(List<PgMessage> messages) {
+        List<PgMessage> replies = new ArrayList<>(send(prelude, messages, List.of()));
+        List<String> cursors = hasError(replies) ? List.of() : RoutineCursors.hold(backend.sql, replies);
+        boolean stopped = hasError(replies);
+        if (!stopped) {
+            replies.addAll(send(List.of(), List.of(), epilogue));
+        }
+        Evaluation result = new Evaluation(replies, statementsBefore);
+        result.resultDropped &= !stopped;
+        if (!result.isUndone()) {
+            cursors.forEach(name -> result.requests.add(new Evaluation.FunctionRequest("cursor", name, "")));
+        }
+        return result;
+    }
+
+    private List<PgMessage> send(List<PgMessage> first, List<PgMessage> second, List<PgMessage> third) {
+        List<PgMessage> all = new ArrayList<>(first);
+        all.addAll(second);
+        all.addAll(third);
+        all.add(PgMessage.SYNC);
+        return backend.sql.exchange(all);
+    }
+
+    private static boolean hasError(List<PgMessage> replies) {
+        return replies.stream().anyMatch(reply -> reply.type() == 'E');
+    }
+
+    static void rollBack(SqlBackend backend) {
+        try {
+            backend.run("rollback");
+        } catch (SqlError e) { // The session must not keep its locks.
+            throw SqlError.fatal(e.state(), e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dsqlsim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import dsqlsim.serve.VirtualCluster.VirtualClient;
+import dsqlsim.serve.protocol.PgMessage;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Statements of several sessions, one on each line: {@code A: statement => result}. The result is the rows, the tag or the SQLSTATE.
+ * Without one, the statement must succeed. Without a session's letter, it runs in a new session.
+ */
+record SessionScript(String title, List<String> lines) {
+    private static final Pattern LINE = Pattern.compile("(?:([A-Z]): )?(.*?)(?: => (.*))?");
+
+    /** Reads scripts, each of which starts with a line {@code # title}. */
+    static List<SessionScript> readAll(String text) {
+        return Splitter.on("\n# ")
+                .omitEmptyStrings()
+                .splitToStream("\n" + text)
+                .map(script -> script.lines().filter(line -> !line.isBlank()).toList())
+                .map(lines -> new SessionScript(lines.get(0), lines.subList(1, lines.size())))
+                .toList();
+    }
+
+    void run(VirtualCluster served) {
+        Map<String, VirtualClient> clients = new LinkedHashMap<>();
+        try {
+            for (String line : lines) {
+                Matcher parts = LINE.matcher(line);
+                assertThat(parts.matches()).isTrue();
+                VirtualClient client = clients.computeIfAbsent(parts.group(1), name -> served.connect(0));
+                if (parts.group(3) == null) {
+                    client.run(parts.group(2));
+                } else {
+                    List<PgMessage> replies = client.exchange(PgMessage.of('Q', parts.group(2)));
+                    assertThat(VirtualCluster.summary(replies))
+                            .as(() -> line + " "
+                                    + replies.stream()
+                                            .filter(reply -> reply.type() == 'E')
+                                            .map(reply -> reply.field('M'))
+                                            .toList())
+                            .isEqualTo(parts.group(3));
+                }
+                if (parts.group(1) == null) {
+                    clients.remove(null).session.disconnect();
+                }
+            }
+        } finally {
+            clients.values().forEach(client -> client.session.disconnect());
+        }
+    }
+
+    @Override
+    public String toString() {
+        return title;
+    }
+}
