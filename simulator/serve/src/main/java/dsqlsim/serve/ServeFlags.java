@@ -77,7 +77,7 @@ final class ServeFlags {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "Address to listen on. There is no authentication. Default: ${DEFAULT-VALUE}.")
+            description = "Address to listen on. Logins are not authenticated. Default: ${DEFAULT-VALUE}.")
     String listen = "127.0.0.1";
 
     @Option(
@@ -93,7 +93,7 @@ final class ServeFlags {
             names = "--allow",
             paramLabel = "RULE",
             split = ",",
-            description = "Turn off rules that refuse SQL, by name or with 'all'.")
+            description = "Turn off rules of DSQL, by name or with 'all'.")
     List<String> allowed = new ArrayList<>();
 
     @Option(
@@ -103,7 +103,7 @@ final class ServeFlags {
                     + " Also refuses SELECT sys.wait_for_job.")
     boolean strictLogin;
 
-    @Option(names = "--list-rules", description = "List the rules that refuse SQL, and exit.")
+    @Option(names = "--list-rules", description = "List the rules of DSQL and the limits of dsqlsim, and exit.")
     boolean listRules;
 
     @Option(

@@ -114,6 +114,12 @@ rules:
     message: '{name} cannot run inside a transaction block'
     text: own
     source: guide
+  - id: transaction-chain
+    sqlstate: "0A000"
+    message: AND CHAIN is not supported
+    text: own
+    match: '^(commit|end|rollback|abort) .*and chain '
+    source: guide
   - id: isolation-levels
     sqlstate: "0A000"
     message: 'Unsupported isolation level: {NAME}'

@@ -38,6 +38,7 @@ class SqlRulesTest {
             isolation-levels | | begin isolation level read committed
             set-transaction | | set transaction read only
             settings | | set local statement_timeout = 0
+            transaction-chain | | commit and chain
             set-config | | select set_config('app.tenant', '1', true)
             reserved-settings | | set local dsql.anything = 1
             transaction-blocks | | analyze t

@@ -20,6 +20,9 @@ final class DsqlWording {
         if (error.state().equals("42704") && keyType.matches()) {
             return new SqlError("0A000", "datatype " + keyType.group(1) + " is not supported in a key");
         }
+        if (error.state().equals("42602") && message.contains("\"dsql.")) {
+            return new SqlError(response.withField('D', "\"dsql\" is a reserved prefix."));
+        }
         if (!error.state().equals("54000")) {
             return error;
         }

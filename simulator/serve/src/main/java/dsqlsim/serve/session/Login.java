@@ -2,6 +2,8 @@ package dsqlsim.serve.session;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Longs;
+import dsqlsim.serve.engine.SqlBackend;
+import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -17,6 +19,8 @@ import java.util.regex.Pattern;
 final class Login {
     static final String ADMIN = "admin";
 
+    private static final int AUTHENTICATION_OK = 0;
+    private static final int AUTHENTICATION_PASSWORD = 3;
     private static final String DATABASE = "postgres";
     private static final Pattern SIGNING_TIME = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)Z");
     private static final long LIFETIME_SECONDS_MAX = 7 * 86_400;
@@ -28,31 +32,64 @@ final class Login {
             + " where role = r.oid) from pg_roles r where rolname = $1::name and not rolsuper"
             + " and pg_has_role(r.oid, 'member with admin option')";
 
+    private final ServedCluster cluster;
     private final RuleEnforcer enforcer;
-    private final BackendPool backends;
     private final StartupPacket startup;
+    private final ReplyBuffer replies;
 
-    Login(RuleEnforcer enforcer, BackendPool backends, StartupPacket startup) {
-        this.enforcer = enforcer;
-        this.backends = backends;
+    private boolean awaitsToken;
+    private String role = ADMIN;
+
+    Login(ServedCluster cluster, StartupPacket startup, ReplyBuffer replies) {
+        this.cluster = cluster;
         this.startup = startup;
+        this.replies = replies;
+        enforcer = cluster.enforcer;
     }
 
-    /** Checks what is known before the password. */
+    /** Checks the startup packet, and asks for the password if the rules need it. */
     void begin(boolean encrypted) {
+        replies.encoding = startup.encoding;
+        if (startup.negotiation() != null) {
+            replies.add(startup.negotiation());
+        }
         if (!encrypted) {
             enforcer.enforce("login-tls");
         }
         startup.ignored.forEach(name -> enforcer.checkStartupSetting(name, true));
         startup.settings.keySet().forEach(name -> enforcer.checkStartupSetting(name, false));
+        awaitsToken = enforcer.rules.enforces("login-token");
+        if (awaitsToken) {
+            replies.add(PgMessage.of('R', AUTHENTICATION_PASSWORD));
+            replies.flush();
+        }
     }
 
-    boolean needsToken() {
-        return enforcer.rules.enforces("login-token");
+    boolean awaitsToken() {
+        return awaitsToken;
+    }
+
+    /** Takes the client's answer to the request for a password. */
+    void authenticate(PgMessage message) {
+        awaitsToken = false;
+        if (message.type() != 'p') {
+            throw SqlError.fatal("08P01", "expected password response, got message type " + (int) message.type());
+        }
+        checkToken(message.reader().text(), cluster.nowMicros() / 1_000_000);
+    }
+
+    /** The session's role. It is valid after {@link #finish}. */
+    String role() {
+        return role;
+    }
+
+    /** The settings with which the session's backend is opened. */
+    Map<String, String> settings() {
+        return BackendPool.withRole(startup.settings, role);
     }
 
     /** Checks the form, action and expiry of an IAM token. Its signature cannot be checked without the AWS key. */
-    void checkToken(String token, long nowSeconds) {
+    private void checkToken(String token, long nowSeconds) {
         Map<String, String> fields = new LinkedHashMap<>();
         for (String field : Splitter.on('&').split(token.substring(token.indexOf('?') + 1))) {
             List<String> parts = Splitter.on('=').limit(2).splitToList(field);
@@ -63,8 +100,8 @@ final class Login {
         Matcher signed = SIGNING_TIME.matcher(fields.getOrDefault("X-Amz-Date", ""));
         if (!signed.matches() || lifetime == null || action == null || !fields.containsKey("X-Amz-Signature")) {
             refuse("login-token", "The password is not an IAM authentication token");
-        } else if (lifetime < 1 || lifetime > LIFETIME_SECONDS_MAX) {
-            refuse("login-token", "X-Amz-Expires must be between 1 and " + LIFETIME_SECONDS_MAX + " seconds");
+        } else if (lifetime > LIFETIME_SECONDS_MAX) {
+            refuse("login-token", "X-Amz-Expires must be less than a week (in seconds), or " + LIFETIME_SECONDS_MAX);
         } else if (nowSeconds > epochSeconds(signed) + lifetime + GRACE_SECONDS) {
             refuse(
                     "login-token",
@@ -82,11 +119,10 @@ final class Login {
         return calendar.getTimeInMillis() / 1000;
     }
 
-    /** Checks the role and the database, and returns the session's role. An unknown user acts as admin. */
-    String finish() {
-        String role = ADMIN;
+    /** Checks the role and the database, accepts the client and returns its backend. An unknown user acts as admin. */
+    SqlBackend finish() {
         if (!startup.user.equals(ADMIN)) {
-            List<List<String>> found = backends.owner().query(ROLE, startup.user);
+            List<List<String>> found = cluster.backends.owner().query(ROLE, startup.user);
             if (found.isEmpty()) {
                 refuse("login-role", "The role \"" + startup.user + "\" does not exist");
             } else {
@@ -99,7 +135,10 @@ final class Login {
         if (startup.database != null && !startup.database.equals(DATABASE)) {
             enforcer.enforce("login-database", startup.database);
         }
-        return role;
+        SqlBackend backend = cluster.backends.take(settings());
+        replies.add(PgMessage.of('R', AUTHENTICATION_OK));
+        backend.greeting().forEach(replies::add);
+        return backend;
     }
 
     /** Throws a rule's error unless the rule is off. As in DSQL, the hint gives the reason. */

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class WireSession {
     private static final int MESSAGE_BYTES_MAX = 16 << 20;
     private static final int DSQL_MESSAGE_BYTES_MAX = 10 << 20;
-    private static final int AUTHENTICATION_OK = 0;
-    private static final int AUTHENTICATION_PASSWORD = 3;
     private static final int TOKENS_MAX = 2_000_000;
     /** No process of the operating system has an id above this, so the two kinds of id cannot be confused. */
     private static final int PROCESS_ID_BASE = 1 << 22;
@@ -50,11 +48,9 @@ public final class WireSession {
     /** The statements of the current simple query that have not started. */
     private final Deque<SqlStatement> script = new ArrayDeque<>();
 
-    private StartupPacket startup;
-    /** The login that waits for the client's password, or null. */
-    private @Nullable Login awaitingToken;
+    /** Null until the startup packet has arrived. */
+    private @Nullable Login login;
 
-    private String role = Login.ADMIN;
     private volatile SqlBackend backend;
     /** The process id of the backend, or 0 until it is needed. */
     private int backendPid;
@@ -113,7 +109,7 @@ public final class WireSession {
 
     /** The role that the session has logged in as. */
     String role() {
-        return role;
+        return login.role();
     }
 
     SqlBackend backend() {
@@ -190,7 +186,7 @@ public final class WireSession {
         if (used != null && runner.settings.hasCustomSettings()) {
             cluster.backends.discard(used);
         } else if (used != null) {
-            cluster.backends.give(BackendPool.withRole(startup.settings, role), used);
+            cluster.backends.give(login.settings(), used);
         }
         peer.disconnected();
     }
@@ -226,7 +222,7 @@ public final class WireSession {
             continueScript();
             return true;
         }
-        PgMessage message = startup == null ? framer.nextStartup() : framer.next();
+        PgMessage message = login == null ? framer.nextStartup() : framer.next();
         if (message == null) {
             return false;
         }
@@ -234,10 +230,11 @@ public final class WireSession {
         if (message.size() > DSQL_MESSAGE_BYTES_MAX) {
             checkMessageSize();
         }
-        if (startup == null) {
+        if (login == null) {
             start(message.reader());
-        } else if (awaitingToken != null) {
-            authenticate(awaitingToken, message);
+        } else if (login.awaitsToken()) {
+            login.authenticate(message);
+            connect();
         } else if (message.type() == 'X') {
             disconnect();
         } else if (runner.isCopying()) {
@@ -250,7 +247,7 @@ public final class WireSession {
 
     private PgMessage decoded(PgMessage message) {
         try {
-            return startup.encoding == null ? message : startup.encoding.fromClient(message);
+            return replies.encoding == null ? message : replies.encoding.fromClient(message);
         } catch (SqlError e) {
             syncing = message.type() == 'F';
             runner.drain();
@@ -268,29 +265,11 @@ public final class WireSession {
             disconnect();
             return;
         }
-        startup = new StartupPacket(code, body);
-        replies.encoding = startup.encoding;
-        if (startup.negotiation() != null) {
-            replies.add(startup.negotiation());
-        }
-        Login login = new Login(cluster.enforcer, cluster.backends, startup);
+        login = new Login(cluster, new StartupPacket(code, body), replies);
         login.begin(peer.isEncrypted());
-        if (login.needsToken()) {
-            awaitingToken = login;
-            replies.add(PgMessage.of('R', AUTHENTICATION_PASSWORD));
-            replies.flush();
-        } else {
-            connect(login);
+        if (!login.awaitsToken()) {
+            connect();
         }
-    }
-
-    private void authenticate(Login login, PgMessage message) {
-        awaitingToken = null;
-        if (message.type() != 'p') {
-            throw SqlError.fatal("08P01", "expected password response, got message type " + (int) message.type());
-        }
-        login.checkToken(message.reader().text(), cluster.nowMicros() / 1_000_000);
-        connect(login);
     }
 
     private void checkMessageSize() {
@@ -301,14 +280,11 @@ public final class WireSession {
         }
     }
 
-    private void connect(Login login) {
+    private void connect() {
         link.connect(() -> {
-            role = login.finish();
-            backend = cluster.backends.take(BackendPool.withRole(startup.settings, role));
+            backend = login.finish();
             runner = new StatementRunner(cluster, this, link, new ClientBackend(backend), replies);
             cluster.recording.connected();
-            replies.add(PgMessage.of('R', AUTHENTICATION_OK));
-            backend.greeting().forEach(replies::add);
             replies.add(PgMessage.of('K', processId(), secret));
             ready();
         });
