@@ -70,7 +70,8 @@ class PlainPostgresTest {
                 new PostgresAddress(admin.host(), admin.port(), "plain", admin.user(), admin.password());
         try (SqlBackend plain = new PostgresConnection(address, Map.of("timezone", "UTC"), pid -> {});
                 VirtualCluster served = new VirtualCluster(
-                        "", SqlRules.bundled().without(List.of("set-config", "prepare", "discard", "transaction-chain")))) {
+                        "",
+                        SqlRules.bundled().without(List.of("set-config", "prepare", "discard", "transaction-chain")))) {
             VirtualClient client = served.connect(0);
             for (List<PgMessage> messages : exchanges()) {
                 List<PgMessage> replies = client.exchange(messages.toArray(PgMessage[]::new));

@@ -125,8 +125,8 @@ class ServeCommandTest {
     @Test
     void theProtocolCodeUsesNoThreadsSocketsOrClocks() throws IOException {
         for (String name : List.of("protocol", "sql", "engine", "session", "summary")) {
-            try (Stream<Path> files = Files.list(Path.of("src/main/java/dsqlsim/serve", name))) {
-                for (Path file : files.toList()) {
+            try (Stream<Path> files = Files.walk(Path.of("src/main/java/dsqlsim/serve", name))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
                     assertThat(Files.readString(file))
                             .as("%s", file)
                             .doesNotContainPattern(
