@@ -69,6 +69,7 @@ class ArchitectureTest {
                     "dsqlsim.compare..",
                     "dsqlsim.study..",
                     "dsqlsim.risk..",
+                    "dsqlsim.assess..",
                     "dsqlsim.kit..",
                     "dsqlsim.validate..",
                     "dsqlsim.cli..",

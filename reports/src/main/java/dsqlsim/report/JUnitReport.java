@@ -5,8 +5,10 @@ import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -16,13 +18,13 @@ public final class JUnitReport {
     private JUnitReport() {}
 
     /** The ends of a test case. */
-    private enum Ending {
+    enum Ending {
         PASSED,
         FAILED,
         SKIPPED
     }
 
-    private record JUnitCase(String group, String name, Ending ending, String message, String detail) {}
+    record JUnitCase(String group, String name, Ending ending, String message, String detail) {}
 
     /** One suite; a test case for each expectation, each half of an objective, each safety check, and each requirement. */
     public static String render(RunResult result, List<Requirement> requirements) {
@@ -34,10 +36,15 @@ public final class JUnitReport {
         if (result.verdict() != RunVerdict.MET && cases.stream().noneMatch(each -> each.ending() == Ending.FAILED)) {
             cases.add(elsewhere(result));
         }
+        return suite(result.scenario().name(), properties(result), cases);
+    }
+
+    /** Returns one suite. Its failed cases quote the property {@code reproduce}. */
+    static String suite(String name, Map<String, String> properties, List<JUnitCase> cases) {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
-            write(result, cases, xml);
+            write(name, properties, cases, xml);
             xml.close();
         } catch (XMLStreamException e) {
             throw new IllegalStateException("writing to memory failed", e);
@@ -114,39 +121,44 @@ public final class JUnitReport {
         return new JUnitCase("run", "overall result", Ending.FAILED, verdict, String.join("\n", reasons));
     }
 
-    private static void write(RunResult result, List<JUnitCase> cases, XMLStreamWriter xml) throws XMLStreamException {
+    private static void write(String name, Map<String, String> properties, List<JUnitCase> cases, XMLStreamWriter xml)
+            throws XMLStreamException {
         xml.writeStartDocument("UTF-8", "1.0");
         xml.writeCharacters("\n");
         xml.writeStartElement("testsuites");
         xml.writeCharacters("\n");
         xml.writeStartElement("testsuite");
-        attribute(xml, "name", "dsqlsim " + result.scenario().name());
+        attribute(xml, "name", "dsqlsim " + name);
         attribute(xml, "tests", Integer.toString(cases.size()));
         attribute(xml, "failures", count(cases, Ending.FAILED));
         attribute(xml, "errors", "0");
         attribute(xml, "skipped", count(cases, Ending.SKIPPED));
         attribute(xml, "time", "0");
-        properties(result, xml);
+        xml.writeCharacters("\n");
+        xml.writeStartElement("properties");
+        for (Map.Entry<String, String> each : properties.entrySet()) {
+            property(xml, each.getKey(), each.getValue());
+        }
+        end(xml);
         for (JUnitCase one : cases) {
-            write(result, one, xml);
+            write(name, properties.get("reproduce"), one, xml);
         }
         end(xml);
         end(xml);
         xml.writeEndDocument();
     }
 
-    private static void properties(RunResult result, XMLStreamWriter xml) throws XMLStreamException {
-        xml.writeCharacters("\n");
-        xml.writeStartElement("properties");
-        property(xml, "architecture", result.run().architecture());
-        property(xml, "seed", Long.toString(result.run().seed()));
-        property(xml, "fingerprint", result.run().fingerprint());
-        property(xml, "version", result.run().version());
+    private static Map<String, String> properties(RunResult result) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        properties.put("architecture", result.run().architecture());
+        properties.put("seed", Long.toString(result.run().seed()));
+        properties.put("fingerprint", result.run().fingerprint());
+        properties.put("version", result.run().version());
         if (result.run().model() != null) {
-            property(xml, "model", result.run().model());
+            properties.put("model", result.run().model());
         }
-        property(xml, "reproduce", result.run().reproduce());
-        end(xml);
+        properties.put("reproduce", result.run().reproduce());
+        return properties;
     }
 
     private static void property(XMLStreamWriter xml, String name, String value) throws XMLStreamException {
@@ -156,10 +168,11 @@ public final class JUnitReport {
         attribute(xml, "value", value);
     }
 
-    private static void write(RunResult result, JUnitCase one, XMLStreamWriter xml) throws XMLStreamException {
+    private static void write(String suite, String reproduce, JUnitCase one, XMLStreamWriter xml)
+            throws XMLStreamException {
         xml.writeCharacters("\n");
         xml.writeStartElement("testcase");
-        attribute(xml, "classname", "dsqlsim." + result.scenario().name() + "." + one.group());
+        attribute(xml, "classname", "dsqlsim." + suite + "." + one.group());
         attribute(xml, "name", one.name());
         attribute(xml, "time", "0");
         String element =
@@ -169,7 +182,7 @@ public final class JUnitReport {
             xml.writeCharacters(valid(one.message()));
         } else {
             attribute(xml, "message", one.message());
-            xml.writeCharacters(valid(body(one) + "\nReproduce: " + result.run().reproduce()));
+            xml.writeCharacters(valid(body(one) + "\nReproduce: " + reproduce));
         }
         xml.writeEndElement();
         end(xml);

@@ -45,7 +45,7 @@ public final class ResultJson {
 
     /** The kinds of file that have a schema. */
     public static final List<String> FORMATS =
-            List.of("result", "comparison", "diff", "sweep", "study", "impact", "risk");
+            List.of("result", "comparison", "diff", "sweep", "study", "impact", "risk", "assessment");
 
     private ResultJson() {}
 

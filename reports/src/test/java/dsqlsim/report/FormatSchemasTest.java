@@ -35,6 +35,11 @@ class FormatSchemasTest {
         check("risk", RiskResult.class);
     }
 
+    @Test
+    void assessment() throws IOException {
+        check("assessment", AssessmentResult.class);
+    }
+
     private static void check(String format, Class<?> type) throws IOException {
         RecordSchema.check(
                 format, type, "A file of dsqlsim, kind " + format + ", format 1", "/properties/dsqlsim-" + format);

@@ -50,6 +50,7 @@ public final class Main {
 
     /** In the order of the help text. */
     private static final List<Class<?>> COMMANDS = List.of(
+            AssessCommand.class,
             RunCommand.class,
             LabCommand.class,
             DecideCommand.class,

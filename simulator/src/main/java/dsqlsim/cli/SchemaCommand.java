@@ -44,7 +44,8 @@ public final class SchemaCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "KIND",
             arity = "0..1",
-            description = "scenario, result, comparison, diff, sweep, study, impact or risk. Default: scenario.")
+            description =
+                    "scenario, result, comparison, diff, sweep, study, impact, risk or assessment. Default: scenario.")
     private String kind = SCENARIO;
 
     @Option(names = "--json", paramLabel = "F", description = "Write the schema to a file instead of printing it.")

@@ -46,6 +46,11 @@ public final class RecoveryRanges {
 
     private RecoveryRanges() {}
 
+    /** Returns the parameters that must be varied together with one, itself included. The first is the main one. */
+    public static List<String> coupled(String id) {
+        return COUPLED.stream().filter(group -> group.contains(id)).findFirst().orElse(List.of(id));
+    }
+
     /** One parameter, or a coupled group, at one end of its range. */
     record Extreme(List<String> ids, Scenario scenario) {
         /** Runs the scenario for its recovery times. A recovery that outlasts the scenario is followed to its end. */
@@ -127,10 +132,7 @@ public final class RecoveryRanges {
         Set<List<String>> groups = new LinkedHashSet<>();
         for (Assumption each : Ledger.all()) {
             if (recoveries.stream().anyMatch(parts -> sets(each, parts, scenario))) {
-                groups.add(COUPLED.stream()
-                        .filter(group -> group.contains(each.id()))
-                        .findFirst()
-                        .orElse(List.of(each.id())));
+                groups.add(coupled(each.id()));
             }
         }
         List<Extreme> ends = new ArrayList<>();

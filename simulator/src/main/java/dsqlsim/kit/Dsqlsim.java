@@ -1,6 +1,10 @@
 package dsqlsim.kit;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.assess.internal.AssessmentListener;
+import dsqlsim.assess.internal.AssessmentRequest;
+import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Exploration;
 import dsqlsim.report.RunResult;
@@ -13,6 +17,10 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.study.StudyStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -78,17 +86,48 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     /** Runs the scenario. An invalid scenario throws an {@link IllegalArgumentException} that lists every error with its location. */
     @Override
     public RunOutcome run() {
-        Scenario scenario;
-        try {
-            scenario = ScenarioReader.read(text.path(), text.content(), joined(additions, overrides));
-        } catch (InvalidScenario e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        Scenario scenario = read();
         String command = stored
                 ? Reproduction.line("dsqlsim", scenario, scenario.seed(), true)
                 : Reproduction.piped(scenario, scenario.seed());
         return new RunOutcome(
                 Reproduction.withCommand(run(scenario, scenario.topology().design()), command));
+    }
+
+    /**
+     * Assesses the system as {@code dsqlsim assess} does, on all cores.
+     *
+     * @param alternatives further architectures, by name or part of a name
+     */
+    public AssessmentOutcome assess(String... alternatives) {
+        Scenario scenario = read();
+        List<Architecture> others = new ArrayList<>();
+        for (String name : alternatives) {
+            others.add(Architectures.find(name, scenario.topology().places().fullRegions())
+                    .orElseThrow(() -> new IllegalArgumentException("unknown architecture '" + name + "'")));
+        }
+        long asWritten = AssessmentRequest.AS_WRITTEN;
+        AssessmentRequest request = new AssessmentRequest(scenario, scenario.seed(), others, asWritten, asWritten);
+        request.refusal().ifPresent(reason -> {
+            throw new IllegalArgumentException(reason);
+        });
+        SharedRunner runner = new SharedRunner(Runtime.getRuntime().availableProcessors(), null, StudyStore.inMemory());
+        try {
+            return new AssessmentOutcome(runner.assess(request, new AssessmentListener() {}));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the assessment was interrupted", e);
+        }
+    }
+
+    private Scenario read() {
+        try {
+            return ScenarioReader.read(text.path(), text.content(), joined(additions, overrides));
+        } catch (InvalidScenario e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     /** With all its replications, as the command line does. */

@@ -7,7 +7,7 @@ import java.util.List;
 /** The command line as a job of Spark: {@code spark-submit dsqlsim-spark.jar sweep detection-time --out study}. */
 public final class SparkJob {
     /** The commands whose runs workers do. */
-    private static final List<String> COMMANDS = List.of("sweep", "run", "risk", "explore");
+    private static final List<String> COMMANDS = List.of("sweep", "run", "risk", "explore", "assess");
 
     /** Exit statuses from this one on say that there is no result to rely on. Lower ones are a verdict. */
     private static final int INTERNAL_ERROR = 70;

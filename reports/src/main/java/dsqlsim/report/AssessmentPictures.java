@@ -1,0 +1,145 @@
+package dsqlsim.report;
+
+import dsqlsim.report.AssessmentResult.AssessedArchitecture;
+import dsqlsim.report.AssessmentResult.ClientGroup;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.AssessmentResult.ServiceCurve;
+import dsqlsim.report.AssessmentResult.TransactionType;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The drawings of an assessment: service over time, and the regions with their clients. */
+final class AssessmentPictures {
+    private static final double CURVE_WIDTH = 330;
+    private static final double CURVE_HEIGHT = 112;
+    private static final double LEFT = 42;
+    private static final double RIGHT = CURVE_WIDTH - 6;
+    private static final double TOP = 24;
+    private static final double BOTTOM = CURVE_HEIGHT - 20;
+
+    private static final double COLUMN = 170;
+    private static final double BOX = 140;
+    private static final double CLIENTS_TOP = 4;
+    private static final double DATABASE_TOP = 92;
+    private static final double BOX_HEIGHT = 46;
+
+    /** The characters that fit into a box. */
+    private static final int LABEL_LENGTH = 21;
+
+    private AssessmentPictures() {}
+
+    /** Returns the curve of a failure, beside its curve after a remedy if {@code after} is not null. */
+    static String curves(FailureEffect before, FailureEffect after) {
+        return "<div class=\"curves\">" + curve("As it is", before)
+                + (after == null ? "" : curve("With the remedy", after)) + "</div>";
+    }
+
+    private static String curve(String title, FailureEffect effect) {
+        ServiceCurve curve = effect.service();
+        int steps = Math.max(1, curve.served().size());
+        double width = (RIGHT - LEFT) / steps;
+        Svg svg = new Svg().text("title", "start", LEFT, 14, title);
+        StringBuilder served = new StringBuilder();
+        StringBuilder unserved = new StringBuilder();
+        for (int i = 0; i < curve.served().size(); i++) {
+            Double share = curve.served().get(i);
+            if (share != null) {
+                double y = BOTTOM - share * (BOTTOM - TOP);
+                bar(served, LEFT + i * width, width, y, BOTTOM);
+                bar(unserved, LEFT + i * width, width, TOP, y);
+            }
+        }
+        double failure = LEFT - curve.from() / curve.step() * width;
+        return svg.path("served", served.toString())
+                .path("unserved", unserved.toString())
+                .line("failure", failure, TOP - 4, failure, BOTTOM + 4)
+                .text("axis", "end", LEFT - 4, TOP + 8, "100 %")
+                .text("axis", "end", LEFT - 4, BOTTOM, "0")
+                .text("axis", "middle", failure, CURVE_HEIGHT - 4, "failure")
+                .text(
+                        "axis",
+                        "end",
+                        RIGHT,
+                        CURVE_HEIGHT - 4,
+                        "+" + Figures.duration(curve.from() + steps * curve.step()))
+                .picture("curve", CURVE_WIDTH, CURVE_HEIGHT, title + ": " + AssessmentWords.effect(effect));
+    }
+
+    private static void bar(StringBuilder path, double x, double width, double top, double bottom) {
+        if (bottom > top) {
+            path.append('M').append(tenths(x)).append(' ').append(tenths(top));
+            path.append('H').append(tenths(x + width)).append('V').append(tenths(bottom));
+            path.append('H').append(tenths(x)).append('Z');
+        }
+    }
+
+    private static String tenths(double value) {
+        long tenths = Math.round(value * 10);
+        return tenths / 10 + "." + tenths % 10;
+    }
+
+    /** Returns one column for each region, with its clients above its part of the database. */
+    static String regions(AssessedArchitecture system) {
+        Set<String> names = new LinkedHashSet<>(system.regions());
+        system.clients().forEach(each -> names.add(each.region()));
+        if (system.witness() != null) {
+            names.add(system.witness());
+        }
+        List<String> columns = List.copyOf(names);
+
+        Svg svg = new Svg();
+        double middle = DATABASE_TOP + BOX_HEIGHT / 2;
+        if (system.regions().size() > 1) {
+            String last = system.witness() == null
+                    ? system.regions().get(system.regions().size() - 1)
+                    : system.witness();
+            svg.line("replication", centre(0), middle, centre(columns.indexOf(last)), middle);
+        }
+        for (ClientGroup clients : system.clients()) {
+            for (int i = 0; i < clients.endpoints().size(); i++) {
+                int to = columns.indexOf(clients.endpoints().get(i));
+                if (to >= 0) {
+                    double from = centre(columns.indexOf(clients.region()));
+                    svg.line(i == 0 ? "home" : "failover", from, CLIENTS_TOP + BOX_HEIGHT, centre(to), DATABASE_TOP);
+                }
+            }
+        }
+        for (int i = 0; i < columns.size(); i++) {
+            String region = columns.get(i);
+            List<String> workloads = system.clients().stream()
+                    .filter(each -> each.region().equals(region))
+                    .map(ClientGroup::name)
+                    .toList();
+            double rate = system.transactions().stream()
+                    .filter(each -> workloads.contains(each.workload()))
+                    .mapToDouble(TransactionType::rate)
+                    .sum();
+            if (!workloads.isEmpty()) {
+                box(svg, "clients", i, CLIENTS_TOP, String.join(", ", workloads), Figures.rate(rate) + " in " + region);
+            }
+            if (region.equals(system.witness())) {
+                box(svg, "witness", i, DATABASE_TOP, region, "witness");
+            } else if (system.regions().contains(region)) {
+                box(svg, "database", i, DATABASE_TOP, region, system.name());
+            }
+        }
+        return svg.picture("regions", columns.size() * COLUMN, DATABASE_TOP + BOX_HEIGHT + 4, "Regions and clients");
+    }
+
+    private static double centre(int column) {
+        return (column + 0.5) * COLUMN;
+    }
+
+    private static void box(Svg svg, String style, int column, double top, String title, String detail) {
+        svg.rect(style, centre(column) - BOX / 2, top, BOX, BOX_HEIGHT)
+                .text("title", "middle", centre(column), top + 19, clipped(title, LABEL_LENGTH - 3))
+                .text("axis", "middle", centre(column), top + 36, clipped(detail, LABEL_LENGTH + 2));
+    }
+
+    private static String clipped(String text, int length) {
+        return text.codePointCount(0, text.length()) <= length
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, length - 3)) + "...";
+    }
+}

@@ -1,0 +1,72 @@
+package dsqlsim.report;
+
+import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.JUnitReport.Ending;
+import dsqlsim.report.JUnitReport.JUnitCase;
+import gg.jte.generated.precompiled.JteassessmentGenerated;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Renders an assessment as a document. The same result gives the same text. */
+public final class AssessmentReport {
+    private static final int FAILURE_WIDTH = 12;
+
+    private AssessmentReport() {}
+
+    /** Returns one self-contained web page without scripts. Its first printed page has the verdict, the matrix and the top findings. */
+    public static String html(AssessmentResult result) {
+        ComposedReport report = new AssessmentSections(result).document().showing(HtmlReport.SHOWN);
+        String style = Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/assessment.css");
+        return ReportPage.Template.page(to -> JteassessmentGenerated.render(to, null, report, style, result.version()));
+    }
+
+    /** Returns the document in Markdown, without its pictures. */
+    public static String markdown(AssessmentResult result) {
+        return MarkdownReport.render(new AssessmentSections(result).document());
+    }
+
+    /** Returns JUnit XML with a test case for each cell. Only the file's own architecture can fail; other misses are skipped cases. */
+    public static String junit(AssessmentResult result) {
+        List<JUnitCase> cases = new ArrayList<>();
+        for (MatrixCell cell : result.cells()) {
+            boolean judges = cell.architecture().equals(result.own().name());
+            Ending ending = Ending.SKIPPED;
+            if (cell.verdict() == Verdict.MET) {
+                ending = Ending.PASSED;
+            } else if (cell.verdict() != null && judges) {
+                ending = Ending.FAILED;
+            }
+            String findings = result.findingsOf(cell.architecture()).stream()
+                    .filter(each -> each.failures().contains(cell.failure()))
+                    .map(each -> each.cause() + " " + AssessmentWords.remedy(each))
+                    .collect(Collectors.joining("\n"));
+            String message = AssessmentWords.status(cell) + ": " + AssessmentWords.cell(cell);
+            cases.add(new JUnitCase(cell.architecture(), cell.failure(), ending, message, findings));
+        }
+        Map<String, String> properties = new LinkedHashMap<>();
+        properties.put("architecture", result.own().name());
+        properties.put("seed", Long.toString(result.seed()));
+        properties.put("version", result.version());
+        properties.put("model", result.model());
+        properties.put("reproduce", result.reproduce());
+        return JUnitReport.suite(result.scenario().name(), properties, cases);
+    }
+
+    /** Returns the verdict and the findings in brief, for a terminal that has already shown the cells. */
+    public static ComposedReport summary(AssessmentResult result) {
+        return new AssessmentSections(result).summary();
+    }
+
+    /** Returns one cell as a line for a terminal. */
+    public static String line(MatrixCell cell, boolean colour) {
+        String failure = Ink.safe(cell.failure());
+        String status = AssessmentWords.status(cell);
+        return "  " + failure + " ".repeat(Math.max(1, FAILURE_WIDTH - failure.length()))
+                + new Ink(colour).tone(PassStatus.of(cell.verdict()).tone(), status)
+                + " ".repeat(Math.max(1, FAILURE_WIDTH - status.length()))
+                + Ink.safe(AssessmentWords.cell(cell));
+    }
+}

@@ -1,0 +1,419 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.RiskResult.BoundedFigure;
+import dsqlsim.report.RiskResult.RiskOfDesign;
+import dsqlsim.report.RunResult.ScenarioSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of {@code assess}, and the content of its JSON file. Times are seconds, shares are 0..1, and paths are relative to the
+ * folder of {@code --out}.
+ *
+ * @param verdict {@code met} if the file's own architecture meets every objective, else {@code missed}
+ * @param architectures the file's own architecture first
+ * @param cells by architecture, then by failure
+ * @param findings those of the file's own architecture first, and the most harmful first
+ * @param recommendation null if the file's own architecture needs no remedy, or if none helps
+ * @param margins of the objectives that the architectures meet as they are
+ * @param assumptions the decisions that the assessment made where the file is silent, a sentence each
+ * @param runs the number of simulations behind the result
+ */
+@JsonPropertyOrder({
+    "dsqlsim-assessment",
+    "scenario",
+    "seed",
+    "version",
+    "model",
+    "verdict",
+    "objectives",
+    "architectures",
+    "cells",
+    "findings",
+    "recommendation",
+    "margins",
+    "assumptions",
+    "not-tested",
+    "runs",
+    "reproduce"
+})
+public record AssessmentResult(
+        @JsonProperty(value = "dsqlsim-assessment", required = true)
+        int format,
+
+        @JsonProperty(required = true) ScenarioSource scenario,
+        @JsonProperty(required = true) long seed,
+        @JsonProperty(required = true) String version,
+        @JsonProperty(required = true) String model,
+        @JsonProperty(required = true) Verdict verdict,
+        @JsonProperty(required = true) List<StatedObjective> objectives,
+        @JsonProperty(required = true) List<AssessedArchitecture> architectures,
+        @JsonProperty(required = true) List<MatrixCell> cells,
+        @JsonProperty(required = true) List<AssessmentFinding> findings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) RecommendedChanges recommendation,
+        @JsonProperty(required = true) List<ParameterMargin> margins,
+        @JsonProperty(required = true) List<String> assumptions,
+        @JsonProperty(value = "not-tested", required = true) List<String> notTested,
+        @JsonProperty(required = true) int runs,
+        @JsonProperty(required = true) String reproduce) {
+
+    /** The version of the file that this program writes. */
+    public static final int FORMAT = 1;
+
+    public AssessmentResult {
+        objectives = Frozen.list(objectives);
+        architectures = Frozen.list(architectures);
+        cells = Frozen.list(cells);
+        findings = Frozen.list(findings);
+        margins = Frozen.list(margins);
+        assumptions = Frozen.list(assumptions);
+        notTested = Frozen.list(notTested);
+    }
+
+    /** Returns the file's own architecture. */
+    public AssessedArchitecture own() {
+        return architectures.get(0);
+    }
+
+    /** Returns the cells of one architecture. */
+    public List<MatrixCell> column(String architecture) {
+        return cells.stream()
+                .filter(each -> each.architecture().equals(architecture))
+                .toList();
+    }
+
+    /** Returns the findings on one architecture. */
+    public List<AssessmentFinding> findingsOf(String architecture) {
+        return findings.stream()
+                .filter(each -> each.architecture().equals(architecture))
+                .toList();
+    }
+
+    /** Returns this result with the annual downtime that a risk study found for its architectures. */
+    public AssessmentResult withRisk(RiskResult risk) {
+        List<AssessedArchitecture> estimated = new ArrayList<>();
+        for (AssessedArchitecture each : architectures) {
+            BoundedFigure downtime = risk.ran().stream()
+                    .filter(design -> design.architecture().equals(each.name))
+                    .map(RiskOfDesign::minutesAway)
+                    .findFirst()
+                    .orElse(null);
+            estimated.add(each.withDowntime(downtime));
+        }
+        return new AssessmentResult(
+                format,
+                scenario,
+                seed,
+                version,
+                model,
+                verdict,
+                objectives,
+                estimated,
+                cells,
+                findings,
+                recommendation,
+                margins,
+                assumptions,
+                notTested,
+                runs,
+                reproduce + " --risk");
+    }
+
+    /**
+     * One column of the matrix, with its figures in normal operation.
+     *
+     * @param verdict null if no objective applies
+     * @param regions the regions in which the database serves clients
+     * @param witness null if there is none
+     * @param changes the changes to the file that this architecture needed
+     * @param cost US dollars per month; null if there is no estimate
+     * @param commitP50 null if no transaction writes
+     * @param annualDowntime in minutes; left out without {@code --risk}
+     */
+    @JsonPropertyOrder({
+        "name",
+        "verdict",
+        "regions",
+        "witness",
+        "changes",
+        "clients",
+        "transactions",
+        "cost",
+        "commit-p50",
+        "annual-downtime"
+    })
+    public record AssessedArchitecture(
+            @JsonProperty(required = true) String name,
+            Verdict verdict,
+            @JsonProperty(required = true) List<String> regions,
+            String witness,
+            @JsonProperty(required = true) List<String> changes,
+            @JsonProperty(required = true) List<ClientGroup> clients,
+            @JsonProperty(required = true) List<TransactionType> transactions,
+            Double cost,
+            @JsonProperty("commit-p50") Double commitP50,
+
+            @JsonProperty("annual-downtime") @JsonInclude(JsonInclude.Include.NON_NULL)
+            BoundedFigure annualDowntime) {
+
+        public AssessedArchitecture {
+            regions = Frozen.list(regions);
+            changes = Frozen.list(changes);
+            clients = Frozen.list(clients);
+            transactions = Frozen.list(transactions);
+        }
+
+        private AssessedArchitecture withDowntime(BoundedFigure minutes) {
+            return new AssessedArchitecture(
+                    name, verdict, regions, witness, changes, clients, transactions, cost, commitP50, minutes);
+        }
+    }
+
+    /**
+     * The clients of one workload.
+     *
+     * @param endpoints the home endpoint, then the failover endpoints
+     * @param timeout null if attempts have no time limit
+     */
+    public record ClientGroup(
+            @JsonProperty(required = true) String name,
+            @JsonProperty(required = true) String region,
+            @JsonProperty(required = true) List<String> endpoints,
+            @JsonProperty(required = true) List<String> libraries,
+            Double timeout,
+            int attempts,
+            int pool) {
+
+        public ClientGroup {
+            endpoints = Frozen.list(endpoints);
+            libraries = Frozen.list(libraries);
+        }
+    }
+
+    /**
+     * One type of transaction of one workload, in normal operation. A figure without a sample is null.
+     *
+     * @param rate transactions per second
+     * @param aborted the share of attempts that were aborted
+     * @param failed the share of transactions that failed after all retries
+     * @param p50 latency of the successful transactions, including retries
+     */
+    public record TransactionType(
+            @JsonProperty(required = true) String workload,
+            @JsonProperty(required = true) String name,
+            double rate,
+            Double aborted,
+            Double failed,
+            Double p50,
+            Double p99) {}
+
+    /**
+     * One failure on one architecture. The figures are those of the worst run of the worst target.
+     *
+     * @param failure the name of a standard failure, or the id of a fault in the file
+     * @param disruption the type of objective that judges it
+     * @param verdict null if no objective applies, or if the failure cannot affect the architecture
+     * @param scenario the path of the worst run's scenario
+     * @param target the worst target, such as {@code us-east-1 lost}
+     * @param targets all targets that were simulated
+     * @param effect null if the failure cannot affect the architecture
+     * @param runs the number of runs of the worst target
+     * @param runsMet the number of those runs that met the objective
+     */
+    @JsonPropertyOrder({
+        "failure",
+        "architecture",
+        "disruption",
+        "verdict",
+        "scenario",
+        "target",
+        "targets",
+        "effect",
+        "runs",
+        "runs-met"
+    })
+    public record MatrixCell(
+            @JsonProperty(required = true) String failure,
+            @JsonProperty(required = true) String architecture,
+            @JsonProperty(required = true) String disruption,
+            Verdict verdict,
+            @JsonProperty(required = true) String scenario,
+            @JsonProperty(required = true) String target,
+            @JsonProperty(required = true) List<String> targets,
+            FailureEffect effect,
+            int runs,
+            @JsonProperty("runs-met") int runsMet) {
+
+        public MatrixCell {
+            targets = Frozen.list(targets);
+        }
+    }
+
+    /**
+     * The effect of one failure in one run.
+     *
+     * @param rto the longest outage, partial ones included; null if it did not end or is unknown
+     * @param back the time until service returned, even if it stayed degraded; null if it did not return
+     * @param degradation the partial failure that followed, such as {@code 61 % of redeem fails}; null if there was none
+     * @param observed the time from the failure to the end of the run
+     * @param rpo the span of the commits that are at risk; null if it has no bound
+     * @param parts the recovery phases of the longest outage
+     * @param unknown the reason why the run cannot verify the objective; null if it can
+     */
+    public record FailureEffect(
+            Double rto,
+            Double back,
+            String degradation,
+            double observed,
+            Double rpo,
+            @JsonProperty(required = true) Map<String, Double> parts,
+            String unknown,
+            @JsonProperty(required = true) ServiceCurve service) {
+
+        public FailureEffect {
+            parts = Frozen.map(parts);
+        }
+    }
+
+    /**
+     * The share of requests that were served over time, for the transaction type that suffered most.
+     *
+     * @param from the start of the first step, relative to the failure
+     * @param served one share for each step; null where no request was sent
+     */
+    public record ServiceCurve(
+            double from,
+            double step,
+            @JsonProperty(required = true) List<Double> served) {
+        public ServiceCurve {
+            served = Frozen.samples(served);
+        }
+    }
+
+    /**
+     * The missed objectives that have one cause.
+     *
+     * @param number from 1
+     * @param failures the rows of the matrix that it affects
+     * @param kind a stable name of the cause, such as {@code contention}
+     * @param cause the cause in full sentences
+     * @param target the worst target, on which each remedy was tried first
+     * @param remedies every change that was simulated, the best first
+     */
+    public record AssessmentFinding(
+            int number,
+            @JsonProperty(required = true) String architecture,
+            @JsonProperty(required = true) List<String> failures,
+            @JsonProperty(required = true) String kind,
+            @JsonProperty(required = true) String title,
+            @JsonProperty(required = true) String cause,
+            @JsonProperty(required = true) String target,
+            @JsonProperty(required = true) FailureEffect effect,
+            @JsonProperty(required = true) List<TestedRemedy> remedies) {
+
+        public AssessmentFinding {
+            failures = Frozen.list(failures);
+            remedies = Frozen.list(remedies);
+        }
+    }
+
+    /**
+     * A change, or a combination of changes, that was simulated.
+     *
+     * @param verdict {@code met} only if the changed system passes every failure
+     * @param scenario the path of the run that decides the verdict
+     * @param fixes true if the change removes this finding
+     * @param stillFails the target of a run that does not pass; null if all pass
+     * @param effect the effect of the finding's worst target after the change, or of the target in which the finding remains
+     * @param costChange US dollars per month; null unless the change fixes the finding
+     * @param latencyChange of the median commit in normal operation; null unless the change fixes the finding
+     * @param caveats the consequences that the simulation does not show
+     */
+    @JsonPropertyOrder({
+        "change",
+        "verdict",
+        "scenario",
+        "recommended",
+        "fixes",
+        "still-fails",
+        "effect",
+        "cost-change",
+        "latency-change",
+        "caveats"
+    })
+    public record TestedRemedy(
+            @JsonProperty(required = true) String change,
+            @JsonProperty(required = true) Verdict verdict,
+            @JsonProperty(required = true) String scenario,
+            boolean recommended,
+            boolean fixes,
+            @JsonProperty("still-fails") String stillFails,
+            FailureEffect effect,
+            @JsonProperty("cost-change") Double costChange,
+            @JsonProperty("latency-change") Double latencyChange,
+            @JsonProperty(required = true) List<String> caveats) {
+
+        public TestedRemedy {
+            caveats = Frozen.list(caveats);
+        }
+    }
+
+    /**
+     * The recommended changes to the file's own architecture.
+     *
+     * @param verdict {@code missed} if the changes fix only some findings
+     * @param scenario the path of the user's file with these changes
+     * @param cells the judged failures of the changed system
+     * @param margins of the objectives that only the changed system meets
+     */
+    public record RecommendedChanges(
+            @JsonProperty(required = true) List<String> changes,
+            @JsonProperty(required = true) Verdict verdict,
+            @JsonProperty(required = true) String scenario,
+            @JsonProperty(required = true) AssessedArchitecture system,
+            @JsonProperty(required = true) List<MatrixCell> cells,
+            @JsonProperty(required = true) List<ParameterMargin> margins) {
+
+        public RecommendedChanges {
+            changes = Frozen.list(changes);
+            cells = Frozen.list(cells);
+            margins = Frozen.list(margins);
+        }
+    }
+
+    /**
+     * The value up to which an unpublished duration can grow before an objective is missed.
+     *
+     * @param coupled the other timers that were raised with it, because they cap each other
+     * @param assumed the value in the assessment; the median if it is random
+     * @param limit the largest value that was simulated and passed
+     * @param reversed true if a value just above the limit missed the objective; false if the search ended without a miss
+     * @param plausible the upper end of the parameter's plausible range
+     * @param scenario the path of the run at the limit
+     */
+    public record ParameterMargin(
+            @JsonProperty(required = true) String architecture,
+            @JsonProperty(required = true) String failure,
+            @JsonProperty(required = true) String parameter,
+            @JsonProperty(required = true) List<String> coupled,
+            @JsonProperty(required = true) String description,
+            @JsonProperty(required = true) double assumed,
+            @JsonProperty(required = true) double limit,
+            boolean reversed,
+            double plausible,
+            @JsonProperty(required = true) String scenario) {
+
+        public ParameterMargin {
+            coupled = Frozen.list(coupled);
+        }
+
+        /** Returns true if a plausible value of the parameter reverses the verdict. */
+        public boolean insidePlausibleRange() {
+            return reversed && limit < plausible;
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dsqlsim.assess.internal;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.architecture.Architecture;
+import dsqlsim.report.FileOutput;
+import dsqlsim.report.ResultJson;
+import dsqlsim.run.ModelId;
+import dsqlsim.run.ProgramVersion;
+import dsqlsim.study.StudyStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The folder of {@code assess --out}. {@code plan.json} identifies the assessment, and {@code runs} has one file for each finished run.
+ * Every file is written beside its target and then moved, so an interruption leaves no partial file.
+ */
+public final class AssessmentFolder implements StudyStore {
+    private static final String PLAN = "plan.json";
+    private static final String RUNS = "runs";
+
+    /** The finished assessment with its scenarios. It spares a repeated command the replay of the search. */
+    private static final String FINISHED = RUNS + "/finished.json";
+
+    /** The files and folders that an assessment writes beside {@link #PLAN}. */
+    private static final List<String> CONTENT = List.of(RUNS, "cells", "remedies", "margins", AssessmentFiles.REMEDIED);
+
+    private static final ObjectMapper JSON = JsonMapper.builder().build();
+
+    private final Path folder;
+
+    /** The inputs on which the runs depend. The path of the scenario may differ between machines. */
+    record AssessmentPlan(
+            String model, String scenario, List<String> set, long seed, List<String> alternatives, long rto, long rpo) {
+
+        static AssessmentPlan of(AssessmentRequest request) {
+            return new AssessmentPlan(
+                    "dsqlsim " + ProgramVersion.NUMBER + " with model " + ModelId.current(),
+                    request.scenario().source().sha256(),
+                    request.scenario().source().overrides(),
+                    request.seed(),
+                    request.alternatives().stream().map(Architecture::name).toList(),
+                    request.rtoNanos(),
+                    request.rpoNanos());
+        }
+    }
+
+    private AssessmentFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns the reason why a folder cannot hold this assessment, if there is one. Writes nothing. */
+    public static Optional<String> refusal(Path folder, AssessmentRequest request) {
+        if (!Files.exists(folder.resolve(PLAN))) {
+            return CONTENT.stream()
+                    .filter(each -> Files.exists(folder.resolve(each)))
+                    .findFirst()
+                    .map(each -> "has '" + each + "' but no " + PLAN + ", so it holds other work; use a new folder");
+        }
+        AssessmentPlan kept;
+        try {
+            kept = JSON.readValue(Files.readAllBytes(folder.resolve(PLAN)), AssessmentPlan.class);
+        } catch (IOException e) {
+            kept = null;
+        }
+        if (kept == null) {
+            return Optional.of(PLAN + " is not the plan of an assessment; use a new folder");
+        }
+        AssessmentPlan asked = AssessmentPlan.of(request);
+        Map<String, Function<AssessmentPlan, Object>> parts = new LinkedHashMap<>();
+        parts.put("it is from " + kept.model, AssessmentPlan::model);
+        parts.put("its scenario text differs", AssessmentPlan::scenario);
+        parts.put("its --set options differ", AssessmentPlan::set);
+        parts.put("its seed is " + kept.seed, AssessmentPlan::seed);
+        parts.put("its architectures differ", AssessmentPlan::alternatives);
+        parts.put("its --rto differs", AssessmentPlan::rto);
+        parts.put("its --rpo differs", AssessmentPlan::rpo);
+        List<String> differences = new ArrayList<>();
+        for (Map.Entry<String, Function<AssessmentPlan, Object>> part : parts.entrySet()) {
+            if (!part.getValue().apply(asked).equals(part.getValue().apply(kept))) {
+                differences.add(part.getKey());
+            }
+        }
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "holds a different assessment: " + String.join("; ", differences) + ". Use a new folder.");
+    }
+
+    /** Begins or resumes an assessment in a folder that has no {@link #refusal}. */
+    public static AssessmentFolder open(Path folder, AssessmentRequest request) throws IOException {
+        AssessmentFolder opened = new AssessmentFolder(folder);
+        if (!Files.exists(folder.resolve(PLAN))) {
+            opened.write(PLAN, ResultJson.text(AssessmentPlan.of(request)));
+        }
+        FileOutput.makeFolder(folder.resolve(RUNS));
+        return opened;
+    }
+
+    /** Returns the number of runs that are done. */
+    public long storedRuns() throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve(RUNS))) {
+            return files.filter(each -> each.getFileName().toString().matches("[0-9a-f]{8}\\.json"))
+                    .count();
+        }
+    }
+
+    /** Returns the assessment if it has been finished in this folder. */
+    public Optional<AssessmentFiles> finished() {
+        try {
+            AssessmentFiles files = JSON.readValue(Files.readAllBytes(folder.resolve(FINISHED)), AssessmentFiles.class);
+            return Optional.ofNullable(files).filter(each -> each.result() != null && hasOnlyOwnPaths(each));
+        } catch (IOException e) {
+            return Optional.empty(); // The stored runs give the same result again.
+        }
+    }
+
+    /** A folder may come from elsewhere, so the paths in it are checked before anything is written to them. */
+    private static boolean hasOnlyOwnPaths(AssessmentFiles files) {
+        return files.scenarios().keySet().stream()
+                .allMatch(each -> each.equals(AssessmentFiles.REMEDIED)
+                        || each.matches("(cells|remedies|margins)/[a-z0-9_-]+\\.yaml"));
+    }
+
+    /** Writes the scenarios of a finished assessment. A scenario that exists is kept, because the user may have edited it. */
+    public void finish(AssessmentFiles files) throws IOException {
+        for (Map.Entry<String, String> each : files.scenarios().entrySet()) {
+            if (!Files.exists(folder.resolve(each.getKey()))) {
+                write(each.getKey(), each.getValue());
+            }
+        }
+        write(FINISHED, ResultJson.text(files));
+    }
+
+    private void write(String path, String text) throws IOException {
+        FileOutput.makeFolder(folder.resolve(path).getParent());
+        FileOutput.write(folder.resolve(path), text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Path file(int batch) {
+        return folder.resolve(RUNS).resolve(HexFormat.of().toHexDigits(batch) + ".json");
+    }
+
+    @Override
+    public boolean has(int batch) {
+        return Files.exists(file(batch));
+    }
+
+    @Override
+    public byte[] read(int batch) throws IOException {
+        return Files.readAllBytes(file(batch));
+    }
+
+    @Override
+    public void write(int batch, byte[] file) throws IOException {
+        FileOutput.write(file(batch), file);
+    }
+}

@@ -1,0 +1,65 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.compare.Fit;
+import dsqlsim.kernel.Durations;
+import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The input of an assessment.
+ *
+ * @param alternatives the architectures to assess after the scenario's own
+ * @param rtoNanos replaces the RTO objective of infrastructure, zone and region failures; {@link #AS_WRITTEN} keeps the file's
+ * @param rpoNanos the same for the RPO
+ */
+public record AssessmentRequest(
+        Scenario scenario, long seed, List<Architecture> alternatives, long rtoNanos, long rpoNanos) {
+    /** The value of an objective that the request does not replace. */
+    public static final long AS_WRITTEN = -1;
+
+    public AssessmentRequest {
+        alternatives = alternatives.stream()
+                .filter(each -> !each.equals(scenario.topology().design()))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the request for a scenario as it is written. */
+    public static AssessmentRequest of(Scenario scenario) {
+        return new AssessmentRequest(scenario, scenario.seed(), List.of(), AS_WRITTEN, AS_WRITTEN);
+    }
+
+    /** Returns the reason why the scenario cannot be assessed, if there is one. */
+    public Optional<String> refusal() {
+        for (WorkloadSpec each : scenario.workloads()) {
+            if (each.arrivals() instanceof ArrivalsSpec.Schedule) {
+                return Optional.of("assess needs a continuous load; replace the 'schedule' of workload '" + each.name()
+                        + "' with 'arrivals' or 'clients'");
+            }
+        }
+        SystemFile own = SystemFile.of(this);
+        for (Architecture each : alternatives) {
+            if (Refit.to(own, each).isEmpty()) {
+                String reason = Fit.of(scenario, each).reason();
+                return Optional.of(each.name() + " does not fit " + scenario.name() + ": "
+                        + (reason == null ? "the scenario has settings that it cannot use" : reason));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the command that repeats the assessment. */
+    String command() {
+        String names = alternatives.stream().map(Architecture::name).collect(Collectors.joining(","));
+        return Reproduction.of("assess", scenario, seed)
+                + (names.isEmpty() ? "" : " --architectures " + names)
+                + (rtoNanos == AS_WRITTEN ? "" : " --rto " + Durations.format((double) rtoNanos))
+                + (rpoNanos == AS_WRITTEN ? "" : " --rpo " + Durations.format((double) rpoNanos));
+    }
+}

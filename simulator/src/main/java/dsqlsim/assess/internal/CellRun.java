@@ -1,0 +1,136 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.fault.ClockFault;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.MaintenanceAction;
+import dsqlsim.fault.RandomFaults;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.ShortRun;
+import dsqlsim.run.Shortening;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.internal.YamlMap;
+import java.io.Serializable;
+import java.util.List;
+
+/**
+ * One simulation of an assessment. Its measurement depends only on these fields, so it can be stored, or made by another process.
+ *
+ * @param text a scenario with at most one failure. Its duration is that of the first try.
+ */
+public record CellRun(String text, RunStyle style) implements Serializable {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** The upper limit of a run. */
+    private static final long MAX_NANOS = 30 * 86_400 * SECOND;
+
+    /** A run that is too short is repeated with this many times its length. */
+    private static final int GROWTH = 4;
+
+    /** The transactions that a run may spend on measuring an outage whose verdict is already known. */
+    private static final double MEASURING_TRANSACTIONS = 200_000;
+
+    /** The transactions that a run may spend on reaching its RTO objective. Beyond them, the verdict stays unknown. */
+    private static final double JUDGING_TRANSACTIONS = 5_000_000;
+
+    /** Simulates the scenario until the failure's outcome is known. */
+    public Measurement simulate() {
+        Scenario scenario = read();
+        if (scenario.faults().isEmpty()) {
+            TransactionTally tally = new TransactionTally(scenario);
+            Options options = Options.STANDARD.withoutChecks().observing(tally);
+            RunResult result = Experiment.run(scenario, scenario.topology().design(), scenario.seed(), options);
+            return MeasurementReader.ofBaseline(result, tally.types());
+        }
+
+        boolean endsByItself =
+                style == RunStyle.RESTORE || scenario.faults().get(0).action() instanceof MaintenanceAction;
+        long limit = endsByItself ? MAX_NANOS : scenario.durationNanos();
+        Shortening shortening = firstShortening(scenario, endsByItself);
+        long objectiveEnd = objectiveEndNanos(scenario);
+        while (true) {
+            ShortRun run = ShortRun.of(
+                    scenario.lasting(limit),
+                    scenario.topology().design(),
+                    scenario.seed(),
+                    options(scenario),
+                    shortening);
+            Measurement measured = MeasurementReader.of(
+                    run.trial().result(), scenario.faults().get(0).id());
+            if (measured.effect() == null || measured.effect().rto() != null || !ShortRun.canExtend(scenario)) {
+                return measured;
+            }
+            double rate = run.down() ? 0 : CellScenario.rate(scenario);
+            boolean open = measured.rtoVerdict() == Verdict.UNKNOWN;
+            double budget = open ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS;
+            long longer = run.down() && scenario.around().monitors().isEmpty()
+                    ? MAX_NANOS
+                    : Math.min(MAX_NANOS, GROWTH * limit);
+            boolean reachedLimit = run.trial().result().run().simulated() * 1e9 >= limit - SECOND;
+            if (run.recovering() && reachedLimit && longer > limit && rate * longer / 1e9 <= budget) {
+                limit = longer;
+                shortening = Shortening.UNTIL_RECOVERED;
+            } else if (open
+                    && measured.simulated() * 1e9 < objectiveEnd - SECOND
+                    && rate * objectiveEnd / 1e9 <= budget
+                    && !(shortening == Shortening.WAITS && limit >= objectiveEnd)) {
+                limit = objectiveEnd;
+                shortening = Shortening.WAITS;
+            } else {
+                return measured;
+            }
+        }
+    }
+
+    private Scenario read() {
+        try {
+            return ScenarioReader.readPoint("cell.yaml", text, List.of());
+        } catch (InvalidScenario e) {
+            throw new IllegalStateException("the scenario of a cell is invalid: " + e.getMessage(), e);
+        }
+    }
+
+    private Shortening firstShortening(Scenario scenario, boolean endsByItself) {
+        if (endsByItself || style == RunStyle.OPERATED && ShortRun.canExtend(scenario)) {
+            return Shortening.UNTIL_RECOVERED;
+        }
+        return Shortening.WAITS;
+    }
+
+    /** No standard failure can break a safety check of a correct architecture. Clock faults and planted bugs can. */
+    private static Options options(Scenario scenario) {
+        boolean unsafe = !scenario.clocks().isEmpty()
+                || scenario.settings().overridden("faults.planted-bug")
+                || scenario.faults().stream()
+                        .anyMatch(each -> each.action() instanceof ClockFault || each.action() instanceof RandomFaults);
+        return unsafe ? Options.STANDARD : Options.STANDARD.withoutChecks();
+    }
+
+    /** Returns the time by which a run has shown whether the RTO objective is met; 0 without one. */
+    private static long objectiveEndNanos(Scenario scenario) {
+        Fault failure = scenario.faults().get(0);
+        return scenario.objectives().stream()
+                .filter(each -> each.disruption() == failure.disruption() && each.rtoNanos() >= 0)
+                .mapToLong(each -> failure.atNanos() + each.rtoNanos() + 3 * CellScenario.CONFIRMATION_NANOS)
+                .map(each -> Math.min(MAX_NANOS, each))
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Returns the scenario with the duration that was simulated, so that {@code run} gives the same verdict. */
+    String textOf(Measurement measured, String question) {
+        YamlMap file = Document.editable(text);
+        if (measured.verdict() == null) {
+            file.remove("objectives"); // A failure without an effect would leave them untested.
+        }
+        return file.put("duration", (long) Math.ceil(measured.simulated()) + "s")
+                .putBefore("duration", "question", question)
+                .toString();
+    }
+}

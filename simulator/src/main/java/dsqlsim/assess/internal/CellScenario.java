@@ -1,0 +1,171 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.kernel.Durations;
+import dsqlsim.run.Experiment;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the scenario of one run: the system as its file describes it, and one failure. */
+final class CellScenario {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** The time before a mistake. At the light load of a restore, it gives each workload 30 transactions. */
+    static final long LIGHT_BASELINE_NANOS = 30 * SECOND;
+
+    /** The sections of a file that describe its own experiment, and not the system. */
+    private static final List<String> EXPERIMENT_KEYS =
+            List.of("question", "stop", "faults", "operations", "expect", "repeat", "precision", "sweep", "risk");
+
+    /** Pools fill during the warm-up, so even a file without one gets this much. */
+    private static final long MIN_WARMUP_NANOS = 5 * SECOND;
+
+    private static final long MIN_BASELINE_SECONDS = 10;
+    private static final double MAX_BASELINE_SECONDS = 120;
+
+    /** The baseline grows until the rarest transaction type has this many samples, or all types have {@link #BASELINE_TOTAL}. */
+    private static final double BASELINE_SAMPLES = 30;
+
+    private static final double BASELINE_TOTAL = 8_000;
+
+    /** The assumed latency of a closed-loop client, which is used only to size the run. */
+    private static final double CLOSED_LOOP_SECONDS = 0.02;
+
+    /** A first run covers an RTO objective up to this length. {@link CellRun} extends it if the verdict needs more. */
+    private static final long FIRST_OBJECTIVE_NANOS = 120 * SECOND;
+
+    /** The objective that sizes the first run of a failure that has none. */
+    private static final long UNJUDGED_NANOS = 10 * SECOND;
+
+    /** The time after an operator's last step. */
+    private static final long OPERATED_NANOS = 300 * SECOND;
+
+    /** A run continues for this long after the RTO objective, so that a recovery just in time can be confirmed. */
+    static final long CONFIRMATION_NANOS = 20 * SECOND;
+
+    private CellScenario() {}
+
+    /** Returns the time at which failures begin: after the warm-up, and after enough requests to know the usual latency. */
+    static long failureNanos(Scenario scenario) {
+        double rarest = Double.POSITIVE_INFINITY;
+        for (WorkloadSpec workload : scenario.workloads()) {
+            double weights = workload.transactions().stream()
+                    .mapToDouble(TransactionSpec::weight)
+                    .sum();
+            for (TransactionSpec each : workload.transactions()) {
+                rarest = Math.min(rarest, rate(workload) * each.weight() / weights);
+            }
+        }
+        double wanted = Math.min(BASELINE_SAMPLES / rarest, BASELINE_TOTAL / rate(scenario));
+        double baseline = Math.ceil(Math.max(MIN_BASELINE_SECONDS, Math.min(MAX_BASELINE_SECONDS, wanted)));
+        return warmupNanos(scenario) + Math.round(baseline) * SECOND;
+    }
+
+    private static long warmupNanos(Scenario scenario) {
+        return Math.max(MIN_WARMUP_NANOS, scenario.warmupNanos());
+    }
+
+    /** Returns the approximate number of transactions per second. */
+    static double rate(Scenario scenario) {
+        return scenario.workloads().stream().mapToDouble(CellScenario::rate).sum();
+    }
+
+    private static double rate(WorkloadSpec workload) {
+        return workload.arrivals() instanceof ArrivalsSpec.Closed closed
+                ? closed.count() / (closed.think().mean() / 1e9 + CLOSED_LOOP_SECONDS)
+                : ((ArrivalsSpec.OpenLoop) workload.arrivals()).ratePerSecond();
+    }
+
+    /** Returns the run without a failure, which measures cost and latency. */
+    static CellRun baseline(SystemFile system) {
+        YamlMap file = withoutExperiment(system, system.scenario().seed()).remove("objectives");
+        long duration = failureNanos(system.scenario()) + MIN_BASELINE_SECONDS * SECOND;
+        return new CellRun(file.put("duration", time(duration)).toString(), RunStyle.AUTOMATIC);
+    }
+
+    /** Returns one replication of a target, with further settings. */
+    static CellRun of(
+            SystemFile system, FailureRow row, FailureTarget target, int replication, Map<String, String> settings) {
+        YamlMap file =
+                withoutExperiment(system, Experiment.seedOf(system.scenario().seed(), replication));
+        file.put("duration", time(durationNanos(system, row, target)));
+        if (target.style() == RunStyle.RESTORE) {
+            lighten(file, system);
+        }
+        settings.forEach((id, value) -> file.map("settings").put(id, value));
+        target.faults().forEach(each -> file.list("faults").add(each.copy()));
+        target.operations().forEach(each -> file.list("operations").add(each.copy()));
+        if (!row.isJudged()) {
+            file.remove("objectives"); // Otherwise an outage that no objective covers would fail the run.
+        }
+        return new CellRun(file.toString(), target.style());
+    }
+
+    private static YamlMap withoutExperiment(SystemFile system, long seed) {
+        YamlMap file = system.file();
+        EXPERIMENT_KEYS.forEach(file::remove);
+        return file.putBefore("duration", "name", system.scenario().name())
+                .putBefore("topology", "warmup", time(warmupNanos(system.scenario())))
+                .putBefore("topology", "seed", seed);
+    }
+
+    private static long durationNanos(SystemFile system, FailureRow row, FailureTarget target) {
+        long objective = Double.isInfinite(row.rtoSeconds())
+                ? UNJUDGED_NANOS
+                : row.objective().rtoNanos();
+        long baseline = failureNanos(system.scenario()) - warmupNanos(system.scenario());
+        long watched = Math.max(Math.min(objective, FIRST_OBJECTIVE_NANOS) + CONFIRMATION_NANOS, 3 * baseline);
+        return target.lastEventNanos() + Math.max(watched, target.style() == RunStyle.OPERATED ? OPERATED_NANOS : 0);
+    }
+
+    /**
+     * Reduces each workload to one transaction per second. Requests do not queue after a mistake, so the length of a restore does not
+     * depend on the load. DSQL also gets one shard and slower heartbeats, which would otherwise dominate a run of this length.
+     */
+    private static void lighten(YamlMap file, SystemFile system) {
+        List<WorkloadSpec> workloads = system.scenario().workloads();
+        long patienceNanos = SECOND;
+        for (int i = 0; i < workloads.size(); i++) {
+            WorkloadSpec workload = workloads.get(i);
+            YamlMap written = SystemFile.maps(file, "workload").get(i);
+            patienceNanos = Math.min(patienceNanos, Math.min(workload.timeoutNanos(), workload.deadlineNanos()));
+            if (rate(workload) <= 1) {
+                continue;
+            }
+            if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
+                String think = "exponential(" + closed.count() + "s)";
+                written.put(
+                        "clients",
+                        new YamlMap()
+                                .put("count", closed.count())
+                                .put("think", think)
+                                .flow());
+            } else {
+                written.put("arrivals", YamlNode.of("1/s").note("the length of a restore does not depend on the load"));
+            }
+        }
+        if (!system.is(Family.DSQL)) {
+            return;
+        }
+        if (workloads.stream().flatMap(each -> each.transactions().stream()).allMatch(each -> each.shards() <= 1)) {
+            SystemFile.section(file, "topology").remove("shards").remove("partitions");
+        }
+        file.map("settings")
+                .put("adjudicator.promise-interval", time(patienceNanos / 10))
+                .put("adjudicator.keepalive-interval", "500ms")
+                .put("adjudicator.election-timeout", "2s..3s")
+                .put("adjudicator.lease", "5s")
+                .put("adjudicator.lease-renewal", "1s");
+    }
+
+    private static String time(long nanos) {
+        return Durations.format((double) nanos);
+    }
+}

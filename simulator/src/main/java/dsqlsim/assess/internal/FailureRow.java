@@ -1,0 +1,34 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.fault.Disruption;
+import dsqlsim.scenario.Scenario.Objective;
+import java.util.List;
+
+/**
+ * One row of the matrix.
+ *
+ * @param objective null if the scenario states none for the disruption
+ * @param applies false if no target can affect the architecture
+ * @param targets at least one
+ */
+record FailureRow(
+        String name, Disruption disruption, Objective objective, boolean applies, List<FailureTarget> targets) {
+
+    FailureRow {
+        targets = List.copyOf(targets);
+    }
+
+    boolean isJudged() {
+        return objective != null && applies;
+    }
+
+    /** Returns the RTO objective in seconds; infinite without one. */
+    double rtoSeconds() {
+        return objective == null || objective.rtoNanos() < 0 ? Double.POSITIVE_INFINITY : objective.rtoNanos() / 1e9;
+    }
+
+    /** Returns the RPO objective in seconds; infinite without one. */
+    double rpoSeconds() {
+        return objective == null || objective.rpoNanos() < 0 ? Double.POSITIVE_INFINITY : objective.rpoNanos() / 1e9;
+    }
+}

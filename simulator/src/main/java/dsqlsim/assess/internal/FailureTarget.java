@@ -1,0 +1,39 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
+
+/**
+ * One place in which a failure occurs, with the operator's response.
+ *
+ * @param label such as {@code us-east-1 lost}; unique in its row
+ * @param atNanos the time of the failure
+ * @param lastEventNanos the time of the last scheduled fault change or operation
+ * @param faults the failure first; never changed
+ * @param operations never changed
+ */
+record FailureTarget(
+        String label,
+        RunStyle style,
+        long atNanos,
+        long lastEventNanos,
+        List<YamlMap> faults,
+        List<YamlMap> operations) {
+
+    /** The kinds of target, by the way in which their runs end. */
+    enum RunStyle {
+        /** The system recovers by itself, or not at all. */
+        AUTOMATIC,
+        /** An operator starts the recovery. */
+        OPERATED,
+        /** Planned maintenance, which ends by itself. */
+        MAINTENANCE,
+        /** A mistake and its restore, which run at a light load. */
+        RESTORE
+    }
+
+    FailureTarget {
+        faults = List.copyOf(faults);
+        operations = List.copyOf(operations);
+    }
+}

@@ -1,0 +1,101 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.fault.Restore;
+import dsqlsim.kernel.Durations;
+import dsqlsim.report.Figures;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
+import java.util.Map;
+
+/** Shortens the time until an operator starts a recovery, wherever the file states it. */
+final class FasterOperator implements Remedy {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** An operator on call, one who is watching, and an automatic trigger. */
+    private static final List<Long> SECONDS = List.of(300L, 60L, 10L);
+
+    private static final List<String> SELF_MANAGED_DELAYS = List.of("self-managed.detect", "self-managed.decide");
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        Map<String, Double> parts = symptom.effect().parts();
+        boolean operated = symptom.trial().target().style() != RunStyle.AUTOMATIC || parts.containsKey("decide");
+        // Commits between a mistake and the end of its restore are lost, so the decision also counts towards the RPO.
+        boolean matters = symptom.losesData() ? symptom.followsMistake() : symptom.spentOn("decide", "detect");
+        if (!operated || !matters) {
+            return List.of();
+        }
+        double waited = parts.getOrDefault("decide", 0.0) + parts.getOrDefault("detect", 0.0);
+        return SECONDS.stream()
+                .filter(seconds -> 1.2 * seconds < waited)
+                .map(FasterOperator::within)
+                .filter(change -> change.edit()
+                        .apply(symptom.system())
+                        .filter(changed ->
+                                !changed.text().equals(symptom.system().text()))
+                        .isPresent())
+                .toList();
+    }
+
+    private static SystemChange within(long seconds) {
+        SystemChange change = SystemChange.ofFile(
+                "Cut the operator's decision time to " + Figures.duration((double) seconds),
+                ChangeEffort.PROCESS,
+                (file, system) -> shorten(file, system, seconds * SECOND));
+        return change.withCaveat(
+                seconds < 60
+                        ? "Only an automatic trigger is this fast, and it can start a recovery that was not needed."
+                        : "The operator on call needs a runbook and the authority to decide.");
+    }
+
+    private static void shorten(YamlMap file, SystemFile system, long nanos) {
+        Scenario scenario = system.scenario();
+        String time = Durations.format((double) nanos);
+        if (system.settings().nanos(AutomaticOperator.DECISION_TIME) > nanos) {
+            file.map("settings").put(AutomaticOperator.DECISION_TIME, time);
+        }
+        if (SELF_MANAGED_DELAYS.stream().anyMatch(system.settings()::overridden)) {
+            SELF_MANAGED_DELAYS.stream()
+                    .filter(each -> system.settings().distribution(each).mean() > nanos / 2.0)
+                    .forEach(each -> file.map("settings").put(each, Durations.format(nanos / 2.0)));
+        }
+        for (int i = 0; i < scenario.around().monitors().size(); i++) {
+            if (scenario.around().monitors().get(i).reaction().mean() > nanos) {
+                SystemFile.maps(file, "monitoring").get(i).put("reaction", time);
+            }
+        }
+        for (FileFault own : FileFault.of(scenario)) {
+            long saved = own.responseDelayNanos(scenario).orElse(0L) - nanos;
+            if (saved > 0) {
+                advance(file, scenario, own, saved);
+            }
+        }
+    }
+
+    /** Moves all responses to a fault forward by the same time. */
+    private static void advance(YamlMap file, Scenario scenario, FileFault own, long savedNanos) {
+        List<Long> times = own.responseTimes(scenario);
+        long noticed = own.fault().atNanos() + SECOND;
+        for (int i = 0; i < own.responses().size(); i++) {
+            YamlMap order = SystemFile.maps(file, "faults").get(own.responses().get(i));
+            String kind = scenario.faults().get(own.responses().get(i)).kind();
+            String source = order.text(kind);
+            YamlMap fields = SystemFile.section(order, kind);
+            if (source != null) {
+                fields.put(kind.equals(Restore.NAME) ? Restore.FROM : "to", source);
+            }
+            order.put("at", Durations.format((double) noticed));
+            fields.put("decision-time", Durations.format((double) (times.get(i) - savedNanos - noticed)));
+        }
+        for (int index : own.operations()) {
+            YamlMap step = SystemFile.maps(file, "operations").get(index);
+            if (step.has("at")) {
+                long at = scenario.around().operations().get(index).atNanos();
+                step.put("at", Durations.format((double) (at - savedNanos)));
+            }
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import java.util.List;
+
+/** Automates the move of the application to a restored or promoted database. */
+final class FasterRepointing implements Remedy {
+    private static final long SECONDS = 10;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        String id = symptom.system().is(Family.SELF_MANAGED) ? "self-managed.repoint" : "backup.repoint";
+        boolean matters = symptom.losesData()
+                ? symptom.followsMistake()
+                : symptom.spentOn("repoint")
+                        || symptom.system().is(Family.SELF_MANAGED) && symptom.spentOn("reroute", "rebuild");
+        return matters && symptom.system().settings().distribution(id).mean() > SECONDS * 1e9
+                ? List.of(SystemChange.ofSetting(
+                        "Automate the change of the database endpoint", ChangeEffort.PROCESS, id, SECONDS + "s"))
+                : List.of();
+    }
+}

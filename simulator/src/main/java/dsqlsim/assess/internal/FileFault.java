@@ -1,0 +1,106 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Mistake;
+import dsqlsim.fault.Operate;
+import dsqlsim.fault.Restore;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.surroundings.Clusters;
+import dsqlsim.surroundings.Order;
+import dsqlsim.surroundings.Order.ScheduledOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A fault of the user's file, with the operator's steps that respond to it.
+ *
+ * @param index its position among the faults of the file
+ * @param responses the positions of the failovers and restores that respond to it
+ * @param operations the positions of the operations that respond to it
+ */
+record FileFault(int index, Fault fault, List<Integer> responses, List<Integer> operations) {
+
+    /** Returns the faults of a scenario that respond to no other fault. */
+    static List<FileFault> of(Scenario scenario) {
+        List<FileFault> all = new ArrayList<>();
+        List<Fault> faults = scenario.faults();
+        for (int i = 0; i < faults.size(); i++) {
+            if (!isOrder(faults.get(i))) {
+                all.add(new FileFault(i, faults.get(i), new ArrayList<>(), new ArrayList<>()));
+            }
+        }
+
+        List<FileFault> causes = List.copyOf(all);
+        for (int i = 0; i < faults.size(); i++) {
+            Fault order = faults.get(i);
+            boolean restores = order.action() instanceof Restore;
+            Optional<FileFault> cause = isOrder(order) ? latest(causes, order.atNanos(), restores) : Optional.empty();
+            if (cause.isPresent()) {
+                cause.get().responses.add(i);
+            } else if (order.action() instanceof Operate) {
+                all.add(new FileFault(i, order, List.of(), List.of()));
+            }
+        }
+
+        List<ScheduledOrder> steps = scenario.around().operations();
+        Optional<FileFault> cause = Optional.empty();
+        for (int i = 0; i < steps.size(); i++) {
+            Order order = steps.get(i).order();
+            if (Clusters.ACTIONS.contains(order.action())) {
+                continue;
+            }
+            long at = steps.get(i).atNanos();
+            cause = order.action().equals(Restore.NAME)
+                    ? latest(causes, at, true).or(() -> latest(causes, at, false))
+                    : latest(causes, at, false);
+            if (cause.isPresent()) {
+                cause.get().operations.add(i);
+            }
+        }
+        all.sort(Comparator.comparingInt(FileFault::index));
+        return all;
+    }
+
+    private static boolean isOrder(Fault fault) {
+        return fault.action() instanceof Operate || fault.action() instanceof Restore;
+    }
+
+    /** Returns the latest mistake, or the latest other fault, that is active at a time. */
+    private static Optional<FileFault> latest(List<FileFault> causes, long atNanos, boolean mistake) {
+        return causes.stream()
+                .filter(each -> each.isMistake() == mistake && each.fault.atNanos() <= atNanos)
+                .filter(each -> each.fault.lasts() || each.endNanos() >= atNanos)
+                .max(Comparator.comparingLong(each -> each.fault.atNanos()));
+    }
+
+    boolean isMistake() {
+        return fault.action() instanceof Mistake;
+    }
+
+    /** Returns the time of the fault's last injection or healing. */
+    long endNanos() {
+        return fault.atNanos() + (fault.count() - 1L) * fault.everyNanos() + Math.max(0, fault.forNanos());
+    }
+
+    /** Returns the times at which the responses take effect, in the order of the file. */
+    List<Long> responseTimes(Scenario scenario) {
+        List<Long> times = new ArrayList<>();
+        for (int index : responses) {
+            Fault order = scenario.faults().get(index);
+            times.add(order.atNanos()
+                    + (order.action() instanceof Restore restore
+                            ? restore.decisionNanos()
+                            : ((Operate) order.action()).decisionNanos()));
+        }
+        operations.forEach(
+                index -> times.add(scenario.around().operations().get(index).atNanos()));
+        return times;
+    }
+
+    /** Returns the time from the fault to its first response, if it has one. */
+    Optional<Long> responseDelayNanos(Scenario scenario) {
+        return responseTimes(scenario).stream().min(Comparator.naturalOrder()).map(at -> at - fault.atNanos());
+    }
+}

@@ -1,0 +1,128 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.Measurement.RunEvidence;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.Figures;
+import dsqlsim.report.OutageParts;
+import dsqlsim.report.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The cause of a symptom. Symptoms with equal causes share a finding.
+ *
+ * @param kind a stable name for programs
+ * @param title a short sentence without its full stop
+ */
+record FindingCause(String kind, String title) {
+    /** Phases that belong to a recovery by an operator, if the outage has a decision in it. */
+    private static final List<String> MANUAL_PHASES =
+            List.of("detect", "decide", "rebuild", "elect", "repoint", "restore");
+
+    static FindingCause of(Symptom symptom) {
+        boolean unbounded = symptom.losesData()
+                ? symptom.effect().rpo() == null
+                : symptom.effect().back() == null;
+        if (symptom.lostOnlyRegion() && unbounded) {
+            return new FindingCause("single-region", "The database has no second region");
+        }
+        return symptom.losesData() ? ofLoss(symptom) : ofOutage(symptom);
+    }
+
+    private static FindingCause ofLoss(Symptom symptom) {
+        SystemFile system = symptom.system();
+        if (symptom.followsMistake()) {
+            return new FindingCause("restore-point", "A restore after a mistake loses too much data");
+        }
+        boolean hasStandby = !system.settings().text("self-managed.standby").equals("none");
+        if (symptom.lostOnlyRegion() || system.is(Family.SELF_MANAGED) && !hasStandby) {
+            return new FindingCause("backup-age", "The data is only as recent as the last backup");
+        }
+        return new FindingCause("asynchronous-replication", "Asynchronous replication can lose acknowledged commits");
+    }
+
+    private static FindingCause ofOutage(Symptom symptom) {
+        RunEvidence evidence = symptom.evidence();
+        String phase = evidence.cause() == null ? "unexplained" : evidence.cause();
+        if (symptom.isContention() && (phase.equals("contention") || symptom.isUnexplained())) {
+            String row = evidence.subject() == null ? evidence.hotTable() : evidence.subject();
+            return new FindingCause("contention", "Transactions conflict on the hot row " + row);
+        }
+        if (symptom.trial().measured().verdict() == Verdict.UNKNOWN
+                && symptom.effect().unknown() != null) {
+            return new FindingCause("not-verified", "The run cannot verify the objective");
+        }
+        if (symptom.followsMistake()) {
+            return new FindingCause("restore-time", "A restore after a mistake takes too long");
+        }
+        if (FailoverEndpoint.isMissing(symptom) && symptom.effect().rto() == null) {
+            return new FindingCause("no-failover-endpoint", "Clients have no failover endpoint");
+        }
+        if (AuroraReader.isMissing(symptom)) {
+            return new FindingCause("no-reader", "Aurora has no reader to promote");
+        }
+        if (symptom.effect().parts().containsKey("decide") && MANUAL_PHASES.contains(phase)) {
+            return new FindingCause("manual-recovery", "The recovery waits for an operator");
+        }
+        return ofPhase(phase, evidence.subject());
+    }
+
+    private static FindingCause ofPhase(String phase, String subject) {
+        return switch (phase) {
+            case "dead-connection" -> new FindingCause(phase, "Clients wait on dead connections");
+            case "read-only-connection" ->
+                new FindingCause(phase, "The pool keeps connections to a read-only instance");
+            case "saturation" ->
+                new FindingCause(phase, "The " + (subject == null ? "database" : subject) + " is saturated");
+            case "catch-up" -> new FindingCause(phase, "A backlog delays the recovery");
+            case "retry", "reroute" ->
+                new FindingCause("client-delay", "Client timeouts and backoff delay the recovery");
+            case "dns" -> new FindingCause(phase, "Clients follow stale DNS answers");
+            case "upgrade" -> new FindingCause(phase, "An in-place upgrade takes the database offline");
+            case "fault", "readmit", "unexplained" ->
+                new FindingCause("no-recovery", "Service does not recover by itself");
+            default -> new FindingCause(phase, "Too much time goes to " + OutageParts.label(phase));
+        };
+    }
+
+    /** Returns the explanation of a finding from its worst symptom. */
+    String explain(Symptom worst) {
+        TargetTrial trial = worst.trial();
+        List<String> sentences = new ArrayList<>();
+        sentences.add(title + ".");
+        sentences.add("Worst case: " + trial.target().label() + ".");
+        if (worst.losesData()) {
+            sentences.add(worst.evidence().loss());
+            sentences.add("The RPO objective is " + Figures.duration(trial.row().rpoSeconds()) + ".");
+            return String.join(" ", sentences);
+        }
+        sentences.add(worst.evidence().outage());
+        FailureEffect effect = worst.effect();
+        if (effect.rto() != null && effect.parts().size() > 1) {
+            sentences.add("The " + Figures.duration(effect.rto()) + " consist of " + phases(effect) + ".");
+        }
+        if (trial.measured().rtoVerdict() == Verdict.MISSED) {
+            sentences.add("The RTO objective is " + Figures.duration(trial.row().rtoSeconds()) + ".");
+        }
+        return String.join(" ", sentences);
+    }
+
+    /** Lists the phases that are at least a twentieth of an outage. */
+    private static String phases(FailureEffect effect) {
+        List<String> named = new ArrayList<>();
+        double rest = 0;
+        for (Map.Entry<String, Double> each : effect.parts().entrySet()) {
+            if (20 * each.getValue() >= effect.rto()) {
+                named.add(OutageParts.label(each.getKey()) + " (" + Figures.duration(each.getValue()) + ")");
+            } else {
+                rest += each.getValue();
+            }
+        }
+        if (rest > 0) {
+            named.add("shorter phases (" + Figures.duration(rest) + ")");
+        }
+        return String.join(", ", named);
+    }
+}

@@ -1,0 +1,29 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.report.OutageEvidence;
+import java.util.List;
+
+/** Doubles the processors of a saturated instance. */
+final class LargerInstance implements Remedy {
+    private static final int MAX_PROCESSORS = 128;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        SystemFile system = symptom.system();
+        double processors = 2 * system.settings().number("engine.capacity");
+        boolean applies = (system.is(Family.AURORA) || system.is(Family.SELF_MANAGED))
+                && symptom.spentOn("saturation")
+                && !OutageEvidence.POOL.equals(symptom.evidence().subject())
+                && processors <= MAX_PROCESSORS;
+        return applies
+                ? List.of(SystemChange.ofSetting(
+                                "Use larger instances",
+                                ChangeEffort.CONFIGURATION,
+                                "engine.capacity",
+                                Long.toString((long) processors))
+                        .withCaveat("The cost estimate does not depend on the instance size."))
+                : List.of();
+    }
+}

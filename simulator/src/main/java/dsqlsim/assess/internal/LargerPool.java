@@ -1,0 +1,32 @@
+package dsqlsim.assess.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Enlarges a pool that cannot carry the load at a higher latency, or cannot work off its queue. */
+final class LargerPool implements Remedy {
+    private static final int FACTOR = 4;
+    private static final int MAX_CONNECTIONS = 2_000;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        int smallest = symptom.system().scenario().workloads().stream()
+                .mapToInt(each -> each.connections().pool())
+                .min()
+                .orElseThrow();
+        if (!symptom.clientsSpentOn("saturation", "catch-up")) {
+            return List.of();
+        }
+        List<SystemChange> changes = new ArrayList<>();
+        for (int size : List.of(FACTOR * smallest, FACTOR * FACTOR * smallest)) {
+            if (size <= MAX_CONNECTIONS) {
+                changes.addAll(SystemChange.ofClients(
+                        symptom,
+                        "Enlarge the pool to " + size + " connections (connections.pool: " + size + ")",
+                        workload -> workload.connections().pool() < size,
+                        workload -> SystemFile.section(workload, "connections").put("pool", size)));
+            }
+        }
+        return changes;
+    }
+}

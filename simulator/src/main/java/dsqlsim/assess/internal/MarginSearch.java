@@ -1,0 +1,206 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.Measurement.ObjectivePart;
+import dsqlsim.compare.RecoveryRanges;
+import dsqlsim.kernel.Durations;
+import dsqlsim.ledger.Assumption;
+import dsqlsim.ledger.Kind;
+import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.Settings;
+import dsqlsim.report.AssessmentResult.ParameterMargin;
+import dsqlsim.report.Verdict;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Raises the unpublished duration on which a passing target depends most, until the RTO objective is missed. */
+final class MarginSearch {
+    private static final int MAX_RUNS = 8;
+
+    /** The search ends when the smallest failing value is within this factor of the largest passing one. */
+    private static final double RESOLUTION = 1.06;
+
+    /** If the objective allows more than this multiple of the plausible maximum, the search tests only twice that maximum. */
+    private static final double FAR_BEYOND_PLAUSIBLE = 10;
+
+    private final Trials trials;
+    private final TargetTrial trial;
+    private final Assumption parameter;
+    private final List<String> coupled;
+    private final double assumed;
+
+    /**
+     * The end of a search.
+     *
+     * @param limit the largest value that passed
+     * @param atLimit the run with that value
+     * @param reversed true if a larger value failed
+     */
+    record FoundMargin(MarginSearch search, double limit, TargetTrial atLimit, boolean reversed) {
+        ParameterMargin written(String path) {
+            return new ParameterMargin(
+                    atLimit.system().architecture().name(),
+                    atLimit.row().name(),
+                    search.parameter.id(),
+                    search.coupled,
+                    search.parameter.note().replaceFirst("\\.( .*)?$", ""),
+                    search.assumed,
+                    limit,
+                    reversed,
+                    search.plausibleSeconds(),
+                    path);
+        }
+    }
+
+    private MarginSearch(Trials trials, TargetTrial trial, Assumption parameter) {
+        this.trials = trials;
+        this.trial = trial;
+        this.parameter = parameter;
+        Settings settings = trial.system().settings();
+        this.coupled = RecoveryRanges.coupled(parameter.id()).stream()
+                .filter(each ->
+                        !each.equals(parameter.id()) && !settings.text(each).equals("never"))
+                .toList();
+        this.assumed = seconds(settings, parameter);
+    }
+
+    /** Returns one margin for each objective and parameter, from the passing target with the longest outage. */
+    static List<FoundMargin> of(Trials trials, List<TargetTrial> passing) {
+        Map<String, MarginSearch> searches = new LinkedHashMap<>();
+        for (TargetTrial trial : passing) {
+            if (trial.measured().rtoVerdict() != Verdict.MET) {
+                continue;
+            }
+            mainAssumption(trial)
+                    .ifPresent(parameter -> searches.merge(
+                            trial.row().disruption() + " " + parameter.id(),
+                            new MarginSearch(trials, trial, parameter),
+                            (one, other) -> other.rto() > one.rto() ? other : one));
+        }
+        return trials.each(List.copyOf(searches.values()), MarginSearch::search);
+    }
+
+    private double rto() {
+        return trial.measured().harm(ObjectivePart.RTO);
+    }
+
+    /** Returns the unpublished duration behind the longest phase that has one. A leader change without an outage rests on the lease. */
+    private static Optional<Assumption> mainAssumption(TargetTrial trial) {
+        SystemFile system = trial.system();
+        List<String> ids = new ArrayList<>(trial.measured().evidence().timers());
+        List<Map.Entry<String, Double>> phases =
+                new ArrayList<>(trial.measured().effect().parts().entrySet());
+        phases.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
+        for (Map.Entry<String, Double> phase : phases) {
+            Ledger.all().stream()
+                    .filter(each -> each.part().equals(phase.getKey()))
+                    .map(Assumption::id)
+                    .filter(id -> system.architecture().settings().contains(id.substring(0, id.indexOf('.'))))
+                    .forEach(ids::add);
+        }
+        if (system.is(Family.DSQL) && trial.measured().evidence().leaderChanged()) {
+            ids.add("adjudicator.lease");
+        }
+        return ids.stream()
+                .flatMap(id -> Ledger.find(RecoveryRanges.coupled(id).get(0)).stream())
+                .filter(each -> each.kind() == Kind.DURATION || each.kind() == Kind.DISTRIBUTION)
+                .filter(each -> !each.part().isEmpty() || each.confidence() == Assumption.Confidence.INFERRED)
+                .filter(each ->
+                        !system.settings().text(each.id()).equals("never") && seconds(system.settings(), each) > 0)
+                .findFirst();
+    }
+
+    private static double seconds(Settings settings, Assumption parameter) {
+        return (parameter.kind() == Kind.DURATION
+                        ? settings.nanos(parameter.id())
+                        : settings.distribution(parameter.id()).median())
+                / 1e9;
+    }
+
+    private double plausibleSeconds() {
+        return seconds(trial.system().settings().with(parameter.id(), parameter.high()), parameter);
+    }
+
+    /** A timer adds to the outage second for second, so each measured RTO predicts the limit. Bisection takes over if it does not. */
+    private FoundMargin search() {
+        double objective = trial.row().rtoSeconds();
+        double predicted = assumed + objective - rto();
+        double ceiling = predicted > FAR_BEYOND_PLAUSIBLE * plausibleSeconds()
+                ? Math.max(2 * plausibleSeconds(), 2 * assumed)
+                : Double.POSITIVE_INFINITY;
+        double passed = assumed;
+        double failed = Double.POSITIVE_INFINITY;
+        TargetTrial atLimit = trial;
+        for (int run = 0; run < MAX_RUNS && failed > RESOLUTION * passed && passed < ceiling; run++) {
+            double value = Math.min(ceiling, next(predicted, passed, failed));
+            Optional<TargetTrial> tried = with(value);
+            if (tried.isEmpty()) {
+                break;
+            }
+            Measurement measured = tried.get().measured();
+            if (measured.passes()) {
+                passed = value;
+                atLimit = tried.get();
+            } else {
+                failed = value;
+            }
+            predicted = measured.effect().rto() == null
+                    ? Double.NaN
+                    : value + objective - measured.effect().rto();
+        }
+        return new FoundMargin(this, passed, atLimit, Double.isFinite(failed));
+    }
+
+    /** Returns a value just below the prediction, or just above it if the value below is already known to pass. */
+    private static double next(double predicted, double passed, double failed) {
+        double value =
+                0.975 * predicted > 1.02 * passed ? 0.975 * predicted : Math.max(1.025 * predicted, 1.05 * passed);
+        if (!(value < failed / 1.01)) {
+            value = Double.isFinite(failed) ? (passed + failed) / 2 : 2 * passed;
+            value = predicted >= failed / 1.05 ? Math.max(value, failed / 1.05) : value;
+        }
+        return Double.parseDouble(new BigDecimal(value, new MathContext(3)).toPlainString());
+    }
+
+    /** Runs the target with a value; empty if the scenario's rules forbid it. Coupled timers grow by the same factor. */
+    private Optional<TargetTrial> with(double seconds) {
+        Settings settings = trial.system().settings();
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put(parameter.id(), time(seconds * 1e9));
+        double factor = seconds / assumed;
+        for (String id : coupled) {
+            if (Ledger.find(id).orElseThrow().kind() == Kind.DURATION) {
+                values.put(id, time(factor * settings.nanos(id)));
+            } else {
+                long[] range = settings.range(id);
+                values.put(id, time(factor * range[0]) + ".." + time(factor * range[1]));
+            }
+        }
+        if (trial.system()
+                .edited(file -> values.forEach(file.map("settings")::put))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        CellRun run = CellScenario.of(trial.system(), trial.row(), trial.target(), trial.replication(), values);
+        Measurement measured = trials.measure(run);
+        return Optional.of(new TargetTrial(
+                trial.system(),
+                trial.row(),
+                trial.target(),
+                run,
+                trial.replication(),
+                measured,
+                1,
+                measured.passes() ? 1 : 0));
+    }
+
+    private static String time(double nanos) {
+        return Durations.format(Math.rint(nanos / 1e6) * 1e6);
+    }
+}

@@ -1,0 +1,108 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.Verdict;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The part of a run's result that an assessment needs. Times are seconds.
+ *
+ * @param verdict of the whole run; null if no objective applies
+ * @param rtoVerdict null without an RTO objective
+ * @param rpoVerdict null without an RPO objective
+ * @param effect null for a run without a failure, and for a failure that had no effect on the architecture
+ * @param evidence null if {@code effect} is
+ * @param simulated the length of the run
+ * @param normal null for a run with a failure
+ */
+public record Measurement(
+        Verdict verdict,
+        Verdict rtoVerdict,
+        Verdict rpoVerdict,
+        FailureEffect effect,
+        RunEvidence evidence,
+        double simulated,
+        NormalOperation normal) {
+
+    /** The harm of an outage or a loss without an end. It exceeds every finite one. */
+    private static final double UNBOUNDED = 1e9;
+
+    /**
+     * The observations from which causes and remedies are chosen.
+     *
+     * @param cause the recovery phase that explains most of the outage; null if there is none
+     * @param subject the contended row or saturated resource of that phase; null if there is none
+     * @param outage the outage in sentences
+     * @param loss the data loss in sentences
+     * @param unserved the share of the worst requests that were not served during the outage
+     * @param timers the model parameters whose timers ended recovery phases, the longest phase first
+     * @param errors the causes of all unsuccessful attempts
+     * @param hotTable the table with the most conflicts; null without conflicts
+     * @param partlyFailed true if some requests failed after service had returned, even a tolerated share
+     * @param usualP99 the highest p99 latency of a workload before the failure
+     */
+    public record RunEvidence(
+            String cause,
+            String subject,
+            String outage,
+            String loss,
+            double unserved,
+            List<String> timers,
+            List<String> errors,
+            String hotTable,
+            boolean partlyFailed,
+            boolean leaderChanged,
+            double usualP99) {}
+
+    /**
+     * The figures of a run without a failure.
+     *
+     * @param cost US dollars per month; null without an estimate
+     * @param commitP50 null if no transaction writes
+     */
+    public record NormalOperation(Double cost, Double commitP50, List<TransactionType> types) {}
+
+    /** The two limits of an objective. */
+    enum ObjectivePart {
+        RTO,
+        RPO
+    }
+
+    boolean passes() {
+        return verdict == null || verdict == Verdict.MET;
+    }
+
+    /** A run that fails for another reason than data loss, such as overload before the failure, counts against the RTO. */
+    boolean passes(ObjectivePart part) {
+        boolean rpoPasses = rpoVerdict == null || rpoVerdict == Verdict.MET;
+        if (part == ObjectivePart.RPO) {
+            return rpoPasses;
+        }
+        return (rtoVerdict == null || rtoVerdict == Verdict.MET) && (passes() || !rpoPasses);
+    }
+
+    /** Returns the outage or the loss as a number by which runs can be ranked. */
+    double harm(ObjectivePart part) {
+        if (effect == null) {
+            return 0;
+        }
+        if (part == ObjectivePart.RPO) {
+            return effect.rpo() == null ? UNBOUNDED : effect.rpo();
+        }
+        if (effect.rto() != null) {
+            return effect.rto();
+        }
+        return UNBOUNDED * (effect.back() == null ? 4 : 0.1 + evidence.unserved());
+    }
+
+    /** Orders runs from harmless to harmful. */
+    static Comparator<Measurement> byHarm() {
+        return Comparator.comparingInt(
+                        (Measurement each) -> each.passes() ? 0 : each.verdict == Verdict.UNKNOWN ? 1 : 2)
+                .thenComparing(each -> !each.passes(ObjectivePart.RPO))
+                .thenComparingDouble(each -> each.harm(ObjectivePart.RTO))
+                .thenComparingDouble(each -> each.harm(ObjectivePart.RPO));
+    }
+}

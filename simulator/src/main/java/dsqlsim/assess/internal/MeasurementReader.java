@@ -1,0 +1,218 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.Measurement.NormalOperation;
+import dsqlsim.assess.internal.Measurement.RunEvidence;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.AssessmentResult.ServiceCurve;
+import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.Contention.TableAborts;
+import dsqlsim.report.Degradation;
+import dsqlsim.report.Downtime;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Figures;
+import dsqlsim.report.Judge;
+import dsqlsim.report.RpoExposure;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.PhaseResult;
+import dsqlsim.report.ServiceReturn;
+import dsqlsim.report.Story;
+import dsqlsim.report.Timeline;
+import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reduces the result of a run to a {@link Measurement}. It copies the run's verdicts and makes none of its own. */
+final class MeasurementReader {
+    private static final int CURVE_STEPS = 90;
+
+    /** The share of a curve that shows the time before the failure. */
+    private static final double CURVE_LEAD = 0.12;
+
+    private MeasurementReader() {}
+
+    static Measurement ofBaseline(RunResult result, List<TransactionType> types) {
+        Double cost = result.cost() == null ? null : (Double) result.cost().total();
+        NormalOperation normal = new NormalOperation(cost, result.metrics().get("latency.commit.p50"), types);
+        return new Measurement(null, null, null, null, null, result.run().simulated(), normal);
+    }
+
+    /** Reads a run whose first fault is the failure. */
+    static Measurement of(RunResult result, String faultId) {
+        FaultResult fault = result.faults().stream()
+                .filter(each -> each.id().equals(faultId))
+                .findFirst()
+                .orElseThrow();
+        double simulated = result.run().simulated();
+        if (fault.noEffect() != null) {
+            return new Measurement(null, null, null, null, null, simulated, null);
+        }
+
+        RecoveryTime longest = fault.rto().stream()
+                .max(Comparator.comparingDouble(MeasurementReader::seconds)
+                        .thenComparing(each -> !each.operation().equals("connect"))
+                        .thenComparing(each -> each.operation().equals("write")))
+                .orElse(null);
+        ServiceReturn service = ServiceReturn.of(fault);
+        boolean ended = longest == null || longest.seconds() != null;
+        FailureEffect effect = new FailureEffect(
+                ended && fault.rtoUnknown() == null ? (Double) (longest == null ? 0 : longest.seconds()) : null,
+                service.after(),
+                service.degradation() == null ? null : brief(service.degradation()),
+                simulated - fault.at(),
+                dataAtRisk(fault),
+                longest == null ? Map.of() : longest.parts(),
+                fault.rtoUnknown(),
+                curve(result, fault));
+        ObjectiveResult objective = fault.objective();
+        return new Measurement(
+                Judge.of(result).verdict(),
+                objective == null ? null : objective.rtoVerdict(),
+                objective == null ? null : objective.rpoVerdict(),
+                effect,
+                evidence(result, fault, longest, service),
+                simulated,
+                null);
+    }
+
+    private static double seconds(RecoveryTime time) {
+        return time.seconds() == null ? Double.POSITIVE_INFINITY : time.seconds();
+    }
+
+    private static Double dataAtRisk(FaultResult fault) {
+        if (fault.rpo().allUnavailable()
+                || fault.mistake() != null && fault.mistake().lasts()) {
+            return null;
+        }
+        double lost = fault.rpo().seconds() == null ? 0 : fault.rpo().seconds();
+        RpoExposure exposure = fault.findings().exposure();
+        if (exposure == null) {
+            return lost;
+        }
+        return Math.max(lost, exposure.seconds());
+    }
+
+    /** Returns a degradation in a few words: {@code 61 % of redeem fails}. */
+    private static String brief(Degradation degradation) {
+        long percent = Math.max(1, Math.round(100 * degradation.shares().unserved()));
+        boolean fails =
+                2 * degradation.shares().failed() >= degradation.shares().unserved();
+        boolean named = degradation.transaction() != null;
+        String requests = named ? degradation.transaction() : degradation.operation() + "s";
+        return percent + " % of " + requests + (fails ? " fail" : " stall") + (named ? "s" : "")
+                + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
+    }
+
+    private static RunEvidence evidence(
+            RunResult result, FaultResult fault, RecoveryTime longest, ServiceReturn service) {
+        Degradation degradation = service.degradation();
+        Downtime downtime = longest == null ? null : longest.downtime();
+        boolean degraded = degradation != null
+                && service.after() != null
+                && (!degradation.ended() || degradation.seconds() > service.after());
+        String cause = degraded ? degradation.cause().kind() : longestPhase(longest);
+        String subject = degraded ? degradation.cause().subject() : null;
+        if (!degraded && cause != null && downtime != null && downtime.evidence() != null) {
+            subject = downtime.evidence().subjects().get(cause);
+        }
+
+        Set<String> errors = new LinkedHashSet<>();
+        result.workloads().forEach(workload -> workload.errors().forEach(each -> errors.add(each.cause())));
+        List<TableAborts> tables =
+                result.contention() == null ? List.of() : result.contention().tables();
+        return new RunEvidence(
+                cause,
+                subject,
+                outage(result, fault, service),
+                fault.findings().exposure() == null
+                        ? Story.loss(fault)
+                        : fault.findings().exposure().sentence(),
+                downtime == null ? 0 : downtime.unserved(),
+                downtime == null ? List.of() : List.copyOf(downtime.timers().values()),
+                List.copyOf(errors),
+                tables.isEmpty() || tables.get(0).aborts() == 0
+                        ? null
+                        : tables.get(0).table(),
+                degradation != null || !fault.degraded().isEmpty(),
+                !result.failoverGaps().isEmpty(),
+                usualP99(result));
+    }
+
+    private static String longestPhase(RecoveryTime time) {
+        return time == null
+                ? null
+                : time.parts().entrySet().stream()
+                        .max(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .orElse(null);
+    }
+
+    private static String outage(RunResult result, FaultResult fault, ServiceReturn service) {
+        boolean missedRto = fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED;
+        return missedRto
+                ? service.sentence()
+                : String.join(" ", Judge.of(result).reasons());
+    }
+
+    private static double usualP99(RunResult result) {
+        double highest = 0;
+        for (PhaseResult phase : result.phases()) {
+            for (WorkloadResult workload : phase.workloads()) {
+                LatencyStats latency = workload.latency().get("transaction");
+                if (phase.name().equals("before") && latency != null && latency.p99() != null) {
+                    highest = Math.max(highest, latency.p99());
+                }
+            }
+        }
+        return highest;
+    }
+
+    /** Returns the availability of the worst workload in each step. */
+    private static ServiceCurve curve(RunResult result, FaultResult fault) {
+        Timeline timeline = result.timeline();
+        double end = result.run().simulated();
+        double from = Math.max(result.run().warmup(), fault.at() - CURVE_LEAD * (end - fault.at()));
+        int first = (int) Math.max(0, Math.floor((from - timeline.from()) / timeline.bucket()));
+        int buckets = (int) Math.floor((end - timeline.from()) / timeline.bucket()) - first;
+        int perStep = Math.max(1, (buckets + CURVE_STEPS - 1) / CURVE_STEPS);
+
+        List<Double> served = new ArrayList<>();
+        for (int start = first; start < first + buckets; start += perStep) {
+            Double worst = null;
+            for (Series series : timeline.series()) {
+                Double mean =
+                        series.name().equals(Series.AVAILABILITY_TIME) ? mean(series.values(), start, perStep) : null;
+                if (mean != null && (worst == null || mean < worst)) {
+                    worst = mean;
+                }
+            }
+            served.add(worst);
+        }
+        double start = timeline.from() + first * timeline.bucket() - fault.at();
+        return new ServiceCurve(rounded(start), rounded(perStep * timeline.bucket()), served);
+    }
+
+    private static Double mean(List<Double> values, int from, int count) {
+        double sum = 0;
+        int samples = 0;
+        for (int i = from; i < Math.min(values.size(), from + count); i++) {
+            if (values.get(i) != null) {
+                sum += values.get(i);
+                samples++;
+            }
+        }
+        return samples == 0 ? null : (Double) rounded(sum / samples);
+    }
+
+    private static double rounded(double value) {
+        return Math.round(value * 1_000) / 1_000.0;
+    }
+}

@@ -1,0 +1,113 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.compare.Fit;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Rewrites a file for another architecture. Load and clients stay as they are, as in {@code compare}. */
+final class Refit {
+    /** Sections that can name roles, regions or faults which the other architecture lacks. */
+    private static final List<String> OPTIONAL_SECTIONS = List.of("expect", "sweep", "clocks", "risk");
+
+    private Refit() {}
+
+    /** Returns the system on another architecture in the same regions; empty if it does not fit. */
+    static Optional<SystemFile> to(SystemFile system, Architecture architecture) {
+        return Fit.of(system.scenario(), architecture).fits()
+                ? to(system, architecture, system.regions())
+                : Optional.empty();
+    }
+
+    /** Returns the system on an architecture in the given regions. Faults that cannot be expressed there are left out. */
+    static Optional<SystemFile> to(SystemFile system, Architecture architecture, List<String> regions) {
+        Optional<SystemFile> whole = system.edited(file -> move(file, system, architecture, regions));
+        if (whole.isPresent()) {
+            return whole;
+        }
+        Optional<SystemFile> fitted = system.edited(file -> {
+            move(file, system, architecture, regions);
+            OPTIONAL_SECTIONS.forEach(file::remove);
+            file.remove("faults");
+        });
+        for (YamlMap fault : SystemFile.maps(system.file(), "faults")) {
+            Optional<SystemFile> with = fitted.flatMap(
+                    each -> each.edited(file -> file.list("faults").add(fault)));
+            if (with.isPresent()) {
+                fitted = with;
+            }
+        }
+        return fitted;
+    }
+
+    /** Returns the changes that an alternative needed, a sentence each without its subject. */
+    static List<String> changes(SystemFile system, Architecture architecture) {
+        if (movesClients(system, architecture)) {
+            return List.of("runs only in " + system.regions().get(0) + ", and all clients move there");
+        }
+        return Fit.of(system.scenario(), architecture).changes();
+    }
+
+    /** A scenario of single-region DSQL cannot list further regions for its clients. */
+    private static boolean movesClients(SystemFile system, Architecture architecture) {
+        return architecture.family() == Family.DSQL
+                && !architecture.span().several()
+                && system.regions().size() > 1
+                && !system.settings().overridden("backup.copy-to");
+    }
+
+    /** Only a global database can follow these orders. Elsewhere they would be rejected, and leave the objectives unverified. */
+    private static void removeRegionalFailovers(YamlMap file) {
+        for (String key : List.of("faults", "operations", "monitoring")) {
+            if (file.get(key) instanceof YamlList list) {
+                list.elements()
+                        .removeIf(each -> each instanceof YamlMap entry
+                                && (isRegionalOrder(entry)
+                                        || entry.get("action") instanceof YamlMap action && isRegionalOrder(action)));
+                if (list.elements().isEmpty()) {
+                    file.remove(key);
+                }
+            }
+        }
+    }
+
+    private static boolean isRegionalOrder(YamlMap entry) {
+        return Stream.of("failover", "switchover", "promote-reader", "add-instance")
+                .anyMatch(entry::has);
+    }
+
+    private static void move(YamlMap file, SystemFile system, Architecture architecture, List<String> regions) {
+        YamlMap topology = SystemFile.section(file, "topology").put("architecture", architecture.name());
+        if (!architecture.span().needsWitness(regions.size())) {
+            topology.remove("witness");
+        }
+        if (!regions.equals(system.regions()) || !topology.has("regions")) {
+            topology.put("regions", regions);
+        }
+        if (architecture.family() != Family.AURORA || !architecture.span().several()) {
+            removeRegionalFailovers(file);
+        }
+        if (architecture.span().several()) {
+            return;
+        }
+        String home = regions.get(0);
+        boolean movesClients = movesClients(system, architecture);
+        for (YamlMap workload : SystemFile.maps(file, "workload")) {
+            SystemFile.section(workload, "routing")
+                    .put("home", home)
+                    .remove("failover")
+                    .remove("weights");
+            if (movesClients) {
+                workload.put("region", home).remove("zone");
+            }
+        }
+        if (movesClients) {
+            topology.put("regions", List.of(home));
+            List.of("monitoring", "operations", "cache", "network").forEach(file::remove);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dsqlsim.assess.internal;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Looks for symptoms on a changed system. Every run has the seed that it had on the original system. */
+record Retest(Trials trials, SystemFile system) {
+
+    /** Runs the target of a symptom again. If the system has no such target, it runs the whole row; empty without that row. */
+    Optional<TargetTrial> of(Symptom symptom) {
+        for (FailureRow row : system.failures()) {
+            if (row.name().equals(symptom.trial().row().name())) {
+                List<FailureTarget> same = row.targets().stream()
+                        .filter(each ->
+                                each.label().equals(symptom.trial().target().label()))
+                        .toList();
+                List<FailureTarget> targets = same.isEmpty() ? row.targets() : same;
+                return Optional.of(TargetTrial.worst(trials.each(targets, each -> trials.target(system, row, each))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the first target in which one of the symptoms remains. Later ones are not simulated. */
+    Optional<TargetTrial> firstRemaining(Collection<Symptom> symptoms) {
+        for (Symptom symptom : symptoms) {
+            Optional<TargetTrial> remaining =
+                    of(symptom).filter(each -> !each.measured().passes(symptom.part()));
+            if (remaining.isPresent()) {
+                return remaining;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the first symptom of the system that is not ignored. The targets of the suspects are tried before the whole column. */
+    Optional<Symptom> firstSymptom(Collection<Symptom> suspects, Set<String> ignoredKeys) {
+        for (Symptom suspect : suspects) {
+            if (!ignoredKeys.contains(suspect.key())) {
+                Optional<Symptom> found = first(of(suspect).stream().toList(), ignoredKeys);
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return first(column(), ignoredKeys);
+    }
+
+    private static Optional<Symptom> first(List<TargetTrial> trials, Set<String> ignoredKeys) {
+        return trials.stream()
+                .flatMap(each -> Symptom.of(each).stream())
+                .filter(each -> !ignoredKeys.contains(each.key()))
+                .findFirst();
+    }
+
+    /** Runs every target that an objective judges. */
+    List<TargetTrial> column() {
+        List<TargetTrial> all = new ArrayList<>();
+        trials.each(
+                        system.judgedFailures(),
+                        row -> trials.each(row.targets(), each -> trials.target(system, row, each)))
+                .forEach(all::addAll);
+        return all;
+    }
+}

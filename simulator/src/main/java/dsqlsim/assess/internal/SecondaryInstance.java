@@ -1,0 +1,25 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import java.util.List;
+
+/** Runs an instance in a headless secondary region, so that a failover need not create one. */
+final class SecondaryInstance implements Remedy {
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        SystemFile system = symptom.system();
+        boolean applies = !symptom.losesData()
+                && symptom.isRegional()
+                && system.is(Family.AURORA)
+                && system.architecture().span().several()
+                && system.settings().on("aurora-global.headless");
+        return applies
+                ? List.of(SystemChange.ofSetting(
+                        "Run an instance in the secondary region",
+                        ChangeEffort.CONFIGURATION,
+                        "aurora-global.headless",
+                        "off"))
+                : List.of();
+    }
+}

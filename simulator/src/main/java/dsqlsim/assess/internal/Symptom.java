@@ -1,0 +1,98 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.assess.internal.Measurement.ObjectivePart;
+import dsqlsim.assess.internal.Measurement.RunEvidence;
+import dsqlsim.fault.Disruption;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One limit of an objective that one target misses. Remedies choose their changes from it. */
+record Symptom(TargetTrial trial, ObjectivePart part) {
+    /** A phase matters if it is at least this share of the time by which the objective is missed. */
+    private static final double RELEVANT_SHARE = 0.1;
+
+    /** Phases that show only that requests were not served, and not why. */
+    private static final List<String> UNSPECIFIC = List.of("fault", "unexplained", "readmit");
+
+    /** Returns the symptoms of a trial; none if it passes. */
+    static List<Symptom> of(TargetTrial trial) {
+        return Stream.of(ObjectivePart.values())
+                .filter(part -> !trial.measured().passes(part))
+                .map(part -> new Symptom(trial, part))
+                .toList();
+    }
+
+    /** Returns a name that is the same for this symptom on a changed system. */
+    String key() {
+        return trial.row().name() + "/" + trial.target().label() + "/" + part;
+    }
+
+    SystemFile system() {
+        return trial.system();
+    }
+
+    FailureEffect effect() {
+        return trial.measured().effect();
+    }
+
+    RunEvidence evidence() {
+        return trial.measured().evidence();
+    }
+
+    double harm() {
+        return trial.measured().harm(part);
+    }
+
+    boolean losesData() {
+        return part == ObjectivePart.RPO;
+    }
+
+    boolean followsMistake() {
+        return trial.target().style() == RunStyle.RESTORE;
+    }
+
+    /** Returns true if the failure takes away a whole region or its endpoint. */
+    boolean isRegional() {
+        return trial.row().disruption() == Disruption.REGION;
+    }
+
+    /** Returns true if the outage is too long, and one of these phases is its cause or a relevant part of it. */
+    boolean spentOn(String... phases) {
+        if (losesData()) {
+            return false;
+        }
+        double total =
+                effect().parts().values().stream().mapToDouble(each -> each).sum();
+        double excess = Math.max(1, total - trial.row().rtoSeconds());
+        for (String phase : phases) {
+            if (phase.equals(evidence().cause())
+                    || effect().parts().getOrDefault(phase, 0.0) >= RELEVANT_SHARE * excess) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if the outage is too long and no phase explains why. Every change to the clients is then worth a run. */
+    boolean isUnexplained() {
+        return !losesData()
+                && !followsMistake()
+                && (evidence().cause() == null || UNSPECIFIC.contains(evidence().cause()));
+    }
+
+    /** Returns true if the clients could have been served, had they behaved differently in one of these phases. */
+    boolean clientsSpentOn(String... phases) {
+        return spentOn(phases) || isUnexplained() && !lostOnlyRegion();
+    }
+
+    boolean lostOnlyRegion() {
+        return isRegional() && !system().architecture().span().several();
+    }
+
+    /** Returns true if conflicts on one table keep requests from being served. */
+    boolean isContention() {
+        return evidence().hotTable() != null && (spentOn("contention") || isUnexplained() && effect().back() != null);
+    }
+}

@@ -1,0 +1,81 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A change that a {@link Remedy} proposes.
+ *
+ * @param text an imperative clause with the keys that it sets. Changes with equal texts are equal.
+ * @param caveat a sentence on the consequences that the simulation does not show; null if there are none
+ * @param edit returns the changed system, or nothing if the change does not fit it
+ */
+record SystemChange(String text, ChangeEffort effort, String caveat, Function<SystemFile, Optional<SystemFile>> edit) {
+
+    /** The kinds of change, from the least disruptive to the most. */
+    enum ChangeEffort {
+        CLIENT,
+        CONFIGURATION,
+        PROCESS,
+        SCHEMA,
+        /** Further regions. These changes are tried only if no lighter one is enough. */
+        TOPOLOGY,
+        MIGRATION;
+
+        boolean isLight() {
+            return compareTo(TOPOLOGY) < 0;
+        }
+    }
+
+    /** Returns a change of the file. */
+    static SystemChange ofFile(String text, ChangeEffort effort, BiConsumer<YamlMap, SystemFile> edit) {
+        return new SystemChange(text, effort, null, system -> system.edited(file -> edit.accept(file, system)));
+    }
+
+    /** Returns a change of one setting. The text ends with that setting. */
+    static SystemChange ofSetting(String text, ChangeEffort effort, String id, String value) {
+        return ofFile(
+                text + " (" + id + ": " + value + ")",
+                effort,
+                (file, system) -> file.map("settings").put(id, value));
+    }
+
+    /** Returns a change of the workloads that need it; none if no workload of the symptom's system does. */
+    static List<SystemChange> ofClients(
+            Symptom symptom, String text, Predicate<WorkloadSpec> needed, Consumer<YamlMap> edit) {
+        if (symptom.system().scenario().workloads().stream().noneMatch(needed)) {
+            return List.of();
+        }
+        return List.of(ofFile(text, ChangeEffort.CLIENT, (file, system) -> {
+            List<WorkloadSpec> workloads = system.scenario().workloads();
+            for (int i = 0; i < workloads.size(); i++) {
+                if (needed.test(workloads.get(i))) {
+                    edit.accept(SystemFile.maps(file, "workload").get(i));
+                }
+            }
+        }));
+    }
+
+    SystemChange withCaveat(String sentence) {
+        return new SystemChange(text, effort, sentence, edit);
+    }
+
+    static List<SystemChange> withCaveat(List<SystemChange> changes, String sentence) {
+        return changes.stream().map(each -> each.withCaveat(sentence)).toList();
+    }
+
+    /** Applies changes in order; empty if one of them does not fit. */
+    static Optional<SystemFile> apply(SystemFile system, List<SystemChange> changes) {
+        Optional<SystemFile> changed = Optional.of(system);
+        for (SystemChange each : changes) {
+            changed = changed.flatMap(each.edit);
+        }
+        return changed;
+    }
+}

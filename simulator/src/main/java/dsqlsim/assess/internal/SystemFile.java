@@ -1,0 +1,140 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.Disruption;
+import dsqlsim.kernel.Durations;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A system under assessment: the user's file or a changed copy, with the scenario that it describes. Instances are immutable. */
+final class SystemFile {
+    private static final List<Disruption> OUTAGES =
+            List.of(Disruption.INFRASTRUCTURE, Disruption.ZONE, Disruption.REGION);
+
+    private final YamlMap file;
+    private final String text;
+    private final Scenario scenario;
+    private List<FailureRow> failures;
+
+    private SystemFile(YamlMap file, String path) throws InvalidScenario {
+        this.file = file;
+        this.text = file.toString();
+        this.scenario = ScenarioReader.readPoint(path, text, List.of());
+    }
+
+    /** Returns the user's file with the overrides, objectives and seed of the request written into it. */
+    static SystemFile of(AssessmentRequest request) {
+        Scenario given = request.scenario();
+        YamlMap file = Document.editable(given.source().text());
+        given.source().overrides().forEach(each -> OverrideEdit.apply(file, each));
+        for (Disruption each : OUTAGES) {
+            putObjective(file, each, "rto", request.rtoNanos());
+            putObjective(file, each, "rpo", request.rpoNanos());
+        }
+        if (request.seed() != given.seed()) {
+            file.put("seed", request.seed());
+        }
+        try {
+            return new SystemFile(file, given.source().path());
+        } catch (InvalidScenario e) {
+            throw new IllegalStateException("a valid scenario became invalid when it was rewritten", e);
+        }
+    }
+
+    private static void putObjective(YamlMap file, Disruption disruption, String key, long nanos) {
+        if (nanos != AssessmentRequest.AS_WRITTEN) {
+            section(file.map("objectives"), disruption.label()).put(key, Durations.format((double) nanos));
+        }
+    }
+
+    /** Returns the map of a key. A map that does not exist yet is printed on one line. */
+    static YamlMap section(YamlMap parent, String key) {
+        return parent.get(key) instanceof YamlMap map ? map : parent.map(key).flow();
+    }
+
+    /** Returns the maps in a list of the file, without creating the list. */
+    static List<YamlMap> maps(YamlMap file, String key) {
+        return file.get(key) instanceof YamlList list ? list.maps() : List.of();
+    }
+
+    /** Returns a changed copy; empty if the change makes the scenario invalid. */
+    Optional<SystemFile> edited(Consumer<YamlMap> edit) {
+        YamlMap copy = file();
+        edit.accept(copy);
+        try {
+            return Optional.of(new SystemFile(copy, scenario.source().path()));
+        } catch (InvalidScenario e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a copy of the YAML tree. */
+    YamlMap file() {
+        return file.copy();
+    }
+
+    String text() {
+        return text;
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    Architecture architecture() {
+        return scenario.topology().design();
+    }
+
+    Settings settings() {
+        return scenario.settings();
+    }
+
+    boolean is(Family family) {
+        return architecture().family() == family;
+    }
+
+    /** Returns the full regions of the topology. A single-region architecture serves only in the first. */
+    List<String> regions() {
+        return scenario.topology().places().fullRegionNames();
+    }
+
+    /** Returns the regions in which the database serves clients. */
+    List<String> servingRegions() {
+        return architecture().span().several() ? regions() : regions().subList(0, 1);
+    }
+
+    /** Returns the witness, or null if the architecture has none. */
+    String witness() {
+        return architecture().span().witness() ? scenario.topology().places().witnessName() : null;
+    }
+
+    /** Returns the objective for a type of disruption, if it states an RTO or an RPO. */
+    Optional<Objective> objective(Disruption disruption) {
+        return scenario.objectives().stream()
+                .filter(each -> each.disruption() == disruption && (each.rtoNanos() >= 0 || each.rpoNanos() >= 0))
+                .findFirst();
+    }
+
+    /** Returns the rows of the matrix. */
+    synchronized List<FailureRow> failures() {
+        if (failures == null) {
+            failures = new StandardFailures(this).all();
+        }
+        return failures;
+    }
+
+    /** Returns the rows that an objective judges. */
+    List<FailureRow> judgedFailures() {
+        return failures().stream().filter(FailureRow::isJudged).toList();
+    }
+}

@@ -1,0 +1,20 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import java.util.List;
+
+/** Lets Aurora's clients find a new writer without DNS. */
+final class TopologyAwareDriver implements Remedy {
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        SystemFile system = symptom.system();
+        boolean applies = system.is(Family.AURORA)
+                && system.settings().text("aurora.driver").equals("dns")
+                && symptom.clientsSpentOn("dns", "read-only-connection", "dead-connection", "reroute");
+        return applies
+                ? List.of(SystemChange.ofSetting(
+                        "Use a topology-aware driver", ChangeEffort.CLIENT, "aurora.driver", "wrapper"))
+                : List.of();
+    }
+}

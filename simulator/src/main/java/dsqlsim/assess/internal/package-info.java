@@ -1,0 +1,17 @@
+/**
+ * The assessment of a system against its objectives. {@link dsqlsim.assess.internal.Assessor} is the entry point.
+ *
+ * <ol>
+ *   <li>{@code SystemFile} is the user's file, or a changed copy of it. {@code Refit} moves it to another architecture.
+ *   <li>{@code StandardFailures} and {@code FileFault} list the rows of the matrix, each with its targets.
+ *   <li>{@code CellScenario} writes the scenario of one target. {@code CellRun} simulates it and returns a {@code Measurement}.
+ *       {@code Trials} repeats a target as often as its verdict needs, and never simulates one scenario twice.
+ *   <li>{@code FindingCause} names the cause of a {@code Symptom}. Each {@code Remedy} of {@code Remedies} proposes changes for it, and
+ *       {@code RemedySearch} tests and combines them.
+ *   <li>{@code MarginSearch} raises unpublished timers until an objective is missed.
+ * </ol>
+ *
+ * <p>Every run is a function of its scenario text, and every decision is a function of runs. Threads, workers and resuming therefore
+ * cannot change a result. Only {@code SharedRunner} and {@code AssessmentFolder} use threads, files or Jackson.
+ */
+package dsqlsim.assess.internal;

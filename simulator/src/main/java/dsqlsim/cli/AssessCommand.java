@@ -1,0 +1,304 @@
+package dsqlsim.cli;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.assess.internal.AssessmentFiles;
+import dsqlsim.assess.internal.AssessmentFolder;
+import dsqlsim.assess.internal.AssessmentListener;
+import dsqlsim.assess.internal.AssessmentRequest;
+import dsqlsim.assess.internal.SharedRunner;
+import dsqlsim.cli.ScenarioOptions.ScenarioNames;
+import dsqlsim.cli.Terminal.Progress;
+import dsqlsim.compare.Fit;
+import dsqlsim.report.AssessmentReport;
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.FileOutput;
+import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.RiskResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.risk.RiskFolder;
+import dsqlsim.risk.RiskStudy;
+import dsqlsim.run.Workers;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.study.StudyStore;
+import dsqlsim.yaml.Problem;
+import dsqlsim.yaml.Shape;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Assesses a system against its objectives, and tests remedies for what it misses. */
+@Command(
+        name = "assess",
+        mixinStandardHelpOptions = true,
+        description =
+                "Run each standard failure against a system, judge it by the objectives, and test remedies for every miss."
+                        + " Writes one document for a review.",
+        footer = {
+            "",
+            "Examples:",
+            "  dsqlsim assess shop --html shop.html",
+            "  dsqlsim assess mine.yaml --rto 60s --rpo 0s --out assessment",
+            "  dsqlsim assess mine.yaml --architectures global --risk --out assessment",
+            "",
+            "Exit status: 0 the scenario's own architecture meets its objectives; 1 it does not; 2 invalid usage or scenario.",
+        })
+final class AssessCommand implements Callable<Integer>, DistributedWork {
+    /** The runs per architecture of {@code --risk}, as in the command {@code risk}. */
+    private static final int RISK_RUNS = 40;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "SCENARIO",
+            completionCandidates = ScenarioNames.class,
+            description = "A scenario file, or the name of a bundled scenario. It needs no faults.")
+    private String argument;
+
+    @Option(
+            names = "--architectures",
+            paramLabel = "A,B",
+            split = ",",
+            description = "Alternatives to assess too, by name or part of a name. Default: only the scenario's own.")
+    private List<String> architectures = List.of();
+
+    @Option(
+            names = "--rto",
+            paramLabel = "TIME",
+            description = "RTO objective for instance, zone and region failures. Default: the scenario's objectives.")
+    private String rto;
+
+    @Option(
+            names = "--rpo",
+            paramLabel = "TIME",
+            description = "RPO objective for the same failures. Default: the scenario's objectives.")
+    private String rpo;
+
+    @Option(names = "--risk", description = "Also estimate the annual downtime of each architecture.")
+    private boolean risk;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description =
+                    "Write the document, remedied.yaml and every scenario to DIR. The same command resumes after an"
+                            + " interruption.")
+    private Path folder;
+
+    @Option(names = "--html", paramLabel = "F", description = "Write the document as a self-contained HTML page.")
+    private Path html;
+
+    @Option(names = "--markdown", paramLabel = "F", description = "Write the document as Markdown.")
+    private Path markdown;
+
+    @Option(names = "--junit", paramLabel = "F", description = "Write JUnit XML with a test case for each cell.")
+    private Path junit;
+
+    @Option(names = "--json", paramLabel = "F", description = "Write the result as JSON.")
+    private Path json;
+
+    @Mixin
+    private ScenarioOptions options;
+
+    /** Null for the threads of this process. */
+    private Workers workers;
+
+    @Override
+    public void by(Workers others) {
+        workers = others;
+    }
+
+    @Override
+    public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
+        Scenario scenario = options.load(argument);
+        List<Architecture> alternatives = architectures.isEmpty()
+                ? List.of()
+                : new NamedDesigns(options)
+                        .fits(scenario, architectures).stream()
+                                .map(Fit::architecture)
+                                .toList();
+        AssessmentRequest request = new AssessmentRequest(
+                scenario, options.seed(scenario), alternatives, objective("--rto", rto), objective("--rpo", rpo));
+        request.refusal().ifPresent(reason -> options.require(false, reason));
+        options.require(
+                !risk || scenario.stopAttempts() == 0 && !scenario.failures().isEmpty(),
+                "--risk needs a failure rate above 0, and a scenario without 'stop'");
+        List<OutputFile> outputs = outputs();
+        AssessmentFolder store = folder == null ? null : open(request);
+        for (OutputFile each : outputs) {
+            FileOutput.requireWritable(each.path);
+        }
+
+        Output out = new Output(spec);
+        AssessmentResult result;
+        try {
+            result = assess(request, store, out);
+            if (risk) {
+                result = result.withRisk(risk(request));
+            }
+        } catch (UnwritableOutputException e) {
+            throw e;
+        } catch (IOException e) {
+            throw UnwritableOutputException.of(folder, e);
+        }
+        report(scenario, result, outputs, out);
+        return result.verdict() == Verdict.MET ? 0 : 1;
+    }
+
+    private long objective(String option, String text) {
+        if (text == null) {
+            return AssessmentRequest.AS_WRITTEN;
+        }
+        Optional<Long> nanos = Shape.DURATION.read().apply(text);
+        options.require(nanos.isPresent(), option + ": expected " + Shape.DURATION.expected() + ", not '" + text + "'");
+        return nanos.orElseThrow();
+    }
+
+    private record OutputFile(Path path, Function<AssessmentResult, String> content) {}
+
+    private List<OutputFile> outputs() {
+        List<OutputFile> files = new ArrayList<>();
+        files.add(new OutputFile(html, AssessmentReport::html));
+        files.add(new OutputFile(markdown, AssessmentReport::markdown));
+        files.add(new OutputFile(junit, AssessmentReport::junit));
+        files.add(new OutputFile(json, ResultJson::text));
+        files.removeIf(each -> each.path == null);
+        if (folder != null) {
+            List<OutputFile> inFolder = List.of(
+                    new OutputFile(folder.resolve("assessment.html"), AssessmentReport::html),
+                    new OutputFile(folder.resolve("assessment.md"), AssessmentReport::markdown),
+                    new OutputFile(folder.resolve("junit.xml"), AssessmentReport::junit),
+                    new OutputFile(folder.resolve("assessment.json"), ResultJson::text));
+            inFolder.forEach(each -> OutputGuard.requireReplaceable(spec, "--out", each.path));
+            files.addAll(inFolder);
+        }
+        return files;
+    }
+
+    private AssessmentFolder open(AssessmentRequest request) throws InvalidScenario, UnwritableOutputException {
+        refuse(AssessmentFolder.refusal(folder, request));
+        try {
+            return AssessmentFolder.open(folder, request);
+        } catch (UnwritableOutputException e) {
+            throw e;
+        } catch (IOException e) {
+            throw UnwritableOutputException.of(folder, e);
+        }
+    }
+
+    private void refuse(Optional<String> reason) throws InvalidScenario {
+        if (reason.isPresent()) {
+            throw new InvalidScenario(List.of(new Problem("--out " + folder, 0, 0, reason.get())));
+        }
+    }
+
+    private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store, Output out)
+            throws IOException, InterruptedException {
+        Progress progress = options.progress(request.scenario().name());
+        CellPrinter printer = new CellPrinter(out, progress);
+        AssessmentFiles files = store == null ? null : store.finished().orElse(null);
+        if (files != null) {
+            files.result().cells().forEach(each -> printer.cell(each, ""));
+        } else {
+            if (store != null && store.storedRuns() > 0 && !options.quiet()) {
+                Output.error(spec.commandLine().getErr(), "resuming: " + store.storedRuns() + " runs are in " + folder);
+            }
+            try {
+                files = new SharedRunner(options.threads(), workers, store == null ? StudyStore.inMemory() : store)
+                        .assess(request, printer);
+            } finally {
+                progress.close();
+            }
+        }
+        if (store != null) {
+            store.finish(files);
+        }
+        return files.result();
+    }
+
+    /** Prints each cell as it arrives, below the name of its architecture. */
+    private final class CellPrinter implements AssessmentListener {
+        private final Output out;
+        private final Progress progress;
+        private String architecture;
+
+        CellPrinter(Output out, Progress progress) {
+            this.out = out;
+            this.progress = progress;
+        }
+
+        @Override
+        public void progress(double share, String stage) {
+            if (!options.quiet()) {
+                progress.accept(share);
+            }
+        }
+
+        @Override
+        public void cell(MatrixCell cell, String scenario) {
+            if (options.quiet()) {
+                return;
+            }
+            progress.close();
+            if (!cell.architecture().equals(architecture)) {
+                architecture = cell.architecture();
+                out.line(architecture);
+            }
+            out.verbatim(AssessmentReport.line(cell, Terminal.hasColours()));
+        }
+    }
+
+    private RiskResult risk(AssessmentRequest request) throws IOException, InterruptedException, InvalidScenario {
+        Scenario scenario = request.scenario();
+        List<Fit> fits =
+                new ArrayList<>(List.of(Fit.of(scenario, scenario.topology().design())));
+        request.alternatives().forEach(each -> fits.add(Fit.of(scenario, each)));
+        RiskStudy study = new RiskStudy(scenario, request.seed(), RISK_RUNS, List.of()).by(workers);
+        if (folder != null) {
+            refuse(RiskFolder.refusal(folder.resolve("risk"), study.plan(fits)));
+            study.storedIn(RiskFolder.open(folder.resolve("risk"), study.plan(fits)));
+        }
+        Progress progress = options.progress("annual risk");
+        try {
+            return study.run(fits, "", options.threads(), options.watched(progress));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } finally {
+            progress.close();
+        }
+    }
+
+    private void report(Scenario scenario, AssessmentResult result, List<OutputFile> outputs, Output out)
+            throws UnwritableOutputException {
+        if (!options.quiet()) {
+            out.line("");
+            out.report(AssessmentReport.summary(result), scenario);
+        }
+        for (OutputFile each : outputs) {
+            ReportFiles.write(each.path, each.content.apply(result), out);
+        }
+        if (result.recommendation() == null) {
+            return;
+        }
+        if (folder != null) {
+            out.wrote(folder.resolve(AssessmentFiles.REMEDIED));
+        } else if (!options.quiet()) {
+            out.line("Add --out DIR to get the scenario with the recommended changes, as " + AssessmentFiles.REMEDIED
+                    + ".");
+        }
+    }
+}
