@@ -156,6 +156,11 @@ rules:
     part: names
     match: '^(alter (role|user) \S+ )?(re)?set (local |session )?dsql \. (?!enable_batched_nestloop )(?<name>\S+)'
     source: floci
+  - id: reserved-settings
+    sqlstate: "42602"
+    message: invalid configuration parameter name "dsql.{name}"
+    match: '^create (or replace )?(function|procedure) .* set dsql \. (?!enable_batched_nestloop )(?<name>\S+)'
+    source: floci
   - id: prepare
     sqlstate: "0A000"
     message: 'unsupported statement: {Name}'
@@ -203,13 +208,19 @@ rules:
     text: own
     match: '^(?<name>fetch|move|close) '
     source: lint
+  # OPEN, FETCH, MOVE and CLOSE need a cursor variable, and their words are common names of other variables.
   - id: cursors
     sqlstate: "0A000"
     message: cursors are not supported in PL/pgSQL
     text: own
     part: plpgsql
-    match: "(^|; |\\b(begin|then|else|loop) )(open|fetch|move|close) \\w+ (?![:=.])\
-      |(^|; |\\bdeclare )\\S+ (constant )?(((no )?scroll )?cursor (for|is|\\()|refcursor) "
+    match: '(^|; |\bdeclare )\S+ (constant )?(((no )?scroll )?cursor (for|is|\()|refcursor) '
+    source: guide
+  - id: cursors
+    sqlstate: "0A000"
+    message: cursors are not supported in PL/pgSQL
+    text: own
+    match: '^create (or replace )?(function|procedure) .* refcursor '
     source: guide
   - id: message-size
     sqlstate: "08P01"
@@ -452,6 +463,12 @@ rules:
       - 'alter index .* rename to '
       - 'drop trigger if exists '
     source: guide
+  - id: statements
+    sqlstate: "0A000"
+    message: COPY supports only STDIN and STDOUT
+    text: own
+    match: '^copy (?!.* (stdin|stdout) ).* (from|to) (program )?\x27'
+    source: lint
   # ---- columns and sequences
   - id: numeric-default
     sqlstate: "00000"

@@ -83,7 +83,7 @@ class ConformanceTest {
         assertThat(step.matches()).isTrue();
         VirtualClient client = clients.computeIfAbsent(step.group(1) == null ? "admin" : step.group(1), name -> {
             VirtualClient opened = served.new VirtualClient(0);
-            opened.exchange(startup("user", name.replaceFirst("2$", "")));
+            opened.exchange(startup("user", name.replaceFirst("\\d$", "")));
             return opened;
         });
         String answer = answer(client.exchange(PgMessage.of('Q', expanded(step.group(2)))));

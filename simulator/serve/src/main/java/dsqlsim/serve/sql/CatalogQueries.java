@@ -147,7 +147,7 @@ final class CatalogQueries {
             replacement = likeDsql && builtIn ? "dsqlsim." + name : null;
         } else if (is(index + 1, ".")) { // The subquery's alias has no schema.
             replacement = subquery(home, name) == null ? null : name;
-        } else if (inFrom && startsItem(start)) {
+        } else if (inFrom && startsItem(start) && (qualified || !statement.has(name + " as ("))) { // Not a CTE.
             String subquery = subquery(home, name);
             replacement = subquery == null || hasAlias(index) ? subquery : subquery + " " + name + " ";
         }
