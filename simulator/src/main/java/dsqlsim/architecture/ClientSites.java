@@ -37,13 +37,20 @@ public final class ClientSites {
 
     /** The place of a connection's client. */
     public ClientSite of(Connection connection) {
-        return byRegion[connection.clientRegion][connection.clientZone];
+        ClientSite[] sites = byRegion[connection.siteRegion];
+        return sites[connection.clientZone < sites.length ? connection.clientZone : 0];
     }
 
     /** The place of a zone's clients. They stand outside: no fault of a place crashes them. */
     public static final class ClientSite extends Node {
         public ClientSite(World world, String name, int region, int zone) {
             super(world, "client", name, region, zone, -1);
+        }
+
+        /** True if this is the place of a connection's client. */
+        public boolean hosts(Connection connection) {
+            return region == connection.siteRegion
+                    && zone == (connection.clientZone < world.geography().zones(region) ? connection.clientZone : 0);
         }
 
         @Override

@@ -21,6 +21,9 @@ public final class Connection {
     public final Client client;
     /** True time when the connection was opened; -1 before. */
     public long openedAt = -1;
+    /** The region from which its messages travel. It differs from {@link #clientRegion} after a restore into another region. */
+    public int siteRegion;
+
     /** The attempt that is using this connection, or null. */
     public Attempt attempt;
     /** Something kept of this connection by a service in front of the design. */
@@ -46,6 +49,7 @@ public final class Connection {
         this.id = id;
         this.workload = workload;
         this.clientRegion = clientRegion;
+        this.siteRegion = clientRegion;
         this.clientZone = clientZone;
         this.endpoint = endpoint;
         this.readers = readers;

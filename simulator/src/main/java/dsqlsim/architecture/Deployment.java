@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** A design that runs in a world: where clients connect, what the audit may ask, and what faults can do to it beside its machines. */
 public interface Deployment {
+    /** The reason with which {@link #operate} refuses an action that the architecture does not have. */
+    String NO_SUCH_ACTION = "this architecture has no such action";
+
     Gateway gateway();
 
     Survivors survivors();
@@ -92,7 +95,7 @@ public interface Deployment {
      * scenario, {@code to} for a region. Empty when the action is under way (it may take long, and fail); else why it is refused.
      */
     default Optional<String> operate(String action, Map<String, String> parameters) {
-        return Optional.of("this architecture has no such action");
+        return Optional.of(NO_SUCH_ACTION);
     }
 
     /** Returns its upgrade procedures; empty if the model has none for the architecture. */

@@ -7,7 +7,6 @@ import dsqlsim.architecture.Topology;
 import dsqlsim.ledger.RegionSet;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +59,7 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
      * @param rowSize the row size for the cost estimate, in the scenario language; null for the default
      */
     public String text(OwnWorkload own, String rowSize) {
-        Map<String, String> settings = new LinkedHashMap<>();
+        Map<String, String> settings = BackupPlan.settings(regions, rto, rpo);
         if (rowSize != null) {
             settings.put("cost.row-size", rowSize);
         }

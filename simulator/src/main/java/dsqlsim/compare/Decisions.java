@@ -2,9 +2,11 @@ package dsqlsim.compare;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.Mistake;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Restore;
 import dsqlsim.fault.Target;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
@@ -26,8 +28,17 @@ public record Decisions(Scenario scenario, List<String> notes) {
     /** A run goes on for so long after what was decided in it: a promotion takes a minute, and clients have to find it. */
     private static final long OUTCOME_NANOS = 180_000_000_000L;
 
+    /** An allowance for a restore into another region. */
+    private static final long RESTORE_NANOS = 3_600_000_000_000L;
+
+    private static final String COPY_TO = "backup.copy-to";
+
     /** The decisions of people in a scenario on a design. */
-    public static Decisions in(Scenario scenario, Architecture design) {
+    public static Decisions in(Scenario written, Architecture design) {
+        Scenario scenario = withoutIdleRestores(written, design);
+        if (restoresCopies(scenario, design)) {
+            return restoreCopy(design.family() == Architecture.Family.AURORA ? withoutIdle(scenario) : scenario);
+        }
         return switch (design.family()) {
             case AURORA ->
                 design.span().several()
@@ -40,12 +51,51 @@ public record Decisions(Scenario scenario, List<String> notes) {
 
     /** For how long after a loss it may still change something that people decide; 0 where the design needs nobody. */
     public static long outcomeNanos(Scenario scenario, Architecture design) {
+        if (restoresCopies(scenario, design)) {
+            return patience(scenario) + RESTORE_NANOS;
+        }
         boolean needed =
                 design.family() == Architecture.Family.AURORA && design.span().several();
         return needed ? patience(scenario) + OUTCOME_NANOS : 0;
     }
 
+    /** True for a managed database in one region whose backups are copied to another. */
+    static boolean restoresCopies(Scenario scenario, Architecture design) {
+        return !design.span().several() && !design.selfOperated() && copiesBackups(scenario);
+    }
+
+    private static boolean copiesBackups(Scenario scenario) {
+        return scenario.settings().overridden(COPY_TO)
+                && !scenario.settings().text(COPY_TO).equals("none");
+    }
+
     // ---- what the file says
+
+    /** Removes the restores into another region where nobody would order them: with a replica there, or if only that region fails. */
+    private static Scenario withoutIdleRestores(Scenario scenario, Architecture design) {
+        if (design.selfOperated()
+                || !copiesBackups(scenario)
+                || scenario.faults().stream().anyMatch(each -> each.action() instanceof Mistake)) {
+            return scenario;
+        }
+        boolean needed = !design.span().several() && (strikes(scenario, home(scenario)) || !strikes(scenario, null));
+        if (needed) {
+            return scenario;
+        }
+        return scenario.facing(scenario.faults().stream()
+                        .filter(each -> !(each.action() instanceof Restore))
+                        .toList())
+                .answered(scenario.around().operations().stream()
+                        .filter(each -> !each.order().action().equals(Restore.NAME))
+                        .toList());
+    }
+
+    /** True if a fault names a region; with null, any region. */
+    private static boolean strikes(Scenario scenario, String region) {
+        return scenario.faults().stream()
+                .flatMap(each -> each.action().targets().stream())
+                .anyMatch(each -> each.region() != null && (region == null || region.equals(each.region())));
+    }
 
     /** A failover to where the writer already is would be an outage of its own. */
     private static Scenario withoutIdle(Scenario scenario) {
@@ -99,6 +149,26 @@ public record Decisions(Scenario scenario, List<String> notes) {
                         loss.get().atNanos() + patience(scenario),
                         new Order("failover", Map.of("to", to.get())),
                         "fails over to " + to.get());
+    }
+
+    private static Decisions restoreCopy(Scenario scenario) {
+        Optional<Fault> loss = loss(scenario, Target.region(home(scenario)));
+        boolean own = scenario.faults().stream().anyMatch(each -> each.action() instanceof Restore)
+                || scenario.around().operations().stream()
+                        .anyMatch(each -> each.order().action().equals(Restore.NAME))
+                || scenario.around().monitors().stream()
+                        .anyMatch(each ->
+                                each.order() != null && each.order().action().equals(Restore.NAME));
+        if (own || loss.isEmpty()) {
+            return new Decisions(scenario, List.of());
+        }
+        String to = scenario.settings().text(COPY_TO);
+        return decided(
+                scenario,
+                loss.get().atNanos() + patience(scenario),
+                new Order(Restore.NAME, Map.of(Restore.TO, to)),
+                "is restored in " + to + " from a backup that is copied there every "
+                        + scenario.settings().text("backup.every"));
     }
 
     private static Decisions restore(Scenario scenario) {

@@ -30,6 +30,7 @@ final class RunPlanner {
         this.depth = depth;
         // The length of a restore differs so much between architectures that no duration suits all of them.
         this.extend = extend
+                || (fit.fits() && Decisions.restoresCopies(fit.scenario(), fit.architecture()))
                 || strikes.stream()
                         .flatMap(each -> each.scenario().faults().stream())
                         .anyMatch(each -> each.action() instanceof Mistake);

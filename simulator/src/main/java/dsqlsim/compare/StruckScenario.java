@@ -117,7 +117,7 @@ record StruckScenario(String region, Scenario scenario, List<String> notes) {
             }
             Map<String, String> parameters = new LinkedHashMap<>(order.parameters());
             parameters.replaceAll((name, value) -> geography.isFullRegion(value) ? region(value) : value);
-            return new ScheduledOrder(step.atNanos(), new Order(order.action(), parameters), step.line());
+            return step.with(new Order(order.action(), parameters));
         }
     }
 }

@@ -98,6 +98,9 @@ final class DesignDice {
         set("aurora.segment-repair", "300ms", "2s");
         set("aurora-global.failover-time", "500ms", "2s");
         set("aurora-global.rebuild-time", "1s");
+        set("aurora-global.fence-time", "0ms", "200ms");
+        set("aurora-global.fence-wait", "0ms", "100ms", "1s");
+        set("aurora.old-blue-time", "0ms", "300ms");
         perhaps("aurora.readers", "0", "2", "4");
         perhaps("aurora.driver", "wrapper");
         perhaps("aurora.reader-restart", "secondary-regions", "all");

@@ -18,6 +18,7 @@ final class RestoreDice {
         Map<String, Object> settings = draft.block("settings");
         settings.put("backup.every", dice.pick("every", "500ms", "2s"));
         settings.put("backup.duration", "100ms");
+        settings.put("backup.copy-time", "200ms");
         settings.put("backup.point-in-time", dice.pick("point-in-time", "on", "on", "off"));
         settings.put("backup.point-in-time-lag", dice.pick("lag", "0ms", "500ms"));
         settings.put("backup.data-size", "10MB");

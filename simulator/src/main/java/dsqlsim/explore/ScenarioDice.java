@@ -39,6 +39,9 @@ final class ScenarioDice {
         if (request.base() == null && request.bug() == PlantedBug.NONE && dice.chance("restores", RestoreDice.SHARE)) {
             RestoreDice.addTo(draft, dice.of("restores"));
         }
+        if (request.base() == null && request.bug() == PlantedBug.NONE) {
+            RecoveryDice.addTo(draft, dice.of("recoveries"), request.budget());
+        }
         if (request.bug() != PlantedBug.NONE) {
             draft.block("settings").put("faults.planted-bug", request.bug().label());
         }

@@ -7,6 +7,7 @@ import dsqlsim.ledger.Settings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Every injection of a run, worked out before it begins. */
 public final class FaultSchedule {
@@ -83,6 +84,11 @@ public final class FaultSchedule {
         /** Injects it. To be called once, at {@link #at}. */
         public void begin(RunningSystem system) {
             healing = action.begin(system);
+        }
+
+        /** Injects it at other places. */
+        public void begin(RunningSystem system, UnaryOperator<Target> places) {
+            healing = action.moved(places).begin(system);
         }
 
         /** Heals it. To be called once, at {@link #until}. */

@@ -23,11 +23,7 @@ public record Partition(
         List<Target> side, List<Target> other, Direction direction, boolean clients, boolean clientsOnly)
         implements Action {
     private static final String ONLY = "only";
-    private static final Shape<String> CLIENTS = Shape.of(
-                    Shape.SWITCH.expected(),
-                    text -> Shape.SWITCH.read().apply(text).map(String::valueOf),
-                    "false")
-            .orKeyword(ONLY, ONLY);
+    private static final Shape<String> CLIENTS = Shape.switchOr(ONLY);
 
     static final FaultKind KIND = FaultKind.of(
                     "partition",

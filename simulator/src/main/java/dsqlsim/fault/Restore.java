@@ -31,7 +31,7 @@ public record Restore(Map<String, String> parameters, long decisionNanos) implem
 
     static final FaultKind KIND = FaultKind.of(
                     NAME,
-                    "An operator restores the data into a new cluster after a decision time, and repoints the clients. Commits after the restore point are lost.",
+                    "An operator restores the data into a new cluster after a decision time, and repoints the clients. Commits after the restore point are lost. With backup.copy-to, the cluster can be in another region.",
                     "restore: {from: backup, decision-time: 10m}",
                     Restore::parse)
             .dsql("Restores a backup, or a point in time if backup.point-in-time is on.")
@@ -84,7 +84,9 @@ public record Restore(Map<String, String> parameters, long decisionNanos) implem
                         POINT,
                         "Time of the run to restore, or latest. A backup must not be newer. Default: just before the first mistake.")
                 .or(null, Shape.DURATION.orKeyword(LATEST, LATEST_NANOS));
-        String to = fields.optional(TO, "Region to restore into. Default: the database's region.")
+        String to = fields.optional(
+                        TO,
+                        "Region to restore into; see backup.copy-to. Default: the database's region, or that of its backup copies while it is down.")
                 .or(null, Shapes.region(topology.places().fullRegionNames()));
         Map<String, String> parameters = new LinkedHashMap<>();
         if (from != null) {

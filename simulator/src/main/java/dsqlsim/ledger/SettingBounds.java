@@ -34,6 +34,7 @@ public final class SettingBounds {
                 "aurora-global.bandwidth",
                 "active-active-lww.bandwidth",
                 "backup.restore-bandwidth",
+                "backup.copy-bandwidth",
                 "self-managed.restore-bandwidth");
         add(atLeast(1_000_000L, false), "backup.every");
         add(

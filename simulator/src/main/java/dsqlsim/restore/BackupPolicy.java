@@ -3,6 +3,7 @@ package dsqlsim.restore;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Deployment;
+import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.Settings;
@@ -33,6 +34,15 @@ final class BackupPolicy {
     final Distribution repoint;
     /** True if the architecture simulates its own backups, and a point-in-time restore replays the log onto one of them. */
     final boolean selfManaged;
+
+    /** The region to which backups are copied; null if there is none. */
+    final String copyRegion;
+
+    /** The time to copy a complete backup to another region; 0 if the run copies none. */
+    private final long regionCopyNanos;
+
+    /** True if a restore of a backup into several regions needs a copy in each. */
+    private final boolean needsCopies;
 
     private final Deployment deployment;
     private final long firstNanos;
@@ -67,6 +77,13 @@ final class BackupPolicy {
         dataBytes = dataBytes(settings, rows);
         double bandwidth = settings.number(selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth");
         copyNanos = (long) Math.min(MAX_COPY_NANOS, dataBytes / bandwidth * 1e9);
+        needsCopies =
+                architecture.family() == Family.DSQL && architecture.span().several();
+        copyRegion = copyRegion(settings, architecture);
+        regionCopyNanos = needsCopies || copyRegion != null
+                ? settings.nanos("backup.copy-time")
+                        + (long) Math.min(MAX_COPY_NANOS, dataBytes / settings.number("backup.copy-bandwidth") * 1e9)
+                : 0;
         repoint = settings.distribution(selfManaged ? "self-managed.repoint" : "backup.repoint");
         steps.add(settings.distribution(restoreTimeSetting(settings, architecture.family())));
         if (selfManaged || aurora) {
@@ -75,6 +92,38 @@ final class BackupPolicy {
         otherRegions = architecture.span().several()
                 ? settings.distribution(aurora ? "aurora-global.rebuild-time" : "lifecycle.peer-time")
                 : Distribution.ZERO;
+    }
+
+    /** The region to which an architecture's backups are copied, or null. Self-managed PostgreSQL has its own parameters. */
+    static String copyRegion(Settings settings, Architecture architecture) {
+        boolean copies = !architecture.selfOperated()
+                && settings.overridden("backup.copy-to")
+                && !settings.text("backup.copy-to").equals("none");
+        return copies ? settings.text("backup.copy-to") : null;
+    }
+
+    /** The time from the start of a backup until its copy is usable. */
+    long copyArrivalNanos() {
+        return durationNanos + regionCopyNanos;
+    }
+
+    /** The time that a restore into several regions waits for the copies of a backup. Without a copy rule, the operator copies it first. */
+    long waitForCopiesNanos(long backupNanos, long now) {
+        if (!needsCopies) {
+            return 0;
+        }
+        if (copyRegion == null) {
+            return regionCopyNanos;
+        }
+        return backupNanos == 0 ? 0 : Math.max(0, backupNanos + copyArrivalNanos() - now);
+    }
+
+    /** The age of the newest copy in a system that has been in service. */
+    BackupAge copyAge() {
+        double arrival = copyArrivalNanos() / 1e9;
+        return new BackupAge(
+                Math.min(YEAR_SECONDS, intervalNanos / 2e9 + arrival),
+                Math.min(YEAR_SECONDS, intervalNanos / 1e9 + arrival));
     }
 
     /** A scenario that sets only {@code backup.restore-time} means it for DSQL too. */

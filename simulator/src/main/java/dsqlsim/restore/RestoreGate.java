@@ -29,6 +29,9 @@ final class RestoreGate implements Gateway {
     private final Map<Connection, ClusterCopy> connections = new LinkedHashMap<>();
     private ClusterCopy current = ClusterCopy.ORIGINAL;
 
+    /** The region that the nodes of the first region stand for. */
+    private int home;
+
     /** {@code errorNanos} is the time that a statement on a dropped table takes. */
     RestoreGate(World world, Gateway behind, IntUnaryOperator tableOfRow, long errorNanos) {
         this.world = world;
@@ -45,6 +48,11 @@ final class RestoreGate implements Gateway {
     /** The mistakes of all clusters, oldest first. */
     List<CommittedMistake> mistakes() {
         return mistakes;
+    }
+
+    /** Lets the first region's nodes stand for another region. Clients of the two regions then use each other's network path. */
+    void moveTo(int region) {
+        home = region;
     }
 
     /** Moves the clients to another cluster. They lose their open connections, and with them their running attempts. */
@@ -75,6 +83,11 @@ final class RestoreGate implements Gateway {
 
     @Override
     public void connect(Connection connection) {
+        if (connection.clientRegion == home) {
+            connection.siteRegion = 0;
+        } else if (connection.clientRegion == 0) {
+            connection.siteRegion = home;
+        }
         connections.put(connection, current);
         behind.connect(connection);
     }

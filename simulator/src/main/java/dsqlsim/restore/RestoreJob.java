@@ -6,6 +6,7 @@ import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.World;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** One restore, from the operator's order until the clients are repointed. It starts again if its region fails. */
 final class RestoreJob {
@@ -32,6 +33,7 @@ final class RestoreJob {
     /** The regions of the cluster, in order of preference. */
     private final List<Integer> regions;
 
+    private final IntPredicate isUp;
     private final Runnable onRepoint;
     private final long key;
     private JobStep step = JobStep.WAITING_FOR_POINT;
@@ -47,7 +49,9 @@ final class RestoreJob {
             ClusterCopy copy,
             int fault,
             List<Integer> regions,
+            IntPredicate isUp,
             Runnable onRepoint) {
+        this.isUp = isUp;
         this.world = world;
         this.policy = policy;
         this.point = point;
@@ -75,7 +79,7 @@ final class RestoreJob {
     }
 
     void faultsChanged() {
-        if (step == JobStep.RESTORING && !isUp(region)) {
+        if (step == JobStep.RESTORING && !isUp.test(region)) {
             world.simulation().cancel(timer);
             note(EventTypes.RESTORE_INTERRUPTED, world.geography().regionName(region) + " failed");
             start();
@@ -85,14 +89,19 @@ final class RestoreJob {
     }
 
     private void start() {
-        List<Integer> up = regions.stream().filter(this::isUp).toList();
+        List<Integer> up = regions.stream().filter(isUp::test).toList();
         if (up.isEmpty()) {
             step = JobStep.WAITING_FOR_REGION;
             return;
         }
         region = up.get(0);
         note(EventTypes.RESTORE_BEGUN, "in " + world.geography().regionName(region));
-        enter(JobStep.RESTORING, policy.restoreNanos(Randomness.key(key, starts++), up.size() > 1), this::restored);
+        boolean several = up.size() > 1;
+        long copiesNanos = several && point.fromBackup() ? policy.waitForCopiesNanos(point.nanos(), world.now()) : 0;
+        enter(
+                JobStep.RESTORING,
+                copiesNanos + policy.restoreNanos(Randomness.key(key, starts++), several),
+                this::restored);
     }
 
     private void restored() {
@@ -109,12 +118,6 @@ final class RestoreJob {
         stepEndNanos = world.now() + nanos;
         timer = new Deferred(STEP_EVENT, then);
         world.simulation().after(nanos, timer);
-    }
-
-    /** A restore needs one working zone. */
-    private boolean isUp(int index) {
-        return world.nodes().stream()
-                .anyMatch(node -> node.region == index && node.zone >= 0 && !node.outside() && node.up());
     }
 
     private void note(String type, String detail) {

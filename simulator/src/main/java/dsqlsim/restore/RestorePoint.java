@@ -15,19 +15,38 @@ record RestorePoint(boolean fromBackup, long nanos, long restorableNanos, String
     /** The time of the first mistake if there is none. */
     static final long NO_MISTAKE = -1;
 
-    /** Resolves the parameters of an order that is given now. */
-    static RestorePoint of(Map<String, String> parameters, BackupPolicy policy, long firstMistakeNanos, long now) {
+    /** Resolves the parameters of an order that is given now. {@code copies} is null unless it restores into another region. */
+    static RestorePoint of(
+            Map<String, String> parameters,
+            BackupPolicy policy,
+            BackupCopies copies,
+            long firstMistakeNanos,
+            long now) {
         Optional<Long> time = Restore.pointNanos(parameters);
         boolean latest = time.isEmpty() && (parameters.containsKey(Restore.POINT) || firstMistakeNanos == NO_MISTAKE);
         long wanted = latest ? now : time.orElse(firstMistakeNanos);
         if (wanted > now) {
             return rejected("the restore point " + moment(wanted) + " is in the future");
         }
+        if (copies != null) {
+            return copy(parameters, copies, wanted, now);
+        }
         String usual = policy.pointInTime || time.isPresent() ? Restore.POINT_IN_TIME : Restore.BACKUP;
         if (parameters.getOrDefault(Restore.FROM, usual).equals(Restore.BACKUP)) {
             return backup(policy, wanted, now);
         }
         return pointInTime(policy, latest ? Math.max(0, now - policy.lagNanos) : wanted, latest, now);
+    }
+
+    private static RestorePoint copy(Map<String, String> parameters, BackupCopies copies, long limitNanos, long now) {
+        if (Restore.POINT_IN_TIME.equals(parameters.get(Restore.FROM))) {
+            return rejected("another region has only backup copies, and no point-in-time recovery");
+        }
+        long backup = copies.newest(limitNanos, now);
+        return backup == BackupPolicy.NO_BACKUP
+                ? rejected("no backup of " + moment(limitNanos)
+                        + " or earlier has been copied (backup.every, backup.copy-time)")
+                : new RestorePoint(true, backup, now, null);
     }
 
     private static RestorePoint backup(BackupPolicy policy, long limitNanos, long now) {

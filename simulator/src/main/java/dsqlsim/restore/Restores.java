@@ -3,16 +3,20 @@ package dsqlsim.restore;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Gateway;
+import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.event.EventTypes;
+import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Mistake;
 import dsqlsim.fault.Restore;
 import dsqlsim.fault.RunningSystem;
+import dsqlsim.fault.Target;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.MistakeResult;
 import dsqlsim.report.MistakeResult.RestoreResult;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.restore.ClusterCopy.CommittedMistake;
+import dsqlsim.restore.internal.RegionalFaults;
 import dsqlsim.txn.RestoredCluster;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.TableSpec;
@@ -31,9 +35,13 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
     private final World world;
     private final BackupPolicy policy;
     private final RestoreGate gate;
+    private final List<Fault> faults;
     private final List<String> faultIds;
     private final List<String> tables;
-    private final int regions;
+    private final RestoreRegions regions;
+
+    /** The restore that takes or took the database to the region of its backup copies; null without one. */
+    private RestoreJob move;
     /** In order; only the last one can be incomplete. */
     private final List<RestoreJob> jobs = new ArrayList<>();
     /** The time of the order of each fault {@code restore} that has begun and not ended, by its index. */
@@ -55,9 +63,31 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
         policy = new BackupPolicy(settings, architecture, deployment, keyspace.rows());
         long errorNanos = Math.max(MIN_ERROR_NANOS, settings.nanos("lifecycle.refusal-time"));
         gate = new RestoreGate(world, database, keyspace::tableOf, errorNanos);
+        this.faults = List.copyOf(faults);
         faultIds = faults.stream().map(Fault::id).toList();
         tables = keyspace.specs().stream().map(TableSpec::name).toList();
-        regions = architecture.span().several() ? world.geography().fullRegions() : 1;
+        regions = new RestoreRegions(
+                world, architecture.span().several() ? world.geography().fullRegions() : 1, policy);
+    }
+
+    /** True if a database in one region has backup copies in another. */
+    public static boolean hasCopies(Settings settings, Architecture architecture) {
+        return !architecture.span().several() && BackupPolicy.copyRegion(settings, architecture) != null;
+    }
+
+    /** Enables backup copies, which depend on the faults of both regions. */
+    public void watch(RegionalFaults regionalFaults) {
+        regions.watch(regionalFaults);
+    }
+
+    /** True if an order with these parameters would restore a backup copy in another region. */
+    public boolean movesRegion(Map<String, String> parameters) {
+        return regions.copiesIn(regions.target(parameters.get(Restore.TO))) != null;
+    }
+
+    /** The age of a copy in a system that has been in service, if clients were moved to a restored copy. */
+    public Optional<BackupAge> restoredCopyAge() {
+        return move != null && move.isDone() ? Optional.of(policy.copyAge()) : Optional.empty();
     }
 
     /** True if an order asks for older data even if no mistake has happened. */
@@ -112,23 +142,32 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
             return Optional.of("a restore is already in progress");
         }
         CommittedMistake first = isDamaged() ? active().get(0) : null;
+        int target = regions.target(parameters.get(Restore.TO));
+        BackupCopies copies = regions.copiesIn(target);
         RestorePoint point = RestorePoint.of(
-                parameters, policy, first == null ? RestorePoint.NO_MISTAKE : first.atNanos(), world.now());
-        String to = parameters.get(Restore.TO);
-        int preferred = to == null ? 0 : world.geography().regionIndex(to);
-        String rejection = preferred >= regions ? "the database has no backups in " + to : point.rejection();
+                parameters, policy, copies, first == null ? RestorePoint.NO_MISTAKE : first.atNanos(), world.now());
+        List<Integer> order = regions.candidates(target);
+        String rejection = order.isEmpty()
+                ? "the database has no backups in " + regions.name(target) + " (backup.copy-to)"
+                : point.rejection();
         if (rejection != null) {
             lastRejection = rejection;
             lastRejectionNanos = world.now();
             return Optional.of(rejection);
         }
-        List<Integer> order = new ArrayList<>();
-        for (int i = 0; i < regions; i++) {
-            order.add((preferred + i) % regions);
-        }
+
         ClusterCopy copy = new ClusterCopy(jobs.size() + 1, inUseAt(point.nanos()), point.nanos());
         jobs.add(new RestoreJob(
-                world, policy, point, copy, first == null ? -1 : first.fault(), order, () -> repoint(copy)));
+                world, policy, point, copy, first == null ? -1 : first.fault(), order, regions::isUp, () -> {
+                    if (copies != null) {
+                        gate.moveTo(target);
+                        regions.moveToCopies();
+                    }
+                    repoint(copy);
+                }));
+        if (copies != null) {
+            move = running();
+        }
         running().begin();
         return Optional.empty();
     }
@@ -163,6 +202,7 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
 
     /** Must be called whenever a fault has begun or ended. */
     public void faultsChanged() {
+        regions.faultsChanged();
         if (running() != null) {
             running().faultsChanged();
         }
@@ -203,21 +243,42 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
     }
 
     /**
-     * Returns the data that a mistake costs if it comes just before the next backup; null unless a backup undoes it.
+     * Returns the data that a mistake or a lost region costs if it comes just before the next backup; null unless a backup is restored.
      *
      * @param lostSeconds the time span of the commits that this run lost
      */
     public RpoExposure exposure(int fault, double lostSeconds) {
         CommittedMistake mistake = find(fault);
-        RestoreJob job = mistake == null ? null : decisive(mistake, damage(fault));
+        if (mistake == null) {
+            return exposureOfMove(faults.get(fault), lostSeconds);
+        }
+        RestoreJob job = decisive(mistake, damage(fault));
         if (job == null || !job.point.fromBackup() || job.copy.holds(mistake)) {
             return null;
         }
-        double age = policy.greatestAgeSeconds(job.orderedNanos - mistake.atNanos());
+        double age = job == move
+                ? policy.copyAge().maxSeconds()
+                : policy.greatestAgeSeconds(job.orderedNanos - mistake.atNanos());
         // The restore also discards what clients committed after the mistake.
         boolean committedSince = job.isDone() && lostSeconds > (mistake.atNanos() - job.point.nanos()) / 1e9;
         double since = committedSince ? (job.stepEndNanos() - mistake.atNanos()) / 1e9 : 0;
         return new RpoExposure(age + since, RpoExposure.BACKUP_AGE, policy.intervalSetting);
+    }
+
+    /** A restore into another region exposes the faults that lost commits to it, and the failures of the old region before it. */
+    private RpoExposure exposureOfMove(Fault fault, double lostSeconds) {
+        if (move == null || fault.atNanos() > move.orderedNanos) {
+            return null;
+        }
+        boolean ofHome = fault.disruption() == Disruption.REGION
+                && (fault.lasts() || fault.atNanos() + fault.forNanos() > move.orderedNanos)
+                && fault.action().targets().contains(Target.region(regions.name(0)));
+        if (!ofHome && lostSeconds == 0) {
+            return null;
+        }
+        double afterFault = Math.max(0, lostSeconds - Math.max(0, fault.atNanos() - move.point.nanos()) / 1e9);
+        return new RpoExposure(
+                policy.copyAge().maxSeconds() + afterFault, RpoExposure.BACKUP_AGE, policy.intervalSetting);
     }
 
     private CommittedMistake find(int fault) {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * A month of what a run did in normal operation, at list prices: its rates go on for a month, its data are stored for a month.
- * Free tiers, discounts, backups and the clients' own machines are left out.
+ * Free tiers, discounts, backups within the region and the clients' own machines are left out.
  */
 public final class Bill {
     private static final double HOUR = 3600;
@@ -17,6 +17,10 @@ public final class Bill {
     private static final double GB = 1024.0 * 1024 * 1024;
 
     private static final double IO_BYTES = 4096;
+    private static final int PROXY_LEAST_ACU = 8;
+
+    /** Backups that are kept for ever are billed as in their first year's last month. */
+    private static final double MAX_RETENTION_NANOS = 365 * 86_400e9;
 
     private final Footprint footprint;
     private final Usage usage;
@@ -54,6 +58,7 @@ public final class Bill {
             case INSTANCES -> bill.instances();
         }
         bill.transfer();
+        bill.backupCopies();
         double total = 0; // A stream's sum is rounded in another way in browsers.
         for (CostEstimate.Item each : bill.items) {
             total += each.amount();
@@ -115,6 +120,17 @@ public final class Bill {
                     + settings.text("cost.acu-least-global") + " ACU";
         }
         add("ACU hours", units * month / HOUR, "ACU h", prices.of("cost.acu-price"), "cost.acu-price", from);
+        if (settings.overridden("aurora.driver")
+                && settings.text("aurora.driver").equals("proxy")) {
+            double billed = Math.max(units, (double) PROXY_LEAST_ACU * footprint.copiesBilled());
+            add(
+                    "RDS Proxy",
+                    billed * month / HOUR,
+                    "ACU h",
+                    prices.of("cost.proxy-price"),
+                    "cost.proxy-price",
+                    "one proxy in each region, at " + PROXY_LEAST_ACU + " ACU or more");
+        }
         double ios = Math.max((double) usage.writing(), usage.rowsWritten() * rowSize() / IO_BYTES) * times;
         double price = prices.of("cost.aurora-io-price") / 1e6;
         add("write I/Os", ios, "I/O", price, "cost.aurora-io-price", "commits that write");
@@ -162,6 +178,41 @@ public final class Bill {
                 prices.of("cost.transfer-price"),
                 "cost.transfer-price",
                 "rows written");
+    }
+
+    /** Each copy is a full backup. Only a managed service in one region recovers from such copies. */
+    private void backupCopies() {
+        if (!settings.overridden("backup.copy-to")
+                || settings.text("backup.copy-to").equals("none")
+                || footprint.copiesBilled() > 1
+                || footprint.compute() == Footprint.Compute.INSTANCES
+                || settings.nanos("backup.every") == Long.MAX_VALUE) {
+            return;
+        }
+        double size = (settings.text("backup.data-size").equals("auto")
+                        ? rows * rowSize()
+                        : settings.number("backup.data-size"))
+                / GB;
+        double everyNanos = (double) settings.nanos("backup.every");
+        double kept =
+                Math.ceil(Math.min(MAX_RETENTION_NANOS, (double) settings.nanos("backup.retention")) / everyNanos);
+        String price = footprint.compute() == Footprint.Compute.REQUESTS
+                ? "cost.dsql-backup-price"
+                : "cost.aurora-backup-price";
+        add(
+                "backup copies",
+                size * kept,
+                "GB month",
+                prices.of(price),
+                price,
+                (long) kept + " full copies in " + settings.text("backup.copy-to"));
+        add(
+                "backup copy transfer",
+                size * month * 1e9 / everyNanos,
+                "GB",
+                prices.of("cost.transfer-price"),
+                "cost.transfer-price",
+                "one full copy every " + settings.text("backup.every"));
     }
 
     private double rowSize() {

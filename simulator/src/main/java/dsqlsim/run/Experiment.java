@@ -72,7 +72,8 @@ public final class Experiment {
         plan = facts.plan(architecture);
         listeners =
                 new Listeners(options, plan, Listeners.limits(scenario, architecture), facts.checksReads(architecture));
-        Observer observer = listeners.observer();
+        Runbook runbook = new Runbook(scenario.around().operations());
+        Observer observer = runbook.addTo(listeners.observer());
         world = new World(simulation, geography, latency, clocks::of, observer);
         trace(facts);
         setup = facts.setup();
@@ -84,6 +85,7 @@ public final class Experiment {
                 world,
                 deployment.gateway(),
                 operators,
+                runbook,
                 architecture.span().witness());
         restores = RestoreSetup.of(this, surroundings.gateway());
         clients = Clients.start(

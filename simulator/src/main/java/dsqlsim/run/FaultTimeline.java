@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
+import dsqlsim.fault.Action;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.FaultSchedule.Occurrence;
@@ -11,6 +12,7 @@ import dsqlsim.fault.Operate;
 import dsqlsim.fault.Roles;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.SchemaChange;
+import dsqlsim.fault.Target;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.report.FaultResult;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.UnaryOperator;
 
 /** The faults of a scenario on a run's time line, and whether each had anything to do. */
 final class FaultTimeline {
@@ -38,6 +41,11 @@ final class FaultTimeline {
 
     /** The times at which faults will begin or end. */
     private final PriorityQueue<Long> changes = new PriorityQueue<>();
+
+    private final List<Occurrence> active = new ArrayList<>();
+
+    /** Maps the places of faults to those of the simulated nodes; null until the database moves to another region. */
+    private UnaryOperator<Target> places;
 
     FaultTimeline(Scenario scenario, Architecture architecture, RunningSystem system, Deployment deployment) {
         this.exposures = new FaultExposures(scenario, deployment);
@@ -145,12 +153,42 @@ final class FaultTimeline {
             return;
         }
         system.beginOf(scenario.faults().get(each.fault).id(), injections[each.fault]++, each.until);
-        each.begin(system);
+        active.add(each);
+        if (places == null) {
+            each.begin(system);
+        } else {
+            each.begin(system, places);
+        }
         aimed[each.fault] |= system.aimed();
         hit[each.fault] |= system.hit();
     }
 
+    /** The faults that have begun and not ended, at the places that the scenario names. */
+    List<Action> activeActions() {
+        return active.stream().map(each -> each.action).toList();
+    }
+
+    /**
+     * Moves active and later faults, because the simulated nodes now stand for a cluster in another region. An active fault that names no
+     * region affected the old cluster, and ends.
+     */
+    void relocate(UnaryOperator<Target> newPlaces) {
+        places = newPlaces;
+        for (Occurrence each : active) {
+            List<Target> targets = each.action.targets();
+            if (targets.isEmpty() || each.action instanceof Operate) {
+                continue;
+            }
+            each.end();
+            if (targets.stream().allMatch(target -> target.region() != null)) {
+                system.beginOf(scenario.faults().get(each.fault).id(), injections[each.fault], each.until);
+                each.begin(system, places);
+            }
+        }
+    }
+
     private void end(Occurrence each) {
+        active.remove(each);
         if (!isIdleOrder(each)) {
             each.end();
         }

@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.fault.Mistake;
 import dsqlsim.fault.Restore;
@@ -15,7 +16,7 @@ final class RestoreSetup {
     /** Returns null if the scenario needs none. The run's deployment and operators must exist. */
     static Restores of(Experiment run, Gateway database) {
         Scenario scenario = run.scenario;
-        Restores restores = isNeeded(scenario)
+        Restores restores = isNeeded(scenario, run.architecture)
                 ? new Restores(
                         run.world,
                         scenario.settings(),
@@ -27,29 +28,38 @@ final class RestoreSetup {
                 : null;
         if (restores != null) {
             run.listeners.audit().watch(restores);
+            restores.watch(new ActiveRegionalFaults(run));
         }
         run.operators.add(Restore.NAME, order -> restore(run, restores, order));
         return restores;
     }
 
-    private static boolean isNeeded(Scenario scenario) {
+    private static boolean isNeeded(Scenario scenario, Architecture architecture) {
+        boolean copies = Restores.hasCopies(scenario.settings(), architecture);
         return scenario.faults().stream()
                         .anyMatch(each -> each.action() instanceof Mistake
                                 || (each.action() instanceof Restore restore
-                                        && Restores.namesData(restore.parameters())))
+                                        && (copies || Restores.namesData(restore.parameters()))))
                 || MeasuredOperations.of(scenario).stream()
                         .anyMatch(each -> each.order().action().equals(Restore.NAME)
-                                && Restores.namesData(each.order().parameters()));
+                                && (copies || Restores.namesData(each.order().parameters())));
     }
 
     /** Without a mistake or a source, the order is the architecture's own: self-managed PostgreSQL replaces a failed primary. */
     private static Optional<String> restore(Experiment run, Restores restores, Order order) {
-        if (restores != null && (restores.isDamaged() || Restores.namesData(order.parameters()))) {
+        if (restores != null
+                && (restores.isDamaged()
+                        || Restores.namesData(order.parameters())
+                        || restores.movesRegion(order.parameters()))) {
             return restores.order(order.parameters());
         }
         Optional<String> rejection = run.deployment.operate(order.action(), order.parameters());
         return run.architecture.selfOperated()
                 ? rejection
-                : rejection.map(reason -> "there is no bad write or dropped table to undo; set 'from' or 'point'");
+                : rejection.map(reason -> "there is no bad write or dropped table to undo; set 'from' or 'point'"
+                        + (order.parameters().containsKey(Restore.TO)
+                                        && !run.architecture.span().several()
+                                ? ". A restore into another region needs backup.copy-to"
+                                : ""));
     }
 }

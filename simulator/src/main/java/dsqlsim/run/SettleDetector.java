@@ -100,6 +100,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** A deadline that has just passed counts as pending, because messages may be in flight before the next timer is set. */
     private long nextDeadline(long now, Outlook outlook, long lastFaultChangeNanos) {
         long deadline = Math.min(outlook.deadlineNanos(), deadlines.next(now, lastFaultChangeNanos));
+        deadline = Math.min(deadline, run.surroundings.deadlineNanos());
         if (run.restores != null) {
             deadline = Math.min(deadline, run.restores.deadlineNanos());
         }

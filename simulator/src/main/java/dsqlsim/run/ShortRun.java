@@ -86,7 +86,10 @@ public record ShortRun(
                 Experiment.hex(watch.lastFaultChangeNanos() < 0 ? experiment.clients.fingerprint() : load[0]),
                 watch.commitsPerSecond(),
                 watch.writesPerSecond(),
-                experiment.deployment.restoredBackupAge());
+                experiment.restores != null
+                                && experiment.restores.restoredCopyAge().isPresent()
+                        ? experiment.restores.restoredCopyAge()
+                        : experiment.deployment.restoredBackupAge());
     }
 
     /**

@@ -38,6 +38,7 @@ final class SurroundingServices {
     private final Scenario scenario;
     private final World world;
     private final Operators operators;
+    private final Runbook runbook;
     private final int regions;
     private final List<Monitor> monitors = new ArrayList<>();
     private Gateway gateway;
@@ -48,7 +49,9 @@ final class SurroundingServices {
     private CacheGate cache;
 
     /** {@code peered} tells whether a cluster of the design needs one in another region. */
-    SurroundingServices(Scenario scenario, World world, Gateway database, Operators operators, boolean peered) {
+    SurroundingServices(
+            Scenario scenario, World world, Gateway database, Operators operators, Runbook runbook, boolean peered) {
+        this.runbook = runbook;
         this.scenario = scenario;
         this.world = world;
         this.operators = operators;
@@ -122,18 +125,25 @@ final class SurroundingServices {
     private void add(MonitorSpec spec) {
         Respondent[] asked = spec.probe() == Probe.CONTROL_PLANE ? apis : pages;
         int region = world.geography().regionIndex(spec.watches());
-        monitors.add(new Monitor(world, spec, asked[region], operators::act, () -> state(region)));
+        monitors.add(new Monitor(
+                world, spec, asked[region], order -> runbook.perform(spec.name(), order), () -> state(region)));
     }
 
     private String state(int region) {
         return apis[region].up() ? clusters.state(region).label() : "dark";
     }
 
-    /** The defects of the scenario's monitoring, whatever happens, a sentence each. */
+    /** The defects of the scenario's monitoring, and the operations that never began. */
     List<String> findings() {
-        return scenario.around().monitors().stream()
-                .flatMap(each -> each.defects().stream())
-                .toList();
+        List<String> findings = new ArrayList<>();
+        scenario.around().monitors().forEach(each -> findings.addAll(each.defects()));
+        findings.addAll(runbook.warnings());
+        return findings;
+    }
+
+    /** The time of the next operation that waits only for its delay; {@code Long.MAX_VALUE} if there is none. */
+    long deadlineNanos() {
+        return runbook.deadlineNanos();
     }
 
     // ---- what it does
@@ -144,10 +154,7 @@ final class SurroundingServices {
             dnsNames.begin();
         }
         monitors.forEach(Monitor::begin);
-        for (ScheduledOrder step : scenario.around().operations()) {
-            operators.actAfter(
-                    step.atNanos(), step.order().action(), step.order().parameters());
-        }
+        runbook.begin(world, operators);
     }
 
     private Optional<String> operateCluster(Order order) {
@@ -239,7 +246,17 @@ final class SurroundingServices {
             int[] order = spec.routing().policy() == RoutingSpec.Policy.LATENCY
                     ? route53.byLatency(geography.regionIndex(spec.region()), record)
                     : record;
-            return () -> route53.answer(order);
+            return new NameResolver() {
+                @Override
+                public int answer() {
+                    return route53.answer(order);
+                }
+
+                @Override
+                public int weightedAnswer(double random) {
+                    return route53.weightedAnswer(order, spec.routing().weights(), random);
+                }
+            };
         }
 
         /** A fault of DNS begins; what is returned ends it. */

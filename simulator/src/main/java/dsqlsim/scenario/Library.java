@@ -30,6 +30,8 @@ public final class Library {
                             "witness-loss",
                             "witness-then-region",
                             "three-peers",
+                            "client-partition",
+                            "backup-to-another-region",
                             "detection-time")),
             new Group(
                     "Published incidents",
@@ -69,6 +71,8 @@ public final class Library {
                     "DNS, monitoring, operations and caches",
                     List.of(
                             "dns-failover",
+                            "weighted-dns",
+                            "headless-runbook",
                             "cluster-life-cycle",
                             "dr-recipe-set-up",
                             "dr-recipe-as-written",
@@ -79,6 +83,7 @@ public final class Library {
                     "Other architectures",
                     List.of(
                             "aurora-zone-outage",
+                            "rds-proxy-failover",
                             "global-database-failover",
                             "global-database-split-brain",
                             "global-database-switchover",

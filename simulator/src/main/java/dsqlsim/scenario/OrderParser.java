@@ -9,10 +9,12 @@ import dsqlsim.fault.Restore;
 import dsqlsim.ledger.Shapes;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Clusters.ClusterState;
+import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.surroundings.Order;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
+import dsqlsim.yaml.Suggestion;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -136,7 +138,15 @@ final class OrderParser {
         private final Map<String, ScheduledOrder> latest = new HashMap<>(); // Looked up, never iterated.
         private long reached;
 
-        OperationsParser(Topology topology, long durationNanos) {
+        /** The steps and monitors so far that a step can wait for, by id. */
+        private final Map<String, ScheduledOrder> named = new LinkedHashMap<>();
+
+        OperationsParser(Topology topology, long durationNanos, List<MonitorSpec> monitors) {
+            for (MonitorSpec each : monitors) {
+                if (each != null && each.order() != null) {
+                    named.put(each.name(), new ScheduledOrder(0, each.order(), 0));
+                }
+            }
             this.orders = new OrderParser(topology);
             this.durationNanos = durationNanos;
         }
@@ -146,22 +156,59 @@ final class OrderParser {
         }
 
         private ScheduledOrder step(Cursor fields) {
-            Cursor atField = fields.field("at", "Time of the operation.");
-            long at = atField.value(Shape.DURATION);
-            if (at >= durationNanos) {
-                atField.reject("the operation begins after the end of the run");
-            } else if (at < reached) {
-                atField.reject("expected the operations in chronological order");
-            } else {
-                reached = at;
+            Cursor atField = fields.optional("at", "Time of the operation. Required unless 'after' is given.");
+            Cursor idField = fields.optional("id", "Name by which a later operation can wait for this one.");
+            Cursor afterField = fields.optional(
+                    "after", "Id of an earlier operation, or name of a monitor, whose action must complete first.");
+            Cursor delayField = fields.optional("delay", "Time from that completion to this operation. Default: 0s.");
+            String id = idField.or(null, Shape.NAME);
+            String after = afterField.or(null, this::predecessor);
+            long delay = delayField.or(0L, Shape.DURATION);
+            long at = atField.or(0L, this::time);
+            if (atField.present() == afterField.present()) {
+                fields.reject(atField.present() ? "expected either 'at' or 'after', not both" : "'at' is missing");
+            }
+            if (delayField.present() && !afterField.present()) {
+                delayField.reject("applies only with 'after'");
+            }
+            if (named.containsKey(after)) {
+                at = Math.min(durationNanos, named.get(after).atNanos() + delay);
             }
             fields.adviseOn(Faults.all().stream().map(FaultKind::name).toList(), "list it under 'faults'");
-            ScheduledOrder step =
-                    new ScheduledOrder(at, fields.exactlyOne("operation", orders.alternatives()), fields.line());
+            ScheduledOrder step = new ScheduledOrder(
+                    at, fields.exactlyOne("operation", orders.alternatives()), fields.line(), id, after, delay);
             if (Clusters.ACTIONS.contains(step.order().action())) {
                 inOrder(fields, step);
             }
+            if (id != null && named.put(id, step) != null) {
+                idField.reject("another operation or monitor is already named '" + id + "'");
+            }
             return step;
+        }
+
+        private long time(Cursor yaml) {
+            long at = yaml.value(Shape.DURATION);
+            if (at >= durationNanos) {
+                yaml.reject("the operation begins after the end of the run");
+            } else if (at < reached) {
+                yaml.reject("expected the operations in chronological order");
+            } else {
+                reached = at;
+            }
+            return at;
+        }
+
+        private String predecessor(Cursor yaml) {
+            String id = yaml.value(Shape.NAME);
+            ScheduledOrder step = named.get(id);
+            if (step == null && !yaml.refused()) {
+                yaml.reject("no earlier operation has the id '" + id + "', and no monitor with an action has that name"
+                        + Suggestion.of(id, named.keySet()));
+            } else if (step != null && Clusters.ACTIONS.contains(step.order().action())) {
+                yaml.reject("an operation cannot wait for '" + step.order().action()
+                        + "'; use 'at', or 'wait-for' in 'peer'");
+            }
+            return id;
         }
 
         private void inOrder(Cursor fields, ScheduledOrder step) {

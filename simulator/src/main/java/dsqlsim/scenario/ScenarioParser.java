@@ -18,6 +18,7 @@ import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.scenario.Scenario.Surroundings;
 import dsqlsim.surroundings.Datastore.CacheSpec;
+import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.workload.Ids;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.TableSpec;
@@ -76,14 +77,17 @@ final class ScenarioParser {
         Cursor topologyField = yaml.optional(
                 "topology",
                 "The architecture and its regions. Default: DSQL in us-east-1 and us-east-2, with a witness in us-west-2.");
-        Topology topology = topologyField.or(TopologyParser.usual(), TopologyParser::parse);
+        TopologyParser topologyParser = new TopologyParser();
+        Topology topology = topologyField.or(TopologyParser.usual(), topologyParser::parse);
         if (topologyField.refused()) {
             yaml.markIncomplete();
         }
         Cursor settingsField = yaml.optional("settings", "Overrides of model parameters, by id.");
         Map<String, String> overrides =
                 settingsField.or(new LinkedHashMap<>(), each -> SettingsParser.parse(each, topology));
-        boolean multi = topology.multiRegion();
+        topologyParser.checkCopyRegions(
+                !overrides.getOrDefault("backup.copy-to", "none").equals("none"), topologyField);
+        boolean multi = topology.multiRegion() && !topologyParser.hasCopyRegions();
         Settings settings = Settings.of(preset, multi, overrides);
         Cursor networkField =
                 yaml.optional("network", "One-way delays for `local`, `zone`, or a pair of regions, zones or roles.");
@@ -153,12 +157,14 @@ final class ScenarioParser {
     }
 
     private static Surroundings around(Cursor yaml, Topology topology, Settings settings, long duration) {
-        OperationsParser operations = new OperationsParser(topology, duration);
-        MonitorParser monitors = new MonitorParser(topology, settings);
+        Cursor operations = yaml.optional("operations", "Operator actions, each at a time or after another one.");
+        MonitorParser parser = new MonitorParser(topology, settings);
+        List<MonitorSpec> monitors = yaml.optional(
+                        "monitoring", "Monitors, their alarms and the operator actions that follow.")
+                .or(List.of(), each -> each.list(parser::parse));
         return new Surroundings(
-                yaml.optional("operations", "Scheduled operator actions.").or(List.of(), operations::parse),
-                yaml.optional("monitoring", "Monitors, their alarms and the operator actions that follow.")
-                        .or(List.of(), each -> each.list(monitors::parse)),
+                operations.or(List.of(), new OperationsParser(topology, duration, monitors)::parse),
+                monitors,
                 yaml.optional("cache", "A cache in front of the database in each region. Default: none.")
                         .or(null, each -> CacheParser.parse(each, topology)));
     }
@@ -367,6 +373,12 @@ final class ScenarioParser {
             boolean placement = assumption.id().equals("adjudicator.leader-placement") && !text.equals("spread");
             if (problem.isPresent()) {
                 yaml.refuse(problem.get());
+                return Optional.empty();
+            }
+            List<String> regions = topology.places().fullRegionNames();
+            if (assumption.id().equals("backup.copy-to") && !text.equals("none") && regions.indexOf(text) < 1) {
+                yaml.refuseReference("expected none or a region of the topology other than " + regions.get(0)
+                        + ", not '" + text + "'; list it in topology.regions");
                 return Optional.empty();
             }
             if (placement && !topology.places().isFullRegion(text)) {

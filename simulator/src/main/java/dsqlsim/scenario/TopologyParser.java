@@ -29,9 +29,12 @@ final class TopologyParser {
             "us-east-1",
             Shape.NAME.schema());
 
-    private TopologyParser() {}
+    /** The list of regions, if single-region DSQL has more than one. Only backup copies justify that. */
+    private Cursor copyRegions;
 
-    static Topology parse(Cursor yaml) {
+    private int regionCount;
+
+    Topology parse(Cursor yaml) {
         return yaml.record(fields -> {
             Cursor architectureField = fields.optional(
                     "architecture",
@@ -118,7 +121,21 @@ final class TopologyParser {
         return meant.orElse(Keywords.fold(given));
     }
 
-    private static void validate(Cursor yaml, Cursor regions, Cursor witness, Topology topology) {
+    /** True if single-region DSQL has further regions, which hold only clients and backup copies. */
+    boolean hasCopyRegions() {
+        return copyRegions != null;
+    }
+
+    /** Rejects further regions of single-region DSQL unless the scenario copies its backups. */
+    void checkCopyRegions(boolean copiesBackups, Cursor topology) {
+        if (hasCopyRegions() && !copiesBackups) {
+            copyRegions.reject("expected one region for " + dsql(false).name() + ", not " + regionCount
+                    + "; further regions need the setting backup.copy-to");
+            topology.markIncomplete();
+        }
+    }
+
+    private void validate(Cursor yaml, Cursor regions, Cursor witness, Topology topology) {
         List<String> names = topology.places().fullRegionNames();
         String witnessName = topology.places().witnessName();
         if (new LinkedHashSet<>(names).size() < names.size()) {
@@ -132,7 +149,10 @@ final class TopologyParser {
         // Designs for one region take the first of several, but a cluster of DSQL is either of one region or of
         // several.
         boolean exact = span.several() || design.family() == Family.DSQL;
-        if (exact && (names.size() < span.least() || names.size() > span.most())) {
+        if (exact && !span.several() && names.size() > 1) {
+            copyRegions = regions;
+            regionCount = names.size();
+        } else if (exact && (names.size() < span.least() || names.size() > span.most())) {
             regions.reject("expected " + inWords(span) + " for " + design.name() + ", not " + names.size());
         }
         boolean threePeers = span.witness() && !span.needsWitness(names.size()) && names.size() <= span.most();

@@ -30,8 +30,21 @@ public record Order(String action, Map<String, String> parameters) {
     /**
      * One entry of a scenario's operations.
      *
-     * @param atNanos when
+     * @param atNanos its time; for a step that waits for another, the earliest possible time
      * @param line where the scenario says so
+     * @param id the name by which later steps wait for it; null without one
+     * @param after the id of the step, or the name of the monitor, whose action must complete first; null for a step at a fixed time
+     * @param delayNanos the time from that completion to this step
      */
-    public record ScheduledOrder(long atNanos, Order order, int line) {}
+    public record ScheduledOrder(long atNanos, Order order, int line, String id, String after, long delayNanos) {
+        /** A step at a fixed time, for which no other step waits. */
+        public ScheduledOrder(long atNanos, Order order, int line) {
+            this(atNanos, order, line, null, null, 0);
+        }
+
+        /** The same step with another action. */
+        public ScheduledOrder with(Order other) {
+            return new ScheduledOrder(atNanos, other, line, id, after, delayNanos);
+        }
+    }
 }

@@ -11,6 +11,7 @@ import dsqlsim.world.Node;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Names for regional endpoints that follow their health. Checkers stand in all regions of the scenario, in turn; name servers count
@@ -100,11 +101,44 @@ public final class Route53 {
     /** The answer to a record's name now. */
     public int answer(int[] record) {
         for (int endpoint : record) {
-            if (servers.answers(endpoint) && !takenOut[endpoint]) {
+            if (isOffered(endpoint)) {
                 return endpoint;
             }
         }
         return record[0];
+    }
+
+    /**
+     * The answer of weighted records, for a random number from 0 to 1. Endpoints of weight 0 are returned only if no other is healthy.
+     * If none is healthy, all count as healthy.
+     */
+    public int weightedAnswer(int[] record, List<Integer> weights, double random) {
+        double[] usable = new double[record.length];
+        boolean anyHealthy = false;
+        boolean anyWeight = false;
+        for (int i = 0; i < record.length; i++) {
+            anyHealthy |= isOffered(record[i]);
+            anyWeight |= isOffered(record[i]) && weights.get(i) > 0;
+        }
+        double sum = 0;
+        for (int i = 0; i < record.length; i++) {
+            if (isOffered(record[i]) || !anyHealthy) {
+                usable[i] = anyHealthy && !anyWeight ? 1 : weights.get(i);
+            }
+            sum += usable[i];
+        }
+        double left = random * sum;
+        for (int i = 0; i < record.length; i++) {
+            left -= usable[i];
+            if (left < 0) {
+                return record[i];
+            }
+        }
+        return answer(record);
+    }
+
+    private boolean isOffered(int endpoint) {
+        return servers.answers(endpoint) && !takenOut[endpoint];
     }
 
     /** An operator takes an endpoint out of all records, healthy or not, or puts it back. */

@@ -36,6 +36,11 @@ public final class Clients {
     @FunctionalInterface
     public interface NameResolver {
         int answer();
+
+        /** The answer of weighted records, for a random number from 0 to 1. */
+        default int weightedAnswer(double random) {
+            return answer();
+        }
     }
 
     /**
@@ -92,6 +97,9 @@ public final class Clients {
 
     private static Router router(ClientSide at, Geography places, IntFunction<NameResolver> names) {
         RoutingSpec routing = at.spec().routing();
+        if (routing.policy() == RoutingSpec.Policy.WEIGHTED) {
+            return new WeightedName(names.apply(at.workload()), routing.dnsTtlNanos(), Randomness.key(at.key(), "dns"));
+        }
         return routing.by() == RoutingSpec.By.CLIENT
                 ? new OwnChoice(endpoints(routing, places), routing)
                 : new CachedName(names.apply(at.workload()), routing.dnsTtlNanos(), Randomness.key(at.key(), "dns"));

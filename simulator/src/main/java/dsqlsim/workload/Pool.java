@@ -181,7 +181,10 @@ final class Pool {
         ledAway |= now != servedBy && at.spec().routing().by() == RoutingSpec.By.DNS;
         for (int i = 0; i < slots.count(); i++) {
             Slot slot = slots.get(i);
-            if (slot.connection != null && !slot.open && slot.connection.endpoint != now && !slot.trial) {
+            if (slot.connection != null
+                    && !slot.open
+                    && slot.connection.endpoint != endpointOf(slot, now)
+                    && !slot.trial) {
                 connected(slot, false);
                 close(slot);
             }
@@ -190,7 +193,7 @@ final class Pool {
 
     private Slot usable() {
         for (Slot slot = nextIdle(); slot != null; slot = nextIdle()) {
-            if ((!slot.trial && slot.connection.endpoint != endpoint) || idledOut(slot)) {
+            if ((!slot.trial && slot.connection.endpoint != endpointOf(slot, endpoint)) || idledOut(slot)) {
                 close(slot);
             } else if (old(slot)) {
                 replace(slot);
@@ -211,13 +214,18 @@ final class Pool {
         return spec.policy().lifo() && idle.size() > 0 && !idle.peek().trial ? idle.pollLast() : idle.poll();
     }
 
+    private int endpointOf(Slot slot, int preferred) {
+        return router instanceof WeightedName weighted ? weighted.endpointOf(slot.index, at.now()) : preferred;
+    }
+
     private boolean idledOut(Slot slot) {
         return !spec.policy().keptFull()
                 && at.now() - slot.idleSince >= spec.policy().idleNanos();
     }
 
-    private void open(int to, boolean trial) {
+    private void open(int preferred, boolean trial) {
         Slot slot = slots.take();
+        int to = trial ? preferred : endpointOf(slot, preferred);
         slot.connection = new Connection(
                 slots.nextId(slot),
                 at.workload(),

@@ -12,6 +12,7 @@ import java.util.List;
  * @param reads where read-only transactions go, in designs that have readers
  * @param policy by DNS, in which order endpoints are preferred
  * @param dnsTtlNanos ledger {@code routing.dns-ttl}: by DNS, how long an answer is used before it is asked for again
+ * @param weights for weighted DNS, the weight of {@code home} and then of each endpoint of {@code failover}; else empty
  */
 public record RoutingSpec(
         String home,
@@ -21,7 +22,8 @@ public record RoutingSpec(
         int failures,
         long retryHomeAfterNanos,
         Policy policy,
-        long dnsTtlNanos) {
+        long dnsTtlNanos,
+        List<Integer> weights) {
 
     /** The parties that may change the endpoint. */
     public enum By {
@@ -44,7 +46,9 @@ public record RoutingSpec(
         /** The first of the list, home before the others. */
         FAILOVER,
         /** The nearest to the clients, by the table of measured latencies. */
-        LATENCY
+        LATENCY,
+        /** A random one for each lookup, in proportion to the weights. */
+        WEIGHTED
     }
 
     public static final int DEFAULT_FAILURES = 3;
@@ -53,9 +57,26 @@ public record RoutingSpec(
 
     public RoutingSpec {
         failover = List.copyOf(failover);
+        weights = List.copyOf(weights);
+        if (weights.size() != (policy == Policy.WEIGHTED ? 1 + failover.size() : 0)) {
+            throw new IllegalArgumentException("weighted routing, and no other, needs a weight for each endpoint");
+        }
         if (failures < 1 || retryHomeAfterNanos <= 0 || dnsTtlNanos < 0) {
             throw new IllegalArgumentException("routing needs a positive failure threshold and valid durations");
         }
+    }
+
+    /** Routing without weights. */
+    public RoutingSpec(
+            String home,
+            List<String> failover,
+            By by,
+            Reads reads,
+            int failures,
+            long retryHomeAfterNanos,
+            Policy policy,
+            long dnsTtlNanos) {
+        this(home, failover, by, reads, failures, retryHomeAfterNanos, policy, dnsTtlNanos, List.of());
     }
 
     /** One endpoint and no other. */
@@ -65,7 +86,8 @@ public record RoutingSpec(
 
     /** The same with one endpoint and no other. */
     public RoutingSpec toOnly(String endpoint) {
-        return new RoutingSpec(endpoint, List.of(), by, reads, failures, retryHomeAfterNanos, policy, dnsTtlNanos);
+        Policy unweighted = policy == Policy.WEIGHTED ? Policy.FAILOVER : policy;
+        return new RoutingSpec(endpoint, List.of(), by, reads, failures, retryHomeAfterNanos, unweighted, dnsTtlNanos);
     }
 
     /** Endpoints with the default numbers. */

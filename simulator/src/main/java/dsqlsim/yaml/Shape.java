@@ -137,6 +137,17 @@ public record Shape<T>(
         return new Shape<>(expected, read, fallback, anySchema());
     }
 
+    /** Yes, no or a keyword, read as {@code true}, {@code false} or that keyword. */
+    public static Shape<String> switchOr(String keyword) {
+        return new Shape<>(
+                "true, false or '" + keyword + "'",
+                text -> Keywords.match(text, List.of(keyword))
+                        .or(() -> Keywords.bool(text).map(String::valueOf)),
+                "false",
+                anyOf(SWITCH.schema, word(List.of(keyword)).schema),
+                List.of(keyword));
+    }
+
     /** The same shape with a keyword, such as {@code never}, that stands for a value. */
     public Shape<T> orKeyword(String keyword, T value) {
         List<String> keywords = List.of(keyword);

@@ -1129,9 +1129,21 @@ aurora.blue-green-timeout:
   documented: <aurora-guide>, switching a blue/green deployment
 
 aurora.driver:
-  note: "Method by which clients find the writer: DNS, or a topology-aware driver (wrapper)."
-  choice: dns, wrapper
-  documented: <jdbc-wrapper>
+  note: "Method by which clients find the writer: DNS, a topology-aware driver (wrapper), or RDS Proxy (proxy). The proxy also keeps connections open and holds new transactions during a failover."
+  choice: dns, wrapper, proxy
+  documented: <jdbc-wrapper>; <aurora-guide>, RDS Proxy
+
+aurora.proxy-delay:
+  note: Time that RDS Proxy adds to each round trip.
+  duration: 1ms
+  ideal: 0ms
+  plausible: 0.2ms to 5ms
+
+aurora.proxy-wait:
+  note: Time for which RDS Proxy holds a transaction that no writer accepts (ConnectionBorrowTimeout).
+  duration: 120s
+  plausible: 1s to 300s
+  inferred: the default of ConnectionBorrowTimeout (second hand)
 
 aurora.dns-update:
   note: Time from promotion until DNS returns the new writer, after a failure. The whole failover then takes about 30 s, as stated in AWS re:Invent 2025, DAT442.
@@ -1162,7 +1174,7 @@ aurora.topology-poll:
   documented: <jdbc-wrapper>
 
 aurora.driver-detect:
-  note: Time for a topology-aware driver to detect an unresponsive writer. The default assumes tuned keep-alive; an untuned wrapper 4.4.0 needs about 45 s (second hand).
+  note: Time for a topology-aware driver or RDS Proxy to detect an unresponsive writer. The default assumes tuned keep-alive; an untuned wrapper 4.4.0 needs about 45 s (second hand).
   duration: 5s
   plausible: 3s to 45s
   documented: TCP keep-alive 1/1/5, as the wrapper's documentation advises
@@ -1482,12 +1494,26 @@ cost.dsql-storage-price:
   unit: USD
   documented: <dsql-prices>
 
+cost.dsql-backup-price:
+  note: Price per GB-month of a DSQL backup in AWS Backup.
+  number: 0.10
+  plausible: 0.02 to 0.12
+  unit: USD
+  inferred: not found for DSQL; this is the price of a DynamoDB backup (second hand)
+
 cost.acu-price:
   note: Price per hour of an Aurora capacity unit (ACU).
   number: 0.12
   plausible: 0.12 to 0.156
   unit: USD
   documented: <aurora-prices>
+
+cost.proxy-price:
+  note: Price of RDS Proxy per ACU-hour of its cluster. Each proxy is billed for at least 8 ACU.
+  number: 0.015
+  plausible: 0.015 to 0.025
+  unit: USD
+  documented: RDS Proxy pricing, us-east-1 (read in quotation)
 
 cost.acu-least:
   note: Capacity of an idle Aurora instance.
@@ -1515,6 +1541,13 @@ cost.aurora-storage-price:
   plausible: 0.10 to 0.225
   unit: USD
   documented: <aurora-prices>
+
+cost.aurora-backup-price:
+  note: Price per GB-month of an Aurora snapshot.
+  number: 0.021
+  plausible: 0.021 to 0.04
+  unit: USD
+  documented: <aurora-prices> (read in quotation)
 
 cost.aurora-io-price:
   note: Price per million 4 KiB I/Os, charged again for each region that they are replicated to.
@@ -1639,6 +1672,26 @@ backup.retention:
   or: unlimited
   plausible: 24h to 365d
   inferred: set by the backup plan
+
+backup.copy-to:
+  note: Region to which every backup is copied. A database in one region can then be restored there. It must be another region of the topology.
+  region: none
+  or: none
+  documented: "AWS Backup developer guide, Aurora DSQL backups: a copy rule in the backup plan"
+
+backup.copy-time:
+  note: Time to copy a complete backup to another region, apart from transferring the data. A multi-region DSQL restore needs the copy in both peers.
+  duration: 513s
+  ideal: 0ms
+  plausible: 2m to 1h
+  measured: "<dsql-drills>: one copy of 212 kB; assumed for Aurora"
+
+backup.copy-bandwidth:
+  note: Data transferred per second when a backup is copied to another region.
+  size: 100MB
+  or: unlimited
+  ideal: unlimited
+  plausible: 10MB to 1GB
 
 backup.point-in-time:
   note: Enables point-in-time recovery for DSQL and the active-active architecture. Aurora always has it.

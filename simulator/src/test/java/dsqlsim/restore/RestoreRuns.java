@@ -27,6 +27,7 @@ final class RestoreRuns implements Observer {
               adjudicator.promise-interval: 20ms
               backup.every: 8s
               backup.duration: 1s
+              backup.copy-time: 0s
               backup.point-in-time: on
               backup.point-in-time-lag: 2s
               backup.restore-time: 10s

@@ -36,7 +36,12 @@ final class AuroraConfig {
     final boolean restartsSecondaryReaders;
     final boolean restartsOnRoleChange;
     final Distribution instanceCreation;
+    /** True if the driver, or RDS Proxy, follows the cluster's topology instead of DNS. */
     final boolean wrapper;
+
+    final boolean proxy;
+    final long proxyDelay;
+    final long proxyWait;
     final Distribution dnsUpdate;
     final Distribution plannedDnsUpdate;
     final long dnsTtl;
@@ -85,7 +90,10 @@ final class AuroraConfig {
         restartsSecondaryReaders = !settings.text("aurora.reader-restart").equals("none");
         restartsOnRoleChange = settings.text("aurora-global.role-change").equals("restart");
         instanceCreation = settings.distribution("aurora.instance-creation");
-        wrapper = settings.text("aurora.driver").equals("wrapper");
+        proxy = settings.text("aurora.driver").equals("proxy");
+        wrapper = proxy || settings.text("aurora.driver").equals("wrapper");
+        proxyDelay = proxy ? settings.nanos("aurora.proxy-delay") : 0;
+        proxyWait = proxy ? settings.nanos("aurora.proxy-wait") : 0;
         dnsUpdate = settings.distribution("aurora.dns-update");
         plannedDnsUpdate = settings.overridden("aurora.dns-update") && !settings.overridden("aurora.planned-dns-update")
                 ? dnsUpdate

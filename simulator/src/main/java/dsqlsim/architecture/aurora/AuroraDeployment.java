@@ -43,7 +43,8 @@ final class AuroraDeployment implements Deployment, Survivors {
         this.config = config;
         this.endpoints = endpoints;
         this.global = global;
-        this.gateway = new SqlGateway(world, endpoints, injections);
+        Gateway direct = new SqlGateway(world, endpoints, injections);
+        this.gateway = config.proxy ? new RdsProxy(world, config, endpoints, injections, direct) : direct;
     }
 
     void begin(List<AuroraCluster> all) {
@@ -116,6 +117,7 @@ final class AuroraDeployment implements Deployment, Survivors {
                     lastFaultChangeNanos,
                     config.detect + config.heartbeat,
                     config.wrapper ? config.driverDetect : config.dnsTtl,
+                    config.proxy ? config.dnsTtl : 0,
                     config.forwards() ? config.forwardingIdle : 0);
             deadline = Math.min(deadline, timeouts);
         }
@@ -246,7 +248,7 @@ final class AuroraDeployment implements Deployment, Survivors {
             case "promote-reader" -> (to == null ? primary() : to).control.failover();
             case "add-instance" ->
                 (to == null ? primary() : to).control.additions().order();
-            default -> Optional.of("this architecture has no such action");
+            default -> Optional.of(NO_SUCH_ACTION);
         };
     }
 

@@ -127,10 +127,25 @@ final class Endpoints implements Directory {
         return clusters.get(connection.endpoint < clusters.size() ? connection.endpoint : 0);
     }
 
-    private DbInstance writer(ClientSite site) {
-        if (config.wrapper) {
-            return world.now() >= writesSince + config.topologyPoll ? writes : wroteBefore;
+    DbInstance writer(ClientSite site) {
+        if (!config.wrapper) {
+            return resolve(site);
         }
+        DbInstance polled = world.now() >= writesSince + config.topologyPoll ? writes : wroteBefore;
+        if (!config.proxy) {
+            return polled;
+        }
+        // A proxy serves one region's cluster. Clients change to another region's proxy by DNS.
+        DbInstance resolved = resolve(site);
+        return resolved.region == polled.region ? polled : resolved;
+    }
+
+    /** The region whose proxy a site uses now. */
+    int proxyRegion(ClientSite site) {
+        return resolve(site).region;
+    }
+
+    private DbInstance resolve(ClientSite site) {
         if (site.id >= answers.length) {
             answers = Arrays.copyOf(answers, site.id + 1);
             believedUntil = Arrays.copyOf(believedUntil, site.id + 1);

@@ -51,9 +51,7 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     /** {@code failover} and {@code restore}: whatever is needed to have a primary again, decided by now. */
     @Override
     public Optional<String> operate(String action, Map<String, String> parameters) {
-        return List.of("failover", "restore").contains(action)
-                ? repair.act()
-                : Optional.of("this architecture has no such action");
+        return List.of("failover", "restore").contains(action) ? repair.act() : Optional.of(NO_SUCH_ACTION);
     }
 
     @Override

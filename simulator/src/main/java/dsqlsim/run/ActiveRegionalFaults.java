@@ -1,0 +1,71 @@
+package dsqlsim.run;
+
+import dsqlsim.fault.Action;
+import dsqlsim.fault.Outage;
+import dsqlsim.fault.Partition;
+import dsqlsim.fault.Target;
+import dsqlsim.restore.internal.RegionalFaults;
+import dsqlsim.world.Geography;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Answers the questions of backup copies from the faults that are active in a run. */
+final class ActiveRegionalFaults implements RegionalFaults {
+    private final Experiment run;
+
+    /** The run's fault timeline need not exist yet. */
+    ActiveRegionalFaults(Experiment run) {
+        this.run = run;
+    }
+
+    @Override
+    public boolean hasPower(String region) {
+        List<Target> down = new ArrayList<>();
+        for (Action each : run.faults.activeActions()) {
+            if (each instanceof Outage) {
+                down.addAll(each.targets());
+            }
+        }
+        return !covers(down, region);
+    }
+
+    @Override
+    public boolean areLinked(String region, String other) {
+        for (Action each : run.faults.activeActions()) {
+            if (each instanceof Partition cut
+                    && !cut.clientsOnly()
+                    && (separates(cut, region, other) || separates(cut, other, region))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean separates(Partition cut, String inside, String outside) {
+        return covers(cut.side(), inside)
+                && (cut.other() == null ? !covers(cut.side(), outside) : covers(cut.other(), outside));
+    }
+
+    private boolean covers(List<Target> places, String region) {
+        return places.contains(Target.region(region))
+                || run.world.geography().zoneNames(region).stream()
+                        .allMatch(zone -> places.contains(Target.zone(region, zone)));
+    }
+
+    @Override
+    public void swap(String region, String other) {
+        run.faults.relocate(target -> region.equals(target.region())
+                ? moved(target, other)
+                : other.equals(target.region()) ? moved(target, region) : target);
+        run.places.note();
+    }
+
+    private Target moved(Target target, String region) {
+        if (target.zone() == null) {
+            return target.in(region, null);
+        }
+        Geography places = run.world.geography();
+        List<String> zones = places.zoneNames(region);
+        return target.in(region, zones.get(places.zoneNames(target.region()).indexOf(target.zone()) % zones.size()));
+    }
+}

@@ -1,0 +1,157 @@
+package dsqlsim.run;
+
+import dsqlsim.architecture.Deployment;
+import dsqlsim.event.EventTypes;
+import dsqlsim.run.FaultTimeline.FaultEvent;
+import dsqlsim.surroundings.Order;
+import dsqlsim.surroundings.Order.ScheduledOrder;
+import dsqlsim.txn.Observer;
+import dsqlsim.world.World;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+
+/**
+ * Performs a scenario's operations, each at its time or after the step that it waits for. It learns from the run's events that a step is
+ * complete. A step that is rejected or abandoned stops its successors. A step that the architecture does not have is skipped.
+ */
+final class Runbook implements Observer {
+    private static final int NO_REGION = -1;
+
+    /** An action in progress, and the id under which other steps wait for it. */
+    private record RunningStep(String id, Order order) {}
+
+    private final List<ScheduledOrder> steps;
+    private final List<RunningStep> running = new ArrayList<>();
+    private final Set<String> performed = new LinkedHashSet<>();
+    private final Set<String> completed = new LinkedHashSet<>();
+
+    /** The times of the steps that wait only for their delay. */
+    private final PriorityQueue<Long> dueNanos = new PriorityQueue<>();
+
+    private World world;
+    private Operators operators;
+
+    Runbook(List<ScheduledOrder> steps) {
+        this.steps = steps;
+    }
+
+    /** Adds this runbook to the observer of a run, if a step waits for another. */
+    Observer addTo(Observer observer) {
+        return steps.stream().anyMatch(each -> each.after() != null) ? new Observers(observer, this) : observer;
+    }
+
+    /** Schedules the steps that have a fixed time. */
+    void begin(World inWorld, Operators byOperators) {
+        world = inWorld;
+        operators = byOperators;
+        for (ScheduledOrder each : steps) {
+            if (each.after() == null) {
+                world.simulation().after(each.atNanos(), new FaultEvent(-1, () -> perform(each.id(), each.order())));
+            }
+        }
+    }
+
+    /** Performs an action now. {@code id} is null if no step can wait for it. */
+    void perform(String id, Order order) {
+        if (id == null || steps.stream().noneMatch(each -> id.equals(each.after()))) {
+            operators.act(order);
+            return;
+        }
+        RunningStep step = new RunningStep(id, order);
+        performed.add(id);
+        running.add(step);
+        Optional<String> refusal = operators.act(order.action(), order.parameters());
+        if (refusal.isEmpty() ? isInstant(order) : refusal.get().equals(Deployment.NO_SUCH_ACTION)) {
+            complete(step);
+        } else if (refusal.isPresent()) {
+            running.remove(running.lastIndexOf(step));
+        }
+    }
+
+    private static boolean isInstant(Order order) {
+        return order.action().equals("take-out") || order.action().equals("put-back");
+    }
+
+    @Override
+    public void happened(String type, int node, int shard, long epoch, long now) {
+        if (!running.isEmpty()) {
+            onEvent(type, node < 0 ? NO_REGION : world.node(node).region);
+        }
+    }
+
+    @Override
+    public void noted(String type, String subject, String detail, long now) {
+        if (!running.isEmpty()) {
+            onEvent(type, NO_REGION);
+        }
+    }
+
+    private void onEvent(String type, int region) {
+        for (RunningStep each : new ArrayList<>(running)) {
+            if (completes(each.order, type, region)) {
+                complete(each);
+            } else if (isSwitchoverOver(each.order, type)) {
+                running.remove(each);
+            }
+        }
+    }
+
+    private boolean completes(Order order, String type, int region) {
+        boolean inTarget = order.region() != null && world.geography().regionIndex(order.region()) == region;
+        return switch (order.action()) {
+            case "add-instance" -> inTarget && type.equals(EventTypes.INSTANCE_CREATED);
+            case "switchover" -> inTarget && type.equals(EventTypes.SWITCHOVER_DONE);
+            case "failover", "promote-reader" ->
+                (inTarget && type.equals(EventTypes.WRITER_PROMOTED)) || type.equals(EventTypes.STANDBY_PROMOTED);
+            case "restore" ->
+                type.equals(EventTypes.CLIENTS_REPOINTED)
+                        || type.equals(EventTypes.RESTORED)
+                        || type.equals(EventTypes.STANDBY_PROMOTED);
+            case "promote-cache" -> type.equals(EventTypes.CACHE_PROMOTED);
+            default -> false;
+        };
+    }
+
+    /** A switchover ends without success if it times out or a failover replaces it. */
+    private static boolean isSwitchoverOver(Order order, String type) {
+        return order.action().equals("switchover")
+                && (type.equals(EventTypes.SWITCHOVER_ABANDONED) || type.equals(EventTypes.FAILOVER_ORDERED));
+    }
+
+    private void complete(RunningStep step) {
+        if (!running.remove(step)) {
+            return;
+        }
+        completed.add(step.id);
+        for (ScheduledOrder next : steps) {
+            if (step.id.equals(next.after())) {
+                dueNanos.add(world.now() + next.delayNanos());
+                world.simulation().after(next.delayNanos(), new FaultEvent(-1, () -> {
+                    dueNanos.remove();
+                    perform(next.id(), next.order());
+                }));
+            }
+        }
+    }
+
+    /** The time of the next step that waits only for its delay; {@code Long.MAX_VALUE} if there is none. */
+    long deadlineNanos() {
+        return dueNanos.isEmpty() ? Long.MAX_VALUE : dueNanos.peek();
+    }
+
+    /** One sentence for each step whose predecessor began and did not complete. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        for (ScheduledOrder each : steps) {
+            if (performed.contains(each.after()) && !completed.contains(each.after())) {
+                warnings.add("the operation '" + each.order() + "' never began, because '" + each.after()
+                        + "' did not complete");
+            }
+        }
+        return warnings;
+    }
+}
