@@ -22,7 +22,7 @@ class TidyTest {
     private static final Pattern TYPE_NAME =
             Pattern.compile("(?<![.\\w])(?:class|record|enum|interface)\\s+([A-Z]\\w*)");
     private static final Pattern COMMENT_OR_TEXT =
-            Pattern.compile("/\\*(?s:.*?)\\*/|//.*|\"\"\"(?s:.*?)\"\"\"|\"(?:\\\\.|[^\"\\\\])*\"");
+            Pattern.compile("/\\*(?s:.*?)\\*/|//.*|\"\"\"(?s:.*?)\"\"\"|\"(?:\\\\.|[^\"\\\\]++)*+\"");
 
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");

@@ -2,11 +2,12 @@ package dsqlsim.explore;
 
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.world.Geography;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
@@ -16,7 +17,7 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
  * takes away, is always text of the ordinary language; nothing runs that a user could not have written.
  */
 final class Draft {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9_./%+-]*( [A-Za-z0-9_./%+-]+)*");
+    private static final int LINE_LENGTH_MAX = 110;
 
     private static final LoadSettings PLAIN_SETTINGS =
             LoadSettings.builder().setSchema(new FailsafeSchema()).build();
@@ -168,59 +169,36 @@ final class Draft {
 
     /** The scenario's text. */
     String text() {
-        StringBuilder out = new StringBuilder();
+        YamlMap file = new YamlMap();
         top.forEach((key, value) -> {
-            if (value instanceof Map<?, ?> map && !map.isEmpty()) {
-                out.append(key).append(":\n");
-                map.forEach((inner, each) -> out.append("  ")
-                        .append(quoted((String) inner))
-                        .append(": ")
-                        .append(flow(each))
-                        .append('\n'));
-            } else if (value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Map<?, ?>) {
-                out.append(key).append(":\n");
-                list.forEach(each -> element(out, map(each)));
-            } else if (!(value instanceof Map<?, ?>) && !(value instanceof List<?> list && list.isEmpty())) {
-                out.append(key).append(": ").append(flow(value)).append('\n');
+            if (value instanceof Map<?, ?> map) {
+                map.forEach((inner, each) -> file.map(key).put((String) inner, flow(each)));
+            } else if (isListOfMaps(value)) {
+                maps(value).forEach(each -> file.list(key).add(element(each)));
+            } else if (!(value instanceof List<?> list && list.isEmpty())) {
+                file.put(key, flow(value));
             }
         });
-        return out.toString();
+        return file.toString();
     }
 
-    /** An element on one line if that is short and no schedule; else a line for each of its fields. */
-    private static void element(StringBuilder out, Map<String, Object> element) {
-        String line = flow(element);
-        if (line.length() <= 110 && !element.containsKey("schedule")) {
-            out.append("  - ").append(line).append('\n');
-            return;
+    /** Returns an element on one line if that is short and has no schedule, and otherwise with a line for each field. */
+    private static YamlNode element(Map<String, Object> element) {
+        YamlNode line = flow(element);
+        if (line.toString().strip().length() <= LINE_LENGTH_MAX && !element.containsKey("schedule")) {
+            return line;
         }
-        String lead = "  - ";
-        for (Map.Entry<String, Object> each : element.entrySet()) {
-            out.append(lead).append(each.getKey()).append(":");
-            if (each.getValue() instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Map<?, ?>) {
-                list.forEach(inner -> out.append("\n      - ").append(flow(inner)));
-            } else {
-                out.append(' ').append(flow(each.getValue()));
-            }
-            out.append('\n');
-            lead = "    ";
-        }
+        YamlMap fields = new YamlMap();
+        element.forEach((key, value) ->
+                fields.put(key, isListOfMaps(value) ? maps(value).stream().map(Draft::flow).toList() : flow(value)));
+        return fields;
     }
 
-    private static String flow(Object value) {
-        if (value instanceof Map<?, ?> map) {
-            List<String> parts = new ArrayList<>();
-            map.forEach((key, each) -> parts.add(quoted((String) key) + ": " + flow(each)));
-            return "{" + String.join(", ", parts) + "}";
-        }
-        if (value instanceof List<?> list) {
-            return "[" + String.join(", ", list.stream().map(Draft::flow).toList()) + "]";
-        }
-        return quoted(String.valueOf(value));
+    private static boolean isListOfMaps(Object value) {
+        return value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Map<?, ?>;
     }
 
-    private static String quoted(String text) {
-        boolean plain = PLAIN.matcher(text).matches() && !text.startsWith("- ");
-        return plain ? text : "'" + text.replace("'", "''") + "'";
+    private static YamlNode flow(Object value) {
+        return YamlNode.of(value).flow();
     }
 }

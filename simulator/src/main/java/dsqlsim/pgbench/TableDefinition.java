@@ -2,6 +2,7 @@ package dsqlsim.pgbench;
 
 import dsqlsim.pgbench.SqlIndex.IndexKind;
 import dsqlsim.pgbench.SqlTable.ForeignKey;
+import dsqlsim.pgbench.SqlTable.TableState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +69,9 @@ final class TableDefinition {
 
     private SqlTable source(SqlTokens sql) {
         QualifiedName name = sql.qualifiedName();
+        table.state = TableState.MENTIONED; // The new table must not hide one of the same name in a later schema.
         SqlTable source = schema.find(name, path);
+        table.state = TableState.CREATED;
         if (source == null) {
             throw new UnsupportedSql("table " + name + " is not defined", "add its CREATE TABLE before this one");
         }

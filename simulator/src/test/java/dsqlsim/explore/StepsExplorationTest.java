@@ -108,7 +108,7 @@ class StepsExplorationTest {
         assertThat(schedule).hasSizeBetween(1, 2);
         assertThat(schedule)
                 .allSatisfy(each -> assertThat(StepReductions.steps(each)).hasSizeBetween(1, 2));
-        assertThat(shrunk.text()).contains("references: 'parent(").doesNotContain("random", "other", "log:");
+        assertThat(shrunk.text()).contains("references: parent(").doesNotContain("random", "other", "log:");
         assertThat(Checked.run(shrunk.text(), Budget.ANY).violations()).anyMatch(violation::like);
     }
 }
