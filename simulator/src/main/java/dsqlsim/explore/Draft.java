@@ -189,8 +189,8 @@ final class Draft {
             return line;
         }
         YamlMap fields = new YamlMap();
-        element.forEach((key, value) ->
-                fields.put(key, isListOfMaps(value) ? maps(value).stream().map(Draft::flow).toList() : flow(value)));
+        element.forEach((key, value) -> fields.put(
+                key, isListOfMaps(value) ? maps(value).stream().map(Draft::flow).toList() : flow(value)));
         return fields;
     }
 

@@ -17,12 +17,12 @@ import net.sf.jsqlparser.statement.update.UpdateSet;
 final class RowWrites {
     final List<RowAccess> accesses = new ArrayList<>();
 
-    final SqlSession session;
+    final ScriptSession session;
 
     private final ScriptVariables variables;
     private final SourceItem item;
 
-    RowWrites(SqlSession session, ScriptVariables variables, SourceItem item) {
+    RowWrites(ScriptSession session, ScriptVariables variables, SourceItem item) {
         this.session = session;
         this.variables = variables;
         this.item = item;

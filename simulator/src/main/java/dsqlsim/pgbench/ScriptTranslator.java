@@ -42,7 +42,7 @@ final class ScriptTranslator {
     /** The mean time that one run of the script sleeps outside transactions. */
     double thinkMicros;
 
-    final SqlSession session;
+    final ScriptSession session;
 
     private final ImportOptions options;
     private final Branches branches = new Branches();
@@ -58,7 +58,7 @@ final class ScriptTranslator {
     ScriptTranslator(String name, int weight, WorkloadTables tables, ImportOptions options, List<SourceItem> items) {
         this.name = name;
         this.weight = weight;
-        session = new SqlSession(tables);
+        session = new ScriptSession(tables);
         this.options = options;
         variables = new ScriptVariables(options);
         items.stream().filter(each -> !each.isUnsupported()).forEach(this::translate);

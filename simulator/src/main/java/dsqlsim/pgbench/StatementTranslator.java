@@ -30,7 +30,7 @@ final class StatementTranslator {
     private static final String UNKNOWN_READ = "only rows with known keys are read";
     private static final String ASSUMED_TRUE = "conditions besides the key are assumed to be true";
 
-    private final SqlSession session;
+    private final ScriptSession session;
     private final ScriptVariables variables;
     private final SourceItem item;
     private final List<String> tokens;
@@ -41,7 +41,7 @@ final class StatementTranslator {
     /** The key columns whose values an INSERT generates. */
     private Set<String> generated = Set.of();
 
-    StatementTranslator(SqlSession session, ScriptVariables variables, SourceItem item) {
+    StatementTranslator(ScriptSession session, ScriptVariables variables, SourceItem item) {
         this.session = session;
         this.variables = variables;
         this.item = item;

@@ -9,7 +9,7 @@ import java.util.Set;
 import net.sf.jsqlparser.schema.Table;
 
 /** The state of one database session that decides what a statement means: its search path and its open transaction. */
-final class SqlSession {
+final class ScriptSession {
     /** A name that was resolved before the session set its path. */
     private record EarlyName(SourceItem item, QualifiedName name) {}
 
@@ -23,7 +23,7 @@ final class SqlSession {
     /** The path that SET LOCAL chose; null outside its transaction. */
     private SearchPath localPath;
 
-    SqlSession(WorkloadTables tables) {
+    ScriptSession(WorkloadTables tables) {
         this.tables = tables;
     }
 
@@ -53,7 +53,7 @@ final class SqlSession {
     }
 
     /** Refuses each name whose meaning would change after another script, or this one, has left its path on the connection. */
-    void checkAfter(SqlSession earlier) {
+    void checkAfter(ScriptSession earlier) {
         if (earlier.sessionPath == null) {
             return;
         }
