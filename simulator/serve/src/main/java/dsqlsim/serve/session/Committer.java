@@ -79,6 +79,9 @@ final class Committer {
     }
 
     private void deliver(SqlTransaction transaction, CommitEffect effect, Runnable then) {
+        if (transaction.claimsRows()) {
+            cluster.listener.sending(session.id(), transaction.attempt.id);
+        }
         link.commit(outcome -> {
             if (outcome == Outcome.COMMITTED) {
                 session.notifications.committed(transaction.channelCommands);
@@ -122,6 +125,10 @@ final class Committer {
             return ClusterErrors.catalogConflict();
         } else if (outcome == Outcome.ABORTED_OCC_DATA) {
             RowSlot row = transaction.conflictRow();
+            cluster.listener.conflicted(
+                    session.id(),
+                    row == null ? null : cluster.label(row) + " " + row.label(),
+                    transaction.attempt.winner);
             cluster.recording
                     .contention()
                     .blamed(

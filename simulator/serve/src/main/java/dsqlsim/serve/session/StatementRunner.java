@@ -60,6 +60,15 @@ final class StatementRunner {
 
     /** Returns a statement as it must run. It throws the error of a statement that must not even be parsed. */
     SqlStatement admit(SqlStatement sql) {
+        try {
+            return admitted(sql);
+        } catch (SqlError e) {
+            cluster.listener.refused(session.id(), sql.text());
+            throw e;
+        }
+    }
+
+    private SqlStatement admitted(SqlStatement sql) {
         block.admit(sql);
         cluster.enforcer.check(sql);
         if (replies.encoding != null) {
