@@ -16,7 +16,8 @@ end $$;
 create function dsqlsim.guard_ddl() returns event_trigger language plpgsql as 'begin perform dsqlsim.guard(); end';
 create function dsqlsim.guard_truncate() returns trigger language plpgsql as 'begin perform dsqlsim.guard(); return null; end';
 
--- Deferrable foreign keys. Each statement is a PostgreSQL transaction, so the session checks them instead of PostgreSQL.
+-- Deferrable foreign keys. Each statement is a PostgreSQL transaction, so the session checks the deferred ones.
+-- PostgreSQL checks a key that is initially immediate, unless the transaction has deferred such a key.
 
 create function dsqlsim.deferrable_keys() returns setof pg_constraint language sql stable
   begin atomic
@@ -24,10 +25,12 @@ create function dsqlsim.deferrable_keys() returns setof pg_constraint language s
       and not exists (select from pg_class c where c.oid in (conrelid, confrelid) and relkind <> 'r');
   end;
 
--- The condition of this trigger is copied to the triggers that must never fire.
+-- The conditions of these triggers are copied to the triggers of deferrable keys.
 create unlogged table information_schema.dsqlsim_journal (tab oid, image text, sign int);
 create trigger never after update on information_schema.dsqlsim_journal for each row when (false)
   execute function dsqlsim.guard_truncate();
+create trigger unless_deferring after update on information_schema.dsqlsim_journal for each row
+  when (current_setting('dsqlsim.deferring', true) is distinct from 'y') execute function dsqlsim.guard_truncate();
 update pg_trigger set tgisinternal = true where tgrelid = 'information_schema.dsqlsim_journal'::regclass;
 
 -- Completes a table's triggers after the engine has installed its own.
@@ -37,8 +40,10 @@ begin
     execute format('create trigger dsqlsim_guard before truncate on %s execute function dsqlsim.guard_truncate()', tab::regclass);
   end if;
   update pg_trigger set tgisinternal = true, tgenabled = 'O' where tgrelid = tab and tgname = 'dsqlsim_guard';
-  update pg_trigger set tgqual = (select tgqual from pg_trigger where tgrelid = 'information_schema.dsqlsim_journal'::regclass)
-    where tgrelid = tab and tgdeferrable and tgconstraint in (select oid from dsqlsim.deferrable_keys());
+  update pg_trigger t set tgqual = (select tgqual from pg_trigger where tgrelid = 'information_schema.dsqlsim_journal'::regclass
+      and tgname = case when t.tginitdeferred then 'never' else 'unless_deferring' end and t.tgdeferrable)
+    where tgrelid = tab and tgconstrrelid <> 0 and tgisinternal
+      and (tgqual is not null or tgdeferrable and tgconstraint in (select oid from dsqlsim.deferrable_keys()));
 end $$;
 
 -- Unlike regclass, this also qualifies a table whose name is that of a built-in type.

@@ -17,10 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures transactions per CPU second of the server's processes on Linux. {@code -Ddsqlsim.benchmark=N} runs it for N seconds. */
+/** Measures transactions per CPU second of the server's processes on Linux. {@code -Ddsqlsim.benchmark=N} runs it for N seconds,
+ * and {@code -Ddsqlsim.loads=1} only with the payment script, whose target is a ratio of 1 to 4. */
 @EnabledIfSystemProperty(named = "dsqlsim.benchmark", matches = "\\d+")
 class PgbenchBenchmarkTest {
-    private static final double TICKS_PER_SECOND = 100;
+    static final double TICKS_PER_SECOND = 100;
 
     private static final String SCHEMA = """
             create table account (id int primary key, balance bigint not null);
@@ -67,7 +68,7 @@ class PgbenchBenchmarkTest {
         try (ServeProcess server = new ServeProcess(folder, "--init", schema.toString())) {
             ProcessHandle process = server.process.toHandle();
             measure(process, server.urls.get(0), LOADS.get(0) + " -T 10"); // Lets the JVM compile its code.
-            for (String load : LOADS) {
+            for (String load : LOADS.subList(0, Integer.getInteger("dsqlsim.loads", LOADS.size()))) {
                 double served = measure(process, server.urls.get(0), load + " -T " + seconds);
                 double plain = measure(postgres, SharedPostgres.url(), load + " -t 2000");
                 System.out.printf(
@@ -117,7 +118,7 @@ class PgbenchBenchmarkTest {
     }
 
     /** The CPU time of a process and its descendants, including those that have ended. */
-    private static long ticks(ProcessHandle root) {
+    static long ticks(ProcessHandle root) {
         assertThat(root.isAlive()).isTrue();
         long ticks = 0;
         for (ProcessHandle each :

@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The command as a process of its own on free loopback ports, with the options of the launcher. */
+/** The command as a process of its own on free loopback ports, with the options of the launcher. The property
+ * dsqlsim.serve.jar names another build to run. */
 final class ServeProcess implements AutoCloseable {
     final Process process;
     final List<String> urls;
@@ -31,7 +32,7 @@ final class ServeProcess implements AutoCloseable {
                 "-Xmn32m",
                 "-XX:MarkSweepDeadRatio=0", // Otherwise a heap histogram counts dead objects as arrays.
                 "-cp",
-                System.getProperty("java.class.path"),
+                System.getProperty("dsqlsim.serve.jar", System.getProperty("java.class.path")),
                 ServeMain.class.getName(),
                 "--port",
                 "0"));

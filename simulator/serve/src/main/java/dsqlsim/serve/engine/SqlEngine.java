@@ -43,6 +43,11 @@ public final class SqlEngine {
         default boolean isReadOnly() {
             return false;
         }
+
+        /** Returns true if SET CONSTRAINTS has deferred foreign keys. PostgreSQL then checks no deferrable key. */
+        default boolean defersKeys() {
+            return false;
+        }
     }
 
     /** A client's session in PostgreSQL, and what the engine has set up in it. */

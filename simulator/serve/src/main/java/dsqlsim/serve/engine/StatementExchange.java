@@ -82,6 +82,9 @@ final class StatementExchange {
         if (reach.settings().contains("all")) {
             before("select dsqlsim.keep_clock()");
         }
+        if (view.defersKeys() && reach.writes()) {
+            before("select dsqlsim_set('dsqlsim.deferring', 'y', true)");
+        }
         // The session refuses other writes itself. Application tests draw random values from a sequence, also when they
         // only read.
         if (view.isReadOnly() && reach.usesSequences()) {

@@ -42,9 +42,10 @@ final class DeferredKeys {
         this.backend = backend;
     }
 
-    /** Checks a statement's changes against the keys that are not deferred. */
+    /** Checks a statement's changes against the keys that are not deferred, and that PostgreSQL has not checked. */
     void checkImmediate(List<RowChange> changes) {
         List<DeferrableKey> keys = keys(false);
+        keys.removeIf(key -> !key.initiallyDeferred() && !link.transaction().defersKeys());
         if (!keys.isEmpty()) {
             check(keys, changes);
         }

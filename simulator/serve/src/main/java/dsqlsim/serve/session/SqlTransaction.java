@@ -105,6 +105,11 @@ final class SqlTransaction implements TransactionView {
     }
 
     @Override
+    public boolean defersKeys() {
+        return deferred.containsValue(true);
+    }
+
+    @Override
     public boolean isReadOnly() {
         return readOnly;
     }
