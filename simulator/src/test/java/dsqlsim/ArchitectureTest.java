@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/test/"))
+            .withImportOption(location -> !location.contains("/test/")
+                    && !location.contains("-tests.jar")
+                    && !location.contains("/dsqlsim/testing/"))
             .importPackages("dsqlsim");
 
     /** A package, what it is, and what it may use: {@code kernel, txn; of world `Geography`}. */

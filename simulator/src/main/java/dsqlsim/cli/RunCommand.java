@@ -9,9 +9,9 @@ import dsqlsim.compare.RunDiff;
 import dsqlsim.kernel.Simulation.SimulationFailure;
 import dsqlsim.report.DiffReport;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.report.Judge;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.run.Options;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
@@ -343,8 +343,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         List<Requirement> requirements = requirements(runner, result);
         write(scenario, several, result, requirements, said);
-        int status = status(runner, result);
-        return status == 0 && !requirements.stream().allMatch(Requirement::isMet) ? MISSED : status;
+        return status(runner, result, requirements);
     }
 
     /** Runs the scenario with all its faults, and the control run without some. */
@@ -400,15 +399,14 @@ public final class RunCommand implements Callable<Integer> {
         requirement.unmet().forEach(each -> out.line("  " + each));
     }
 
-    private int status(Runner runner, RunResult result) {
+    private int status(Runner runner, RunResult result, List<Requirement> requirements) {
         if (runner.difference().isPresent()) {
             return NOT_DETERMINISTIC;
         }
-        if (result.verdict() == RunVerdict.VIOLATED) {
-            return VIOLATED;
-        }
+        int status = Judge.of(result, requirements).exitStatus();
         // A control run is a measurement, so its objectives do not affect the status.
-        return result.verdict() == RunVerdict.MET || !without.isEmpty() ? 0 : MISSED;
+        boolean measurement = !without.isEmpty() && requirements.stream().allMatch(Requirement::isMet);
+        return measurement && status == MISSED ? 0 : status;
     }
 
     /** Reports a run that ran out of memory or hit a bug, with the command that reproduces the bug. */

@@ -257,6 +257,7 @@ class CompatibilityTest {
     }
 
     @Test
+    @Tag("campaign")
     void programsCompileAndRun() throws IOException, InterruptedException {
         assertThat(java(latest, "Client.java")).isEqualTo("ok");
         if (Campaign.isFull()) {

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,23 +26,23 @@ class ControlRunOutputsTest {
     private static final String FAULT = "faults: [{id: zone, at: 2s, zone-outage: us-east-1a}]\n";
 
     @TempDir
-    private Path folder;
+    private static Path folder;
 
-    private CommandSession session;
+    private static CommandSession session;
 
-    @BeforeEach
-    void start() throws IOException {
+    @BeforeAll
+    static void start() throws IOException {
         Files.writeString(folder.resolve("healthy.yaml"), HEALTHY);
         Files.writeString(folder.resolve("faulty.yaml"), HEALTHY + FAULT);
         session = new CommandSession(folder);
     }
 
-    @AfterEach
-    void stop() throws IOException {
+    @AfterAll
+    static void stop() throws IOException {
         session.close();
     }
 
-    private Outcome run(String line) throws IOException {
+    private static Outcome run(String line) throws IOException {
         return session.run(List.of(line.split(" ")));
     }
 

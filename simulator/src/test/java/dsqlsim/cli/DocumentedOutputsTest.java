@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Commands of the documentation print what stands beside them. {@code -Ddsqlsim.update=true} writes the outputs anew; what takes long
  * is run with {@code -Pdocs} or by {@code .ci/full}.
  */
-@Tag("slow")
+@Tag("campaign")
 class DocumentedOutputsTest {
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs") || Campaign.isFull();

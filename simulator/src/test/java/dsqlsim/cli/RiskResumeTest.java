@@ -65,7 +65,7 @@ class RiskResumeTest {
     }
 
     @Test
-    void aFolderOfAnotherPlanOrModelIsRefused() throws IOException {
+    void aFolderOfAnotherPlanOrModelIsNotContinued() throws IOException {
         assertThat(risk(null)).isZero();
 
         assertThat(risk(null, "--seed", "2")).isEqualTo(2);
@@ -73,6 +73,10 @@ class RiskResumeTest {
 
         Path plan = out.resolve("risk-plan.json");
         Files.writeString(plan, Files.readString(plan).replace(ModelId.current(), "000000000000"));
+        assertThat(risk(null)).isZero();
+        assertThat(err.toString()).contains("stored results are from a different model");
+
+        Files.delete(out.resolve("risk.json"));
         assertThat(risk(null)).isEqualTo(2);
         assertThat(err.toString()).contains("model 000000000000", "cannot mix two models");
     }

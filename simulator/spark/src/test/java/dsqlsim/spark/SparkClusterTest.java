@@ -63,7 +63,8 @@ class SparkClusterTest {
     }
 
     @Test
-    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    @Tag("campaign")
+    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this job")
     void aRiskStudyResumesAfterItsDriverIsKilled() throws IOException, InterruptedException {
         Path there = folder.resolve("risk-there");
         String[] risk = {"risk", "aurora-zone-outage", "--architectures", "aurora-multi-az", "--runs", "12", "--out"};
@@ -84,7 +85,8 @@ class SparkClusterTest {
     }
 
     @Test
-    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    @Tag("campaign")
+    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this job")
     void anExplorationFindsTheSameFirst() throws IOException, InterruptedException {
         String[] exploration = {"explore", "--bug", "no-conflict-check", "--runs", "100", "--no-shrink", "--out"};
         Process worker = cluster.worker("third");
