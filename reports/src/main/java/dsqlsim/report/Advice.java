@@ -14,6 +14,9 @@ import java.util.Set;
 /** The phases of a recovery: their names, the model parameters behind them, and advice on shortening them. */
 final class Advice {
     private static final String UNEXPLAINED = "unexplained";
+    private static final String OTHER_REGION = "give clients another region to fail over to (routing)";
+    /** The phases that the provider controls, unless the user has a remedy. */
+    private static final Set<String> PROVIDER = Set.of("detect", "evict", "elect", "rebuild", "restore", "switchover", "readmit", "catch-up", "dns");
     /** A phase with a smaller share of the outage is not mentioned. */
     private static final double MINOR_SHARE = 0.05;
     /** The number of phases that the advice names, the longest first. */
@@ -22,7 +25,7 @@ final class Advice {
     /**
      * A phase of a recovery.
      *
-     * @param remedy the user's way to shorten it; null if the operator of the database controls it
+     * @param remedy the user's way to shorten it; null if there is none, or if it depends on the evidence
      * @param parameters the model parameters that can determine its length, in any architecture
      */
     private record RecoveryPhase(String label, String remedy, List<String> parameters) {}
@@ -30,7 +33,6 @@ final class Advice {
     private static final Map<String, RecoveryPhase> PHASES = new LinkedHashMap<>();
 
     static {
-        String otherRegion = "give clients another region to fail over to (routing)";
         phase(
                 "detect",
                 "detection",
@@ -89,8 +91,8 @@ final class Advice {
         phase("switchover", "blue/green switchover", null);
         phase("reroute", "client rerouting", "tune timeout, retry or routing");
         phase("dns", "DNS update", "lower routing.dns-ttl or, on Aurora, use a topology-aware driver");
-        phase("fault", "waiting for the fault to end", otherRegion);
-        phase("readmit", "region readmission", otherRegion, "membership.stable-time");
+        phase("fault", "waiting for the fault to end", OTHER_REGION);
+        phase("readmit", "region readmission", OTHER_REGION, "membership.stable-time");
         phase("dead-connection", "waiting on dead connections", "set a shorter timeout or connections.dead-after");
         phase(
                 "read-only-connection",
@@ -98,6 +100,13 @@ final class Advice {
                 "set connections.on-read-only to reconnect or lower connections.max-age");
         phase("retry", "client retry", "tune timeout, retry or connections");
         phase("catch-up", "backlog catch-up", null, "router.connect-rate", "journal.catch-up-rate");
+        phase("contention", "contention", null);
+        phase("saturation", "saturation", null);
+        phase("schema-change", "schema errors (OC001)", null);
+        phase("missing-table", "missing table", "restore the table (restore)");
+        phase("wrong-data", "wrong data", "restore the data (restore)");
+        phase("dns-failure", "DNS failure", "keep connections open for longer (connections.max-age)");
+        phase("idle", "waiting for the next request", null);
         phase(UNEXPLAINED, UNEXPLAINED, null);
     }
 
@@ -127,27 +136,21 @@ final class Advice {
         List<String> provider = new ArrayList<>();
         Set<String> remedies = new LinkedHashSet<>();
         for (Map.Entry<String, Double> part : major(time.parts(), time.seconds())) {
-            RecoveryPhase phase = PHASES.get(part.getKey());
+            String name = part.getKey();
+            String label = label(name, time);
             String length = Figures.duration(part.getValue());
-            if (part.getKey().equals("fault")
-                    && time.downtime() != null
-                    && time.downtime().partial()) {
-                continue; // Clients do not fail over while most of their requests succeed.
-            }
-            String remedy = isOperatorPhase(part.getKey(), time.parts())
-                    ? MISTAKE_REMEDIES.get(part.getKey())
-                    : remedy(result, phase, timers(time).get(part.getKey()));
-            if (part.getKey().equals(UNEXPLAINED)) {
+            String remedy = isOperatorPhase(name, time.parts()) ? MISTAKE_REMEDIES.get(name) : remedy(result, name, time);
+            if (name.equals(UNEXPLAINED)) {
                 sentences.add("No recorded event explains " + length + " of the " + outage + ".");
-            } else if (remedy != null && sentences.size() < NAMED) {
+            } else if (remedy == null && PROVIDER.contains(name)) {
+                if (provider.size() < NAMED && !result.run().selfOperated()) {
+                    provider.add(label + " (" + length + ")");
+                }
+            } else if (sentences.size() < NAMED) {
                 String share = length.equals(Figures.duration(time.seconds())) ? "all" : length;
-                sentences.add(Story.capitalized(phase.label) + " accounts for " + share
-                        + (sentences.isEmpty() ? " of the " + outage : "") + "."
-                        + (remedies.add(remedy) ? " To reduce this, " + remedy + "." : ""));
-            } else if (remedy == null
-                    && provider.size() < NAMED
-                    && !result.run().selfOperated()) {
-                provider.add(phase.label + " (" + length + ")");
+                sentences.add(Story.capitalized(label) + (name.equals("schema-change") ? " account for " : " accounts for ")
+                        + share + (sentences.isEmpty() ? " of the " + outage : "") + "."
+                        + (remedy != null && remedies.add(remedy) ? " To reduce this, " + remedy + "." : ""));
             }
         }
         if (!provider.isEmpty()) {
@@ -162,8 +165,73 @@ final class Advice {
         return MISTAKE_REMEDIES.containsKey(phase) && (parts.containsKey("restore") || parts.containsKey("repoint"));
     }
 
+    /** The label of a phase with its contended row or saturated resource. */
+    static String label(String name, RecoveryTime time) {
+        String subject = subject(name, time);
+        if (subject == null) {
+            return what(name);
+        }
+        return what(name) + (name.equals("contention") ? " on " : name.equals("catch-up") ? " in the " : " of the ") + subject;
+    }
+
+    private static String subject(String name, RecoveryTime time) {
+        OutageEvidence evidence = time.downtime() == null ? null : time.downtime().evidence();
+        return evidence == null ? null : evidence.subjects().get(name);
+    }
+
+    /** The remedy for a phase; null if the scenario already follows it, or if it cannot help. */
+    private static String remedy(RunResult result, String name, RecoveryTime time) {
+        OutageEvidence evidence = time.downtime() == null ? null : time.downtime().evidence();
+        if (evidence == null) {
+            return byTimer(result, PHASES.get(name), timers(time).get(name));
+        }
+        List<String> left = evidence.remedies();
+        String subject = subject(name, time);
+        boolean retries = !left.contains(OutageEvidence.RETRY);
+        return switch (name) {
+            case "fault", "readmit" -> otherRegion(left, time);
+            case "contention" ->
+                "spread the writes to " + (subject == null ? "the hottest rows" : subject) + " over more rows"
+                        + (retries ? "" : ", or retry conflicts (retry)");
+            case "schema-change" -> retries ? null : "retry after OC001 (retry)";
+            case "saturation" -> subject == null ? "lower the load" : enlarge(subject);
+            case "catch-up" -> subject == null ? byTimer(result, PHASES.get(name), null) : enlarge(subject);
+            case "read-only-connection" -> left.contains(OutageEvidence.RECONNECT) ? PHASES.get(name).remedy : null;
+            case "dns" -> dns(result, timers(time).get(name));
+            default -> byTimer(result, PHASES.get(name), timers(time).get(name));
+        };
+    }
+
+    private static String otherRegion(List<String> left, RecoveryTime time) {
+        if (left.contains(OutageEvidence.SECOND_REGION)) {
+            return "use an architecture with a second region";
+        }
+        if (left.contains(OutageEvidence.REGIONAL_FAILOVER)) {
+            return "fail over to the secondary region (failover)";
+        }
+        // Clients do not fail over while most of their requests succeed.
+        return left.contains(OutageEvidence.FAILOVER_ROUTING) && !time.downtime().partial() ? OTHER_REGION : null;
+    }
+
+    private static String enlarge(String resource) {
+        return resource.equals(OutageEvidence.POOL)
+                ? "enlarge connections.pool, or shed the queue with a deadline"
+                : "lower the load on the " + resource;
+    }
+
+    private static String dns(RunResult result, String timer) {
+        if ("routing.dns-ttl".equals(timer)) {
+            return "lower routing.dns-ttl";
+        }
+        if (result.run().selfOperated()) {
+            return timer == null ? null : "tune " + timer;
+        }
+        boolean wrapper = used(result, List.of("aurora.driver")).stream().anyMatch(each -> each.value().equals("wrapper"));
+        return wrapper || timer == null ? null : byTimer(result, PHASES.get("dns"), timer);
+    }
+
     /** Users control their own alarms and health checks. If they operate the database themselves, they also control its parameters. */
-    private static String remedy(RunResult result, RecoveryPhase phase, String timer) {
+    private static String byTimer(RunResult result, RecoveryPhase phase, String timer) {
         if ("monitoring.period".equals(timer)) {
             return "probe more often, or shorten the alarm's evaluation period (monitoring)";
         }

@@ -21,6 +21,8 @@ public record OutageEvidence(
 
     /** The clients have no other endpoint, although another region could have served them. */
     public static final String FAILOVER_ROUTING = "failover-routing";
+    /** The primary region failed, and no operator promoted the secondary. */
+    public static final String REGIONAL_FAILOVER = "regional-failover";
     /** The only region of the architecture failed. */
     public static final String SECOND_REGION = "second-region";
     /** The clients do not retry. */

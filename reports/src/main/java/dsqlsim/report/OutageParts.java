@@ -16,7 +16,7 @@ public final class OutageParts {
     /** {@code detection 3.2 s + region eviction 204 ms}; empty when nothing is known. */
     public static String sum(RecoveryTime time) {
         return time.parts().entrySet().stream()
-                .map(part -> label(part.getKey()) + " " + Figures.duration(part.getValue()))
+                .map(part -> Advice.label(part.getKey(), time) + " " + Figures.duration(part.getValue()))
                 .collect(Collectors.joining(" + "));
     }
 
@@ -27,7 +27,7 @@ public final class OutageParts {
         time.parts().forEach((name, seconds) -> {
             String style = "class=\"part " + (Advice.NAMES.contains(name) ? name : "other") + "\"";
             bar.append("<span " + style + " style=\"width:" + percent(seconds, time.seconds()) + "%\"></span>");
-            key.append("<span class=\"key\"><i " + style + "></i>" + Svg.escaped(label(name)) + " "
+            key.append("<span class=\"key\"><i " + style + "></i>" + Svg.escaped(Advice.label(name, time)) + " "
                     + Figures.duration(seconds) + "</span> ");
         });
         String whole = time.seconds() == null || longest == 0

@@ -62,14 +62,6 @@ final class AvailabilityByTime {
         return Math.max(0, Math.min(1, 1 - downtimeNanos / lengthNanos));
     }
 
-    /** The mean unserved share of an interval, where the worst of overlapping outages counts. */
-    static double meanShare(List<ServiceOutage> outages, long from, long to) {
-        List<DownPeriod> spans = outages.stream()
-                .map(each -> new DownPeriod(each.from(), Math.min(each.to(), to), each.unserved()))
-                .toList();
-        return 1 - share(new DowntimeCurve(List.of(spans)).until(to), to - from);
-    }
-
     private void grow() {
         boolean widen = cells == CELLS_MAX;
         cellNanos *= widen ? 2 : 1;
@@ -80,7 +72,7 @@ final class AvailabilityByTime {
         }
     }
 
-    static int[] halved(int[] counts) {
+    private static int[] halved(int[] counts) {
         int[] sums = new int[counts.length];
         for (int i = 0; i < counts.length; i++) {
             sums[i / 2] += counts[i];

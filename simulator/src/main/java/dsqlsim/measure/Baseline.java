@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
 import dsqlsim.measure.Latency.Histogram;
 import java.util.Arrays;
 
@@ -7,10 +8,6 @@ import java.util.Arrays;
 final class Baseline {
     /** Fewer requests than this say nothing about normal operation. */
     private static final int FEWEST = 3;
-
-    private static final long SECOND_NANOS = 1_000_000_000L;
-    /** A window spans at least this many mean gaps between requests. */
-    private static final int GAPS = 10;
 
     private final Histogram all = new Histogram();
     /** The latencies of successful requests by kind; null for a kind without any. */
@@ -84,7 +81,7 @@ final class Baseline {
 
     /** One second, or ten mean gaps between requests if that is longer. */
     long windowNanos() {
-        return started < 2 ? SECOND_NANOS : Math.max(SECOND_NANOS, GAPS * (lastStart - firstStart) / (started - 1));
+        return started < 2 ? RULES.windowNanos() : Math.max(RULES.windowNanos(), RULES.windowRequests() * (lastStart - firstStart) / (started - 1));
     }
 
     /** The requests that ended, and those that failed or were late. Empty if there were too few. */
@@ -101,9 +98,12 @@ final class Baseline {
         final long withinNanos;
         private final long[] usual;
         private final long typicalNanos;
+        private final long marginNanos;
         private long longestNanos;
 
-        LatencyLimits(long withinNanos, Baseline before, int kinds) {
+        /** A request may take {@code marginNanos} longer than usual. An outage must outlast {@code withinNanos}. */
+        LatencyLimits(long withinNanos, long marginNanos, Baseline before, int kinds) {
+            this.marginNanos = marginNanos;
             this.withinNanos = withinNanos;
             this.usual = new long[kinds];
             this.typicalNanos = limitOf(before.medianNanos());
@@ -132,7 +132,7 @@ final class Baseline {
         }
 
         private long limitOf(long usualNanos) {
-            return usualNanos + Math.max(withinNanos, 2 * usualNanos);
+            return usualNanos + Math.max(marginNanos, (RULES.latencySpread() - 1) * usualNanos);
         }
     }
 }

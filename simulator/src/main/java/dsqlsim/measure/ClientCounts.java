@@ -23,7 +23,7 @@ final class ClientCounts implements Observer {
     private final OpenTransactions open;
     private final AvailabilityByTime byTime;
     /** By workload: the search for an outage without a fault, and its result when the run is over. */
-    private final OutagesWithoutFault[] beforeFaults;
+    private final RequestsBeforeFaults[] beforeFaults;
 
     private final ServiceOutage[] withoutFault;
     /** By workload: true if its last write failed. */
@@ -40,8 +40,8 @@ final class ClientCounts implements Observer {
         this.timeline = timeline;
         this.open = new OpenTransactions(plan.workloads().size());
         this.byTime = new AvailabilityByTime(plan);
-        this.beforeFaults = new OutagesWithoutFault[plan.workloads().size()];
-        Arrays.setAll(beforeFaults, w -> new OutagesWithoutFault(windows, plan.warmupNanos()));
+        this.beforeFaults = new RequestsBeforeFaults[plan.workloads().size()];
+        Arrays.setAll(beforeFaults, w -> new RequestsBeforeFaults(windows, plan.warmupNanos()));
         this.withoutFault = new ServiceOutage[beforeFaults.length];
         this.lastWriteFailed = new boolean[plan.workloads().size()];
         this.tallies = new Tally[phases.count()][plan.workloads().size()];
@@ -114,9 +114,8 @@ final class ClientCounts implements Observer {
     @Override
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         boolean served = succeeded && !last.wrongData;
-        if (served) {
-            recoveries.succeeded(last);
-        } else if (!succeeded) {
+        recoveries.finished(last, served);
+        if (!succeeded) {
             for (int phase : phases.at(last.offeredAt)) {
                 tallies[phase][last.plan.workload].gaveUp(last.outcome);
                 if (last.isReadOnlyError(last.outcome)) {
@@ -172,7 +171,7 @@ final class ClientCounts implements Observer {
         ServiceOutage own = withoutFault[workload];
         if (own != null) {
             all.add(List.of(
-                    new ServiceOutage(own.from(), own.lastEvidence(), own.lastEvidence(), own.unserved(), 0, 0)));
+                    new ServiceOutage(own.from(), own.lastEvidence(), own.lastEvidence(), own.sample())));
         }
         return all;
     }

@@ -1,36 +1,38 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
 import static dsqlsim.measure.FaultWindows.NEVER;
 
+import dsqlsim.measure.Attribution.Charge;
 import dsqlsim.measure.FaultWindows.Injection;
-import dsqlsim.report.Downtime;
+import dsqlsim.measure.OutageDetails.SeriesCharges;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
+import dsqlsim.report.ServiceReturn;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** The recovery times of one fault, and the reasons why some of them are unknown. It is computed when the run is over. */
 final class FaultRecovery {
-    /** A run must show this much of a fault or an outage before anything is concluded, unless the objective is shorter. */
-    private static final long EVIDENCE_NANOS = 10_000_000_000L;
-    /** A narrower series is reported instead of a wider one if it lasted nearly as long and was hit this much harder. */
-    private static final double HARDER = 1.5;
-
-    private static final double NEARLY = 0.9;
-
-    /** One outage as it is charged to this fault. {@code certain} is false if another fault may explain all of it. */
-    private record Charge(ServiceOutage outage, List<Injection> causes, boolean certain) {}
+    /** Selects the outages of a series that the fault is charged with. */
+    interface Charges {
+        /** {@code decisive} is true for outages that an objective judges. Only they are worth a control run. */
+        List<Charge> of(RecoverySeries series, List<ServiceOutage> outages, boolean decisive);
+    }
 
     /**
      * The result for one series.
      *
-     * @param longest null without an outage
      * @param known false if the run gives no recovery time for the series
+     * @param cutShortFrom the start of an outage that began too late in the run to be judged; -1 without one
      */
-    private record SeriesResult(RecoverySeries series, List<Charge> charges, Charge longest, boolean known) {
-        long nanos() {
-            return longest == null ? 0 : longest.outage.nanos();
+    private record SeriesResult(SeriesCharges found, boolean known, long cutShortFrom) {
+        RecoverySeries series() {
+            return found.series();
+        }
+
+        boolean hasOutage() {
+            return !found.charges().isEmpty();
         }
     }
 
@@ -44,9 +46,15 @@ final class FaultRecovery {
     /** The series of client regions whose recovery time is unknown for at least one workload. */
     final List<RecoverySeries> undetermined = new ArrayList<>();
 
+    /** The entries of {@link #ofRegions} whose outage began too late in the run to be judged. No metric counts them. */
+    final List<RecoveryTime> cutShort = new ArrayList<>();
+    /** The transaction types that sent no request during the fault, as {@code workload/transaction}. */
+    final List<String> untestedTypes = new ArrayList<>();
+
     private final RecoveryTimes all;
     private final MeasurePlan plan;
-    private final int fault;
+    private final Charges charges;
+    private final OutageDetails details;
     private final MeasurePlan.FaultEntry entry;
     private final List<Injection> injections;
     private final long runEnd;
@@ -55,25 +63,26 @@ final class FaultRecovery {
 
     private String unknown;
     private boolean endedEarly;
+    private boolean writesDown;
     private Double failingBefore;
     /** The longest downtime that the requests prove. */
     private long provenNanos;
 
-    FaultRecovery(RecoveryTimes all, MeasurePlan plan, FaultWindows windows, int fault, long runEnd) {
+    FaultRecovery(RecoveryTimes all, int fault, Charges charges, OutageDetails details) {
         this.all = all;
-        this.plan = plan;
-        this.fault = fault;
+        this.plan = all.plan();
+        this.charges = charges;
+        this.details = details;
         this.entry = plan.faults().get(fault);
-        this.injections = windows.injections().stream()
-                .filter(each -> each.fault() == fault)
-                .toList();
-        this.runEnd = runEnd;
+        this.injections = all.injectionsOf(fault);
+        this.runEnd = all.runEnd();
         if (!injections.isEmpty()) {
             clients();
+            all.origins().stream().filter(RecoverySeries::known).forEach(each -> all.workloadsOf(each).forEach(this::addDegraded));
             for (RecoverySeries series : all.endpoints()) {
-                SeriesResult found = series.known() ? find(series, false) : null;
-                if (found != null && found.known) {
-                    ofEndpoints.add(time(found, null));
+                SeriesResult result = series.known() ? find(series, false) : null;
+                if (result != null && result.known) {
+                    ofEndpoints.add(details.time(result.found, null, details.service(result.found, List.of())));
                 }
             }
             if (!undetermined.isEmpty()) {
@@ -85,7 +94,7 @@ final class FaultRecovery {
 
     /** Without evidence from transactions, a short recovery time of connections or endpoints would be false comfort. */
     private boolean isHarmless(RecoveryTime time) {
-        return time.recovered() && time.seconds() * 1e9 <= Math.min(EVIDENCE_NANOS, entry.rtoNanos());
+        return time.recovered() && time.seconds() * 1e9 <= Math.min(RULES.lastingNanos(), entry.rtoNanos());
     }
 
     /** The reason why the run does not determine the RTO; null if it does. */
@@ -110,170 +119,173 @@ final class FaultRecovery {
         return outageCauses;
     }
 
+    /** True if the fault is charged with a write outage that did not end. */
+    boolean leavesWritesDown() {
+        return writesDown;
+    }
+
+    /** True if the fault caused more downtime here than in another run. */
+    boolean isWorseThan(FaultRecovery other) {
+        return provenNanos - entry.withinNanos() > other.provenNanos || (unknown != null && other.provenNanos == 0);
+    }
+
     // ---- choosing the worst series
 
     private void clients() {
-        for (RecoverySeries region : all.origins()) {
-            if (!region.known()) {
-                continue;
-            }
-            SeriesResult pooled = find(region, true);
-            SeriesResult worst = pooled;
-            SeriesResult worstWorkload = null;
-            boolean known = pooled.known;
-            List<RecoverySeries> workloads = all.workloadsOf(region);
-            for (RecoverySeries workload : workloads) {
-                SeriesResult own = workload == region ? pooled : find(workload, true);
-                addDegraded(workload);
-                for (RecoverySeries kind : all.transactionsOf(workload)) {
-                    own = worse(own, find(kind, true));
-                }
-                known &= own.known;
-                if (own.known) {
-                    ofWorkloads.add(time(own, name(workload)));
-                    worst = worse(worst, own);
-                    worstWorkload = worstWorkload == null ? own : worse(worstWorkload, own);
-                }
-            }
-            if (!known && region.carriesTransactions()) {
-                undetermined.add(region);
-            }
-            if (worst.longest != null) {
-                SeriesResult named = worst.series.workload >= 0 ? worst : worstWorkload;
-                ofRegions.add(time(worst, named == null || named.longest == null ? null : name(named.series)));
-            } else if (known && metFault(region)) {
-                ofRegions.add(time(worst, null));
-            }
-        }
+        all.origins().stream().filter(RecoverySeries::known).forEach(this::region);
         if (ofRegions.isEmpty() && unknown == null) {
             unknown = "no request was sent";
         }
     }
 
-    private SeriesResult worse(SeriesResult wide, SeriesResult narrow) {
-        if (wide.longest == null || narrow.longest == null) {
-            return narrow.longest != null || (wide.longest == null && !narrow.known) ? narrow : wide;
+    private void region(RecoverySeries region) {
+        SeriesResult pooled = find(region, true);
+        SeriesResult worst = pooled;
+        SeriesResult worstWorkload = null;
+        boolean known = pooled.known;
+        List<ServiceReturn> services = new ArrayList<>();
+        for (RecoverySeries workload : all.workloadsOf(region)) {
+            SeriesResult mix = workload == region ? pooled : find(workload, true);
+            SeriesResult own = mix;
+            List<SeriesCharges> types = new ArrayList<>();
+            for (RecoverySeries type : all.transactionsOf(workload)) {
+                SeriesResult result = find(type, true);
+                types.add(result.found);
+                own = worse(own, result);
+            }
+            known &= own.known;
+            if (own.known) {
+                ServiceReturn service = details.service(mix.found, types);
+                if (own.hasOutage()) {
+                    services.add(service);
+                }
+                ofWorkloads.add(details.time(own.found, name(workload), service));
+                worst = worse(worst, own);
+                worstWorkload = worstWorkload == null ? own : worse(worstWorkload, own);
+            }
         }
-        if (isHarder(narrow, wide) || isHarder(wide, narrow)) {
-            return isHarder(narrow, wide) ? narrow : wide;
+        if (!known && region.carriesTransactions()) {
+            undetermined.add(region);
         }
-        return narrow.nanos() > wide.nanos() ? narrow : wide;
+        if (worst.hasOutage()) {
+            SeriesResult named = worst.series().workload >= 0 ? worst : worstWorkload;
+            ServiceReturn service =
+                    services.isEmpty() ? details.service(pooled.found, List.of()) : ServiceReturn.worst(services);
+            ofRegions.add(details.time(
+                    worst.found, named == null || !named.hasOutage() ? null : name(named.series()), service));
+        } else if (known && metFault(region)) {
+            ofRegions.add(details.time(worst.found, null, null));
+        } else if (pooled.cutShortFrom >= 0) {
+            cutShort.add(details.cutShort(region, pooled.cutShortFrom));
+            ofRegions.add(cutShort.get(cutShort.size() - 1));
+        }
     }
 
-    private boolean isHarder(SeriesResult one, SeriesResult other) {
+    /** A narrower series is reported instead of a wider one if it lasted longer, or about as long and was hit harder. */
+    private SeriesResult worse(SeriesResult wide, SeriesResult narrow) {
+        if (!wide.hasOutage() || !narrow.hasOutage()) {
+            return narrow.hasOutage() || (!wide.hasOutage() && !narrow.known) ? narrow : wide;
+        }
+        if (isHarder(narrow.found, wide.found) || isHarder(wide.found, narrow.found)) {
+            return isHarder(narrow.found, wide.found) ? narrow : wide;
+        }
+        return narrow.found.nanos() > wide.found.nanos() ? narrow : wide;
+    }
+
+    private boolean isHarder(SeriesCharges one, SeriesCharges other) {
+        ServiceOutage outage = one.longest().outage();
         boolean sameVerdict = one.nanos() > entry.rtoNanos() == other.nanos() > entry.rtoNanos();
-        boolean moreTelling = one.longest.outage.unserved() >= HARDER * other.longest.outage.unserved()
-                || (one.longest.outage.hungClients() > 0 && other.series.clients == 0 && other.series.workload < 0);
-        return sameVerdict && moreTelling && one.nanos() >= NEARLY * other.nanos();
+        boolean moreTelling = outage.unserved() >= RULES.harderRatio() * other.longest().outage().unserved()
+                || (one.series().finder(entry).grid().hungClients(outage.period()) > 0
+                        && other.series().clients == 0
+                        && other.series().workload < 0);
+        return sameVerdict && moreTelling && one.nanos() >= RULES.sameLength() * other.nanos();
     }
 
     private void addDegraded(RecoverySeries series) {
-        List<Charge> charges = charges(series, series.outages(entry).tolerated());
-        if (!charges.isEmpty()) {
-            degraded.add(time(new SeriesResult(series, charges, longest(charges), true), name(series)));
+        SeriesCharges found = new SeriesCharges(series, charges.of(series, series.tolerated(entry), false));
+        if (!found.charges().isEmpty()) {
+            degraded.add(details.time(found, name(series), details.service(found, List.of())));
         }
     }
 
     // ---- one series
 
     private SeriesResult find(RecoverySeries series, boolean ofClients) {
-        List<Charge> charges = charges(series, series.outages(entry).outages());
+        List<Charge> own = charges.of(series, series.outages(entry), ofClients);
         if (entry.isMistake() && series.carriesTransactions()) {
-            injections.forEach(each -> spanMistake(charges, each));
+            injections.forEach(each -> spanMistake(series, own, each));
         }
+        SeriesCharges found = new SeriesCharges(series, own);
         boolean requests = ofClients && series.carriesTransactions();
-        Double failing = requests ? series.failingBefore(entry) : null;
-        if (failing != null && series.transaction == null) {
+        Double failing = requests && series.transaction == null ? series.failingBefore(entry) : null;
+        if (failing != null) {
             failingBefore = failingBefore == null ? failing : Math.max(failing, failingBefore);
         }
-        Charge last = charges.isEmpty() ? null : charges.get(charges.size() - 1);
+        Charge last = own.isEmpty() ? null : own.get(own.size() - 1);
         String doubt = null;
-        if (last != null && !last.outage.ended()) {
+        long cutShortFrom = -1;
+        if (last != null && !last.outage().ended()) {
+            writesDown |= requests && series.transaction == null && series.operation.equals("write");
             long observed = observedNanos(last);
-            Charge earlier = longest(charges.subList(0, charges.size() - 1));
-            boolean brief = observed < Math.min(EVIDENCE_NANOS, entry.rtoNanos());
-            boolean likeEarlier = earlier != null && injections.size() > 1 && observed <= earlier.outage.nanos();
+            long earlier = new SeriesCharges(series, own.subList(0, own.size() - 1)).nanos();
+            boolean brief = observed < Math.min(RULES.lastingNanos(), entry.rtoNanos());
+            boolean likeEarlier = own.size() > 1 && injections.size() > 1 && observed <= earlier;
             if (brief || likeEarlier) {
-                charges.remove(charges.size() - 1);
+                own.remove(own.size() - 1);
             }
             if (!likeEarlier && (brief || (observed <= entry.rtoNanos() && entry.rtoNanos() != MeasurePlan.NONE))) {
                 doubt = isStale(last)
-                        ? silence(series, runEnd - last.outage.lastEvidence()) + " before the run ended"
+                        ? silence(series, runEnd - last.outage().lastEvidence()) + " before the run ended"
                         : endedDuring(last);
                 endedEarly |= ofClients && brief;
+                cutShortFrom = last.outage().from();
             }
         } else if (last == null && requests) {
-            doubt = withoutEvidence(series, failing);
-        } else if (requests
-                && longest(charges).outage.nanos() <= entry.rtoNanos()
-                && entry.rtoNanos() != MeasurePlan.NONE) {
+            doubt = withoutEvidence(series);
+        } else if (requests && found.nanos() <= entry.rtoNanos() && entry.rtoNanos() != MeasurePlan.NONE) {
             doubt = withoutRequests(series);
         }
-        Charge longest = longest(charges);
         if (ofClients) {
-            charges.forEach(each -> prove(series, each));
+            own.forEach(each -> prove(series, each));
             unknown = unknown == null ? doubt : unknown;
         }
-        return new SeriesResult(series, charges, longest, longest != null || doubt == null);
-    }
-
-    private List<Charge> charges(RecoverySeries series, List<ServiceOutage> outages) {
-        List<Charge> charges = new ArrayList<>();
-        for (ServiceOutage outage : outages) {
-            ServiceOutage incident = all.incident(series, outage, entry);
-            List<Injection> causes = all.causes(incident, entry.withinNanos());
-            for (Injection each : causes) {
-                if (each.fault() == fault) {
-                    boolean certain = all.attribution().isCertain(each, causes, incident, entry.withinNanos());
-                    charges.add(new Charge(outage.since(each.at()), causes, certain));
-                }
-            }
-        }
-        return charges;
+        return new SeriesResult(found, !own.isEmpty() || doubt == null, cutShortFrom);
     }
 
     /**
      * Joins the outages that a mistake started into one that covers its whole duration. The data is damaged between requests too,
      * however rare they are.
      */
-    private void spanMistake(List<Charge> charges, Injection mistake) {
-        List<Charge> started = charges.stream()
-                .filter(each -> each.causes.get(0).equals(mistake))
+    private void spanMistake(RecoverySeries series, List<Charge> own, Injection mistake) {
+        List<Charge> started = own.stream()
+                .filter(each -> each.causes().get(0).equals(mistake) && each.certainUntil() > mistake.at())
                 .toList();
         if (started.isEmpty()) {
             return;
         }
-        Charge longest = longest(started);
-        long to = Math.max(
-                mistake.healed(), started.get(started.size() - 1).outage.to());
-        ServiceOutage part = longest.outage;
-        ServiceOutage whole = new ServiceOutage(
-                mistake.at(), to, Math.min(to, runEnd), part.unserved(), part.failed(), part.hungClients());
-        charges.set(charges.indexOf(started.get(0)), new Charge(whole, longest.causes, longest.certain));
-        started.subList(1, started.size()).forEach(charges::remove);
-    }
-
-    private static Charge longest(List<Charge> charges) {
-        Charge longest = null;
-        for (Charge each : charges) {
-            longest = longest == null || each.outage.nanos() > longest.outage.nanos() ? each : longest;
-        }
-        return longest;
+        Charge longest = new SeriesCharges(series, started).longest();
+        long to = Math.max(mistake.healed(), started.get(started.size() - 1).outage().to());
+        Sample sample = series.finder(entry).part(longest.outage(), mistake.at(), to).sample();
+        ServiceOutage whole = new ServiceOutage(mistake.at(), to, Math.min(to, runEnd), sample);
+        own.set(own.indexOf(started.get(0)), new Charge(whole, longest.causes(), longest.certainUntil()));
+        started.subList(1, started.size()).forEach(own::remove);
     }
 
     // ---- evidence
 
     /** Records how much downtime an outage proves. A long silence before its end proves none. */
     private void prove(RecoverySeries series, Charge charge) {
-        ServiceOutage outage = charge.outage;
-        outageCauses.add(charge.causes);
+        ServiceOutage outage = charge.outage();
+        outageCauses.add(charge.causes());
         long silence = outage.ended() ? outage.to() - outage.lastEvidence() : 0;
         long proven =
-                !outage.ended() ? observedNanos(charge) : outage.nanos() - (silence > EVIDENCE_NANOS ? silence : 0);
-        provenNanos = Math.max(provenNanos, charge.certain ? proven : 0);
-        if (unknown == null && !charge.certain && proven > entry.rtoNanos()) {
-            unknown = "the outage is shared with '" + otherCauses(charge).get(0)
-                    + "', and this fault may not have prolonged it";
+                !outage.ended() ? observedNanos(charge) : outage.nanos() - (silence > RULES.lastingNanos() ? silence : 0);
+        long certain = Math.min(proven, charge.certainUntil() - outage.from());
+        provenNanos = Math.max(provenNanos, certain);
+        if (unknown == null && certain <= entry.rtoNanos() && proven > entry.rtoNanos()) {
+            String other = plan.faults().get(charge.causes().get(1).fault()).id();
+            unknown = "the outage is shared with '" + other + "', and this fault may not have prolonged it";
         }
         if (unknown == null && outage.ended() && proven <= entry.rtoNanos() && outage.nanos() > entry.rtoNanos()) {
             unknown = silence(series, silence) + " after the last failure";
@@ -282,19 +294,19 @@ final class FaultRecovery {
 
     /** The length that an outage without an end is known to have. */
     private long observedNanos(Charge charge) {
-        return (isStale(charge) ? charge.outage.lastEvidence() : runEnd) - charge.outage.from();
+        return (isStale(charge) ? charge.outage().lastEvidence() : runEnd) - charge.outage().from();
     }
 
     /** True if no request has tested the service for a long time before the end of the run. */
     private boolean isStale(Charge charge) {
-        return runEnd - charge.outage.lastEvidence() > EVIDENCE_NANOS;
+        return runEnd - charge.outage().lastEvidence() > RULES.lastingNanos();
     }
 
     private String endedDuring(Charge charge) {
         long injected = injections.get(injections.size() - 1).at();
-        return injected <= charge.outage.from() && charge.outage.from() - injected <= entry.withinNanos()
+        return injected <= charge.outage().from() && charge.outage().from() - injected <= entry.withinNanos()
                 ? endedAfter(injected) + ", before service recovered"
-                : "the run ended " + Figures.duration((runEnd - charge.outage.from()) / 1e9) + " into the outage";
+                : "the run ended " + Figures.duration((runEnd - charge.outage().from()) / 1e9) + " into the outage";
     }
 
     private String endedAfter(long injected) {
@@ -302,9 +314,9 @@ final class FaultRecovery {
     }
 
     /** The reason why the absence of an outage in a series proves nothing; null if it does. */
-    private String withoutEvidence(RecoverySeries series, Double failing) {
+    private String withoutEvidence(RecoverySeries series) {
         Injection first = injections.get(0);
-        long needed = entry.rtoNanos() == MeasurePlan.NONE ? 0 : Math.min(EVIDENCE_NANOS, entry.rtoNanos());
+        long needed = entry.rtoNanos() == MeasurePlan.NONE ? 0 : Math.min(RULES.lastingNanos(), entry.rtoNanos());
         long watched = runEnd - first.at();
         boolean undisturbed =
                 all.origins().stream().noneMatch(each -> each.known() && each.recoveredSince(entry, first.at()));
@@ -312,8 +324,8 @@ final class FaultRecovery {
             endedEarly = true;
             return endedAfter(first.at());
         }
-        if (failing != null) {
-            return "the system was failing before the fault: " + Figures.value(failing, "share") + " of "
+        if (series.mostlyFailingBefore(entry)) {
+            return "the system was failing before the fault: " + Figures.value(series.failingBefore(entry), "share") + " of "
                     + subject(series) + " were not served";
         }
         return withoutRequests(series);
@@ -328,7 +340,11 @@ final class FaultRecovery {
             if (anyone > allowed || missesFault(each, anyone)) {
                 return "no request was sent for " + Figures.duration(anyone / 1e9) + " after the fault began";
             }
-            if (own > allowed && missesFault(each, own)) {
+            if (series.transaction != null && missesFault(each, own) && !metFault(series)) {
+                untestedTypes.add(name(series) + "/" + series.transaction);
+                return null; // The other types of its workload tested the fault.
+            }
+            if (series.transaction == null && own > allowed && missesFault(each, own)) {
                 return silence(series, own) + " after the fault began";
             }
         }
@@ -342,7 +358,7 @@ final class FaultRecovery {
     }
 
     private boolean missesFault(Injection injection, long silenceNanos) {
-        return silenceNanos > EVIDENCE_NANOS && injection.at() + silenceNanos >= Math.min(injection.healed(), runEnd);
+        return silenceNanos > RULES.lastingNanos() && injection.at() + silenceNanos >= Math.min(injection.healed(), runEnd);
     }
 
     private String silence(RecoverySeries series, long nanos) {
@@ -357,59 +373,7 @@ final class FaultRecovery {
                 : requests + " of " + name(series) + (series.transaction == null ? "" : "/" + series.transaction);
     }
 
-    // ---- results
-
     private String name(RecoverySeries series) {
         return plan.workloads().get(series.workload).name();
-    }
-
-    private RecoveryTime time(SeriesResult found, String workload) {
-        RecoverySeries series = found.series;
-        ServiceOutage outage = found.longest == null ? null : found.longest.outage;
-        boolean recovered = outage == null || outage.ended();
-        Map<String, Double> parts = Map.of();
-        Map<String, String> timers = Map.of();
-        if (outage != null && recovered) {
-            OutageMarks marks = all.marks(series, outage, found.longest.causes);
-            parts = all.parts(series, outage, marks);
-            timers = RecoveryTimers.of(parts, marks, plan.engine());
-        }
-        return new RecoveryTime(
-                plan.regions().get(series.place),
-                series.operation,
-                outage == null ? null : (Double) (outage.from() / 1e9),
-                recovered ? (Double) (found.nanos() / 1e9) : null,
-                recovered,
-                parts,
-                series.slower(entry, fault),
-                null,
-                series.limitNanos(entry) / 1e9,
-                workload,
-                outage == null ? null : downtime(found, timers));
-    }
-
-    private Downtime downtime(SeriesResult found, Map<String, String> timers) {
-        ServiceOutage longest = found.longest.outage;
-        return new Downtime(
-                found.series.transaction,
-                found.charges.size(),
-                found.charges.stream()
-                                .mapToLong(each -> each.outage.nanosUntil(runEnd))
-                                .sum()
-                        / 1e9,
-                found.charges.get(0).outage.from() / 1e9,
-                longest.unserved(),
-                longest.failed(),
-                longest.hungClients(),
-                found.series.clients,
-                otherCauses(found.longest),
-                timers);
-    }
-
-    private List<String> otherCauses(Charge charge) {
-        return charge.causes.stream()
-                .filter(each -> each.fault() != fault)
-                .map(each -> plan.faults().get(each.fault()).id())
-                .toList();
     }
 }

@@ -140,7 +140,7 @@ public record MeasurePlan(
         long[] all = new long[kinds()];
         int kind = workloads.size();
         for (int w = 0; w < workloads.size(); w++) {
-            all[w] = Math.min(SlowPeriods.SLOWEST_NANOS, workloads.get(w).timeoutNanos);
+            all[w] = Math.min(OutageRules.RULES.slowestNanos(), workloads.get(w).timeoutNanos);
             Arrays.fill(all, kind, kind + workloads.get(w).kinds, all[w]);
             kind += workloads.get(w).kinds;
         }

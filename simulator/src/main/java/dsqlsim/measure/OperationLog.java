@@ -4,11 +4,11 @@ package dsqlsim.measure;
 final class OperationLog {
     private static final long OPEN = Long.MIN_VALUE;
 
-    private long[] starts = new long[256];
+    private long[] starts = new long[16];
     /** When it ended; the complement of that if it failed. */
-    private long[] ends = new long[256];
+    private long[] ends = new long[16];
 
-    private int[] kinds = new int[256];
+    private int[] kinds = new int[16];
     private long first;
     private long next;
 

@@ -2,7 +2,6 @@ package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.NotedEvents.Mark;
-import dsqlsim.measure.SeriesOutages.Absence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,12 +31,12 @@ final class OutageMarks {
     private final MeasurePlan plan;
     private final IntUnaryOperator regionOfNode;
     private final int region;
-    private final Absence outage;
+    private final Period outage;
     private final List<Mark> all;
     private final List<Mark> marks;
     private final boolean healedAtItsEnd;
 
-    OutageMarks(MeasurePlan plan, List<Mark> all, IntUnaryOperator regionOfNode, int region, Absence outage) {
+    OutageMarks(MeasurePlan plan, List<Mark> all, IntUnaryOperator regionOfNode, int region, Period outage) {
         this.plan = plan;
         this.regionOfNode = regionOfNode;
         this.region = region;
@@ -52,22 +51,32 @@ final class OutageMarks {
 
     /** The same marks, for what is left of the outage after a time. */
     OutageMarks since(long time) {
-        return new OutageMarks(plan, all, regionOfNode, region, new Absence(time, outage.to()));
+        return new OutageMarks(plan, all, regionOfNode, region, new Period(time, outage.to()));
     }
 
     /** The same marks, for the part of the outage before a time. */
     OutageMarks until(long time) {
-        return new OutageMarks(plan, all, regionOfNode, region, new Absence(outage.from(), time));
+        return new OutageMarks(plan, all, regionOfNode, region, new Period(outage.from(), time));
     }
 
     /** True if a fault lasted at a time. */
     boolean struck(long time) {
-        long faults = 0;
+        return lastingKind(time) != null;
+    }
+
+    /** The kind of the latest fault that lasted at a time; null without one. */
+    String lastingKind(long time) {
+        List<Integer> lasting = new ArrayList<>();
         for (Mark mark : all) {
-            boolean counts = mark.at() <= time && mark.fault() >= 0 && !isAnswer(mark);
-            faults += !counts ? 0 : mark.type().equals(EventTypes.FAULT_INJECTED) ? 1 : -1;
+            if (mark.at() <= time && mark.fault() >= 0 && !isAnswer(mark)) {
+                if (mark.type().equals(EventTypes.FAULT_INJECTED)) {
+                    lasting.add(mark.fault());
+                } else {
+                    lasting.remove(Integer.valueOf(mark.fault()));
+                }
+            }
         }
-        return faults > 0;
+        return lasting.isEmpty() ? null : plan.faults().get(lasting.get(lasting.size() - 1)).kind();
     }
 
     /** True for operator actions and maintenance, whose end is not the end of a failure. */

@@ -2,6 +2,8 @@ package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.TimelineCounts.SystemOverTime;
+import dsqlsim.measure.internal.ControlRunner;
+import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.Figures;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
@@ -87,6 +89,16 @@ public final class Recorder implements Observer {
         recoveries.places(regionOfNode);
     }
 
+    /** Sets the facts that explain outages. */
+    public void explainWith(ScenarioTraits traits) {
+        recoveries.explainWith(traits);
+    }
+
+    /** Sets the source of control runs. Without one, outages that several faults share stay uncertain. */
+    public void controlWith(ControlRunner runner) {
+        recoveries.controlWith(runner);
+    }
+
     @Override
     public void offered(int workload, int region, long transaction, Plan wanted, long now) {
         timeline.system().advance(now);
@@ -97,11 +109,6 @@ public final class Recorder implements Observer {
     public void started(Attempt attempt) {
         clients.started(attempt);
         recoveries.started(attempt);
-    }
-
-    @Override
-    public void sent(Attempt attempt) {
-        recoveries.sent(attempt);
     }
 
     @Override
@@ -166,6 +173,12 @@ public final class Recorder implements Observer {
     @Override
     public void lockWaited(int region, long waitNanos, long now) {
         waits.record(DatabaseWaits.WaitKind.LOCK, region, waitNanos, now);
+        recoveries.queued(WaitRecorder.LOCKS, now - waitNanos, now);
+    }
+
+    @Override
+    public void queued(String role, long waitNanos, long now) {
+        recoveries.queued(role, now, now + waitNanos);
     }
 
     @Override
@@ -205,6 +218,7 @@ public final class Recorder implements Observer {
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
         marks.happened(type, node, shard, epoch, now);
+        recoveries.happened(type, now);
         leaders.happened(type, node, shard, epoch, now);
         audit.happened(type, now);
     }
@@ -225,6 +239,7 @@ public final class Recorder implements Observer {
     @Override
     public void noted(String type, String subject, String detail, long now) {
         marks.noted(type, subject, detail, now);
+        recoveries.happened(type, now);
         if (type.equals(EventTypes.OPERATOR_DECIDED)) {
             ordered = actions.disruption(subject, now);
             orderedAt = now;
@@ -265,6 +280,7 @@ public final class Recorder implements Observer {
         phases.healed(fault, now);
         windows.healed(fault, now);
         marks.healed(fault, now);
+        recoveries.happened(EventTypes.FAULT_HEALED, now);
         audit.healed(fault);
     }
 
@@ -273,9 +289,21 @@ public final class Recorder implements Observer {
         endNanos = now;
         recoveries.finish(now);
         clients.finish(now);
+        recoveries.commitsFrom(clients);
         waits.finish();
         audit.diverged(committedAt -> overwrites.diverged(committedAt, now));
         audit.finish(recoveries.unrecoveredFault());
+    }
+
+    /** The times at which an entry of the plan was injected; none for a response to another fault. */
+    public List<Long> injectionTimes(int fault) {
+        return recoveries.injectionsOf(fault).stream().map(FaultWindows.Injection::at).toList();
+    }
+
+    /** True if every outage of the finished run ended, and every RTO is known. */
+    public boolean measuredEveryRecovery() {
+        return AwayPeriods.of(recoveries).stream().allMatch(each -> Double.isFinite(each.to()))
+                && windows.injections().stream().allMatch(each -> recoveries.of(each.fault()).unknown() == null);
     }
 
     /** When the run ended. */

@@ -108,7 +108,11 @@ final class RecoveryMetrics {
     private static Double worst(RunPart part, Function<FaultRecovery, List<RecoveryTime>> times) {
         Double worst = null;
         for (int fault : part.faults()) {
-            for (RecoveryTime each : times.apply(part.recorder.recoveries.of(fault))) {
+            FaultRecovery recovery = part.recorder.recoveries.of(fault);
+            for (RecoveryTime each : times.apply(recovery)) {
+                if (recovery.cutShort.contains(each)) {
+                    continue;
+                }
                 double seconds = each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY;
                 if (isAsked(part, each.region(), each.operation()) && (worst == null || seconds > worst)) {
                     worst = seconds;

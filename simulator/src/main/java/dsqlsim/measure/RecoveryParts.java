@@ -1,113 +1,191 @@
 package dsqlsim.measure;
 
 import static dsqlsim.measure.OutageMarks.NONE;
+import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.NotedEvents.Mark;
-import dsqlsim.measure.SeriesOutages.Absence;
+import dsqlsim.measure.WaitEvidence.WaitSlice;
+import dsqlsim.measure.WaitLog.WaitState;
+import dsqlsim.report.OutageEvidence;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
- * The parts of an outage, in the order of time; the parts sum to it. Each step towards its end, as the marks tell them, names the
- * time before it; one that did not help for long is followed by others. What is left was spent on work that had piled up, or by clients
- * who waited though service was there: what they got where they usually ask tells which.
+ * Divides an outage into phases that add up to it. A step of the recovery, such as an election, names the time for which requests waited
+ * for it. All other time is named by what the unserved requests waited for or failed with.
  */
 final class RecoveryParts {
-    /** How much longer one must have waited for the end of a fault than for what came then, to call it the reason. */
-    private static final int MUCH = 4;
+    static final String CONTENTION = "contention";
+    static final String FAULT = "fault";
+    private static final String UNEXPLAINED = "unexplained";
 
-    /** A part that takes no longer belongs to the next, at the end to the one before. */
+    /** The end of a fault explains a wait if the step after it took at most this fraction of the time. */
+    private static final int FAULT_BLAME_RATIO = 4;
+    /** A shorter phase belongs to the next one, or at the end to the one before. */
     private static final long BRIEF_NANOS = 1_000_000L;
 
     private static final long SOON_NANOS = 1_000_000_000L;
+    private static final long SLICE_NANOS = 250_000_000L;
+    /** The most slices of a period that is named by its evidence, and of a search for a change of the evidence. */
+    private static final int NAMED_SLICES = 20;
 
-    private final Absence outage;
+    private static final int SEARCHED_SLICES = 400;
+
+    /** The situation in which requests were unserved. */
+    private enum Stage {
+        /** Nothing has restored service yet. */
+        IMPAIRED,
+        /** A step or the end of the fault has restored service. */
+        RECOVERED
+    }
+
+    private final WaitEvidence waits;
+    private final IntFunction<String> rowNames;
+    private final OutageMarks all;
+    private final long from;
     private final Map<String, Double> parts = new LinkedHashMap<>();
-    /** Those since the last step. */
+    private final Map<String, String> subjects = new LinkedHashMap<>();
+    /** The events since the last step. */
     private OutageMarks marks;
+    /** The end of the period that is being divided. */
+    private long end;
 
     private String latest;
     private long reached;
-    /** True if anything that happened explains an end of the outage. */
+    /** True once a step or the end of a fault explains a return of service. */
     private boolean explained;
 
-    private RecoveryParts(OutageMarks marks, Absence outage) {
-        this.marks = marks;
-        this.outage = outage;
-        this.reached = outage.from();
+    /** Divides an interval. {@code ended} is false if the run ended first; the interval then has no recovery. */
+    RecoveryParts(OutageMarks marks, WaitEvidence waits, IntFunction<String> rowNames, Period period, boolean ended) {
+        this.waits = waits;
+        this.rowNames = rowNames;
+        this.all = marks;
+        this.from = period.from();
+        this.reached = from;
+        List<WaitSlice> slices = waits.slices(from, period.to(), SEARCHED_SLICES, SLICE_NANOS);
+        end = ended ? contendedFrom(slices) : from;
+        if (end > from) {
+            this.marks = marks.until(end);
+            recovery(slices);
+        }
+        end = period.to();
+        byEvidence(end, Stage.IMPAIRED);
     }
 
-    /**
-     * The parts in seconds.
-     *
-     * @param requests what users sent to the endpoint that they usually ask
-     * @param connections those they wanted to open there
-     * @param queued whether they waited for a free connection at the end of it
-     */
-    static Map<String, Double> of(
-            OutageMarks marks, Absence outage, RecoverySeries requests, RecoverySeries connections, boolean queued) {
-        RecoveryParts found = new RecoveryParts(marks, outage);
-        long answered = found.back(requests);
-        long letIn = answered == NONE ? NONE : Math.min(found.last(connections), outage.to());
-        long served = Math.max(answered, letIn);
-        found.restores();
-        found.maintenance();
+    /** The phases in seconds, in the order of their first appearance. */
+    Map<String, Double> parts() {
+        return parts;
+    }
+
+    /** By phase, the contended row or the resource that requests queued for. */
+    Map<String, String> subjects() {
+        return subjects;
+    }
+
+    /** The longest phase. */
+    String longest() {
+        String longest = UNEXPLAINED;
+        for (Map.Entry<String, Double> each : parts.entrySet()) {
+            if (each.getValue() > parts.getOrDefault(longest, 0.0)) {
+                longest = each.getKey();
+            }
+        }
+        return longest;
+    }
+
+    /** The time from which requests were answered, but lost to each other. Events after it are no steps that they waited for. */
+    private static long contendedFrom(List<WaitSlice> slices) {
+        long found = slices.get(slices.size() - 1).to();
+        int sum = 0;
+        int best = 0;
+        for (int i = slices.size() - 1; i >= 0; i--) {
+            WaitSlice slice = slices.get(i);
+            if (slice.state() != null) {
+                sum += slice.state() == WaitState.CONFLICT || slice.state() == WaitState.SCHEMA_CHANGE ? 1 : -1;
+            }
+            if (sum > best) {
+                best = sum;
+                found = slice.from();
+            }
+        }
+        return found;
+    }
+
+    /** The last time at which the database failed or held up new attempts. {@code orStalled} includes waits for an empty pool. */
+    private long lastFailure(List<WaitSlice> slices, boolean orStalled) {
+        long last = from;
+        for (WaitSlice each : slices) {
+            boolean failing = each.state() == WaitState.FAILED
+                    || each.state() == WaitState.RETRIED
+                    || each.state() == WaitState.UNANSWERED
+                    || each.state() == WaitState.SLOW
+                    || (orStalled && each.state() == WaitState.POOL && !each.moving());
+            if (failing && each.from() < end) {
+                last = each.to();
+            }
+        }
+        return last;
+    }
+
+    private void recovery(List<WaitSlice> slices) {
+        restores();
+        maintenance();
+        OutageMarks whole = marks;
         long before;
         do {
-            before = found.reached;
-            found.steps();
-            found.marks = marks.since(found.reached);
-        } while (found.reached > before && found.reached + SOON_NANOS < served);
-        found.rest(served, letIn > answered ? connections : requests, queued);
-        return found.parts;
+            before = reached;
+            steps();
+            marks = whole.since(reached);
+        } while (reached > before && reached + SOON_NANOS < lastFailure(slices, true));
+        untilHealed(marks.healedAbout(end), end);
+        // A step did not restore service if new attempts go on failing for long.
+        boolean helped = explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
+        byEvidence(end, helped || (explained && !all.struck(end)) ? Stage.RECOVERED : Stage.IMPAIRED);
     }
 
-    /**
-     * When what users usually ask for at an endpoint was served again; the start of the outage if it always was, and {@link
-     * OutageMarks#NONE} if another endpoint ended it.
-     */
-    private long back(RecoverySeries asked) {
-        long last = last(asked);
-        return last > outage.to() + SOON_NANOS ? NONE : Math.min(last, outage.to());
-    }
-
-    private long last(RecoverySeries asked) {
-        Absence away = asked.lastWithin(outage.from(), outage.to());
-        return away == null ? outage.from() : away.to();
-    }
+    // ---- steps
 
     /** The phases of a restore into a new cluster. Repointing includes the time in which clients reconnect. */
     private void restores() {
         List<Mark> steps = marks.restoreSteps();
         for (Mark step : steps) {
-            String phase = switch (step.type()) {
-                case EventTypes.MISTAKE_NOTICED -> "detect";
-                case EventTypes.RESTORE_ORDERED -> "decide";
-                case EventTypes.CLUSTER_RESTORED -> "restore";
-                default -> "repoint";
-            };
+            String phase =
+                    switch (step.type()) {
+                        case EventTypes.MISTAKE_NOTICED -> "detect";
+                        case EventTypes.RESTORE_ORDERED -> "decide";
+                        case EventTypes.CLUSTER_RESTORED -> "restore";
+                        default -> "repoint";
+                    };
             part(phase, step.at());
         }
         if (!steps.isEmpty()) {
             explained = true;
-            if (outage.to() - reached <= SeriesOutages.APART_NANOS) {
-                part("repoint", outage.to());
+            if (end - reached <= RULES.lastingNanos()) {
+                part("repoint", end);
             }
             marks = marks.since(reached);
         }
     }
 
-    /** While maintenance keeps the database offline, no other event can end the outage. */
+    /** While maintenance keeps the database offline, only an operator's failover can end the outage earlier. */
     private void maintenance() {
         for (MaintenancePhases.MaintenancePhase phase : marks.maintenance()) {
+            long decided = marks.lastUpTo(phase.toNanos(), EventTypes.OPERATOR_DECIDED);
+            if (decided > phase.fromNanos() && marks.first(EventTypes.FAILOVER_ORDERED) >= decided) {
+                return;
+            }
             if (phase.fromNanos() - reached > SOON_NANOS) {
                 OutageMarks whole = marks;
                 marks = whole.until(phase.fromNanos());
                 steps(); // The recovery from an earlier fault, which the maintenance interrupted.
                 marks = whole;
-                part(!explained ? "fault" : marks.renamed() > reached ? "dns" : "retry", phase.fromNanos());
+                if (explained && marks.renamed() > reached) {
+                    part("dns", phase.fromNanos());
+                }
+                byEvidence(phase.fromNanos(), explained ? Stage.RECOVERED : Stage.IMPAIRED);
             }
             part(phase.name(), phase.toNanos());
             explained = true;
@@ -120,7 +198,7 @@ final class RecoveryParts {
         long chosen = marks.rerouted(true);
         long away = marks.first(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.ENDPOINT_TAKEN_OUT);
         if (readmitted != NONE) {
-            part("fault", marks.healedUpTo(readmitted));
+            part(FAULT, marks.healedUpTo(readmitted));
             part("readmit", readmitted);
             explained = true;
         } else if (chosen != NONE && away > marks.elected()) {
@@ -133,121 +211,157 @@ final class RecoveryParts {
             stale("dead-connection", marks.closedStale(EventTypes.DEAD_CONNECTION_CLOSED));
             stale("read-only-connection", marks.closedStale(EventTypes.READ_ONLY_CONNECTION_CLOSED));
             stale("read-only-connection", marks.closedStale(EventTypes.READ_ONLY_CONNECTION_BYPASSED));
-            turn(marks.rerouted(false));
+            long rerouted = marks.rerouted(false);
+            // Rerouting is not the reason if other clients had no second endpoint, and waited for the end of the fault.
+            if (!marks.healedAtItsEnd() || end - rerouted <= SOON_NANOS) {
+                step("reroute", rerouted);
+            }
         }
     }
 
     /** Stale connections are the cause if the outage ended soon after the clients closed them. */
     private void stale(String name, long closed) {
-        if (closed > reached && MUCH * (outage.to() - closed) <= closed - reached) {
+        if (closed > reached && FAULT_BLAME_RATIO * (end - closed) <= closed - reached) {
             if (!explained) {
-                fault(closed);
+                untilHealed(marks.healedUpTo(closed), closed);
             }
             part(name, closed);
             explained = true;
         }
     }
 
-    /** Clients turned to another endpoint: not the reason if others had none, and were away until a fault was over. */
-    private void turn(long rerouted) {
-        if (!marks.healedAtItsEnd() || outage.to() - rerouted <= SOON_NANOS) {
-            step("reroute", rerouted);
-        }
-    }
-
-    /** How the database, or people for it, put something else in the place of what had failed. */
+    /** The steps by which the database or its operators replaced what had failed. */
     private void database() {
         long evicted = marks.evicted();
         long elected = marks.elected();
-        long rebuilt = marks.lastUpTo(outage.to(), EventTypes.RESTORED, EventTypes.REPLICA_REPLACED);
-        decided(outage.to());
+        long rebuilt = marks.lastUpTo(end, EventTypes.RESTORED, EventTypes.REPLICA_REPLACED);
+        decided(end);
         if (evicted != NONE) {
             step("detect", marks.first(EventTypes.EVICTION_PROPOSED));
             step("evict", evicted);
         } else if (elected != NONE || rebuilt != NONE) {
             long lost = marks.first(EventTypes.LEADER_LOST);
             if (!explained && lost > reached) {
-                part(
-                        marks.struck(outage.from()) ? "detect" : "unexplained",
-                        lost); // Ill, and nobody noticed until it was gone.
+                part(marks.struck(from) ? "detect" : UNEXPLAINED, lost);
             }
             step("detect", marks.detected());
         }
         step("rebuild", marks.first(EventTypes.INSTANCE_CREATED));
         step("elect", Math.max(elected, marks.first(EventTypes.STANDBY_PROMOTED)));
         step("rebuild", rebuilt);
-        restarted();
+        long restarted = marks.lastUpTo(end, EventTypes.RESTARTED);
+        if (restarted > reached) {
+            part(FAULT, marks.healedUpTo(restarted)); // A machine cannot restart before the fault is over.
+            part("rebuild", restarted);
+            explained = true;
+        }
         if (!explained) {
-            step("rebuild", marks.lastUpTo(outage.to(), EventTypes.READER_RESTARTED));
+            step("rebuild", marks.lastUpTo(end, EventTypes.READER_RESTARTED));
         }
         step("detect", marks.first(EventTypes.READER_MISSED));
     }
 
-    /** A machine starts again when the fault is over, and not before. */
-    private void restarted() {
-        long restarted = marks.lastUpTo(outage.to(), EventTypes.RESTARTED);
-        if (restarted > reached) {
-            part("fault", marks.healedUpTo(restarted));
-            part("rebuild", restarted);
-            explained = true;
-        }
-    }
-
-    /** Somebody acted by a time: noticing took until the alarm, the rest of it was theirs. */
-    private void decided(long end) {
-        long decided = marks.lastUpTo(end, EventTypes.OPERATOR_DECIDED);
+    /** An operator acted by a time. Detection lasts until the alarm, and the decision takes the rest. */
+    private void decided(long until) {
+        long decided = marks.lastUpTo(until, EventTypes.OPERATOR_DECIDED);
         if (decided != NONE) {
             step("detect", marks.lastUpTo(decided, EventTypes.ALARM_RAISED, EventTypes.FAILURE_DETECTED));
             step("decide", decided);
         }
     }
 
-    /** Up to {@code end} all waited for what happened then, or first for the end of a fault that had been in its way. */
-    private void step(String name, long end) {
-        if (end > reached) {
-            fault(end);
-            part(name, end);
+    /** Requests waited for a step that ended at a time, or first for the end of a fault that was in its way. */
+    private void step(String name, long at) {
+        if (at > reached) {
+            untilHealed(marks.healedUpTo(at), at);
+            part(name, at);
             explained = true;
         }
     }
 
-    private void fault(long end) {
-        fault(marks.healedUpTo(end), end);
-    }
-
-    private void fault(long healed, long end) {
-        if (healed > reached && (!explained || MUCH * (end - healed) <= healed - reached)) {
-            part("fault", healed);
+    private void untilHealed(long healed, long next) {
+        if (healed > reached && (!explained || FAULT_BLAME_RATIO * (next - healed) <= healed - reached)) {
+            byEvidence(healed, Stage.IMPAIRED);
             explained = true;
         }
     }
 
-    /** {@code served}: when there was service again where users usually ask; {@code asked}: what was last to be served there. */
-    private void rest(long served, RecoverySeries asked, boolean queued) {
-        boolean away = served > outage.from();
-        long back = away ? served : outage.to();
-        fault(marks.healedAbout(back), back);
-        boolean helped =
-                explained && served - reached <= reached - outage.from(); // Else more than had piled up is in the way.
-        if (!helped && marks.struck(back)) {
-            part("fault", back); // It lasts, and hits less than all: users were lucky again.
-            explained = true;
+    // ---- evidence
+
+    /** Names the time up to {@code until} by the state of the unserved requests. A slice without any belongs to the next. */
+    private void byEvidence(long until, Stage stage) {
+        long start = reached;
+        if (until <= start) {
+            return;
         }
-        if (explained && away) {
-            part("retry", Math.min(served, asked.silentUntil(reached)));
-            part("catch-up", served);
+        for (WaitSlice slice : waits.slices(start, until, NAMED_SLICES, SLICE_NANOS)) {
+            if (slice.state() != null) {
+                String subject = subject(slice);
+                String name = name(slice, stage, subject, slice.from() - start);
+                part(name, slice.to());
+                note(name, subject);
+            }
         }
-        part(!explained ? "unexplained" : queued && !away ? "catch-up" : "retry", outage.to());
+        boolean continues = reached > start && (stage == Stage.IMPAIRED || until - reached < SOON_NANOS);
+        part(continues ? latest : stage == Stage.RECOVERED ? "idle" : impaired(start), until);
     }
 
-    /**
-     * From where the last part ended to {@code end}, or to the end of the outage; nothing if that lies not ahead, or is hardly worth
-     * a name.
-     */
-    private void part(String name, long end) {
-        long until = Math.min(end, outage.to());
+    /** The queue that the requests of a slice were in; null if they were in none. */
+    private static String subject(WaitSlice slice) {
+        boolean pool = slice.state() == WaitState.POOL && slice.moving();
+        return slice.queue() != null ? slice.queue() : pool ? OutageEvidence.POOL : null;
+    }
+
+    private String name(WaitSlice slice, Stage stage, String queue, long sinceNanos) {
+        boolean recovered = stage == Stage.RECOVERED;
+        return switch (slice.state()) {
+            case CONFLICT -> CONTENTION;
+            case SCHEMA_CHANGE -> "schema-change";
+            case READ_ONLY -> "read-only-connection";
+            case MISSING_TABLE -> "missing-table";
+            case WRONG_DATA -> "wrong-data";
+            case STALE -> explained ? "dead-connection" : impaired(slice.from());
+            case STALE_RETRIED -> explained ? "retry" : impaired(slice.from());
+            case POOL, SLOW, FAILED, UNANSWERED, RETRIED -> {
+                if (WaitRecorder.LOCKS.equals(queue)) {
+                    yield CONTENTION;
+                }
+                boolean waiting = slice.state() == WaitState.POOL || slice.state() == WaitState.SLOW;
+                if (queue != null) {
+                    yield recovered && waiting ? "catch-up" : "saturation";
+                }
+                if (!recovered) {
+                    yield impaired(slice.from());
+                }
+                if (slice.state() == WaitState.RETRIED || slice.state() == WaitState.UNANSWERED) {
+                    yield slice.state() == WaitState.RETRIED ? "retry" : "dead-connection";
+                }
+                yield waiting || sinceNanos < RULES.lastingNanos() ? "catch-up" : UNEXPLAINED;
+            }
+        };
+    }
+
+    /** The name of a time at which the database did not serve, and no step was under way. */
+    private String impaired(long time) {
+        String kind = all.lastingKind(time + BRIEF_NANOS);
+        return kind == null ? UNEXPLAINED : kind.equals("dns") ? "dns-failure" : FAULT;
+    }
+
+    private void note(String name, String queue) {
+        if (name.equals(CONTENTION)) {
+            if (waits.hotRow() >= 0) {
+                subjects.put(name, rowNames.apply(waits.hotRow()));
+            }
+        } else if (queue != null && (name.equals("saturation") || name.equals("catch-up"))) {
+            subjects.putIfAbsent(name, queue);
+        }
+    }
+
+    /** Adds a phase from the end of the last one to a time, unless it would be empty. */
+    private void part(String name, long at) {
+        long until = Math.min(at, end);
         boolean brief = until - reached < BRIEF_NANOS;
-        if (!brief || until > reached && until == outage.to()) {
+        if (!brief || (until > reached && until == end)) {
             latest = brief && latest != null ? latest : name;
             parts.merge(latest, (until - reached) / 1e9, Double::sum);
             reached = until;

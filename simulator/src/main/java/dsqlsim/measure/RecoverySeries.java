@@ -1,11 +1,11 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.measure.Baseline.LatencyLimits;
 import dsqlsim.measure.Latency.Histogram;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
-import dsqlsim.measure.SeriesOutages.Absence;
-import dsqlsim.measure.SeriesOutages.SearchRules;
+import dsqlsim.measure.RequestJudge.SearchRules;
 import dsqlsim.report.FaultResult.Slower;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +16,8 @@ import java.util.function.Consumer;
  * last seconds. Afterwards it keeps those that are still to be judged.
  */
 final class RecoverySeries {
-    private static final long KEPT_NANOS = 10_000_000_000L;
+    /** Before the first fault, at least this many requests are kept. */
     private static final int KEPT_LEAST = 32;
-    /** The longest window of client transactions. A longer one would hide the few failures of a rare workload. */
-    private static final long WINDOW_MAX_NANOS = 10_000_000_000L;
-    /** A window is good if this share of the usual is served. {@link PartialOutages} applies stricter requirements. */
-    private static final double MOST = 0.9;
-    /** An endpoint is back when half of the usual is served. The remaining requests hang on dead connections. */
-    private static final double HALF = 0.5;
 
     /** The requests that a series consists of. */
     enum SeriesSource {
@@ -32,25 +26,26 @@ final class RecoverySeries {
         /** A subset of the transactions of a region: one workload, or one transaction of its mix. */
         SUBSET,
         /** The attempts at an endpoint. */
-        ENDPOINT,
-        /** The attempts of one region's clients at one endpoint. Used only to divide an outage into phases. */
-        ROUTE
+        ENDPOINT
     }
 
     /** The outages by one definition of "served". Faults with equal definitions share a judge. */
     private static final class Judge {
         final FaultEntry rules;
-        final SeriesOutages outages;
+        final RequestJudge outages;
         final TimesDuringFaults times;
         /** Set when the run is over. */
-        OutageList result;
+        OutageFinder result;
 
-        Judge(FaultEntry rules, SeriesOutages outages, TimesDuringFaults times) {
+        Judge(FaultEntry rules, RequestJudge outages, TimesDuringFaults times) {
             this.rules = rules;
             this.outages = outages;
             this.times = times;
         }
     }
+
+    /** The position among all series of a run. It is the same in a control run. */
+    int id;
 
     final SeriesSource source;
     final int place;
@@ -68,6 +63,8 @@ final class RecoverySeries {
     private final FirstRequests firstRequests = new FirstRequests();
     private FaultWindows windows;
     private long open;
+    /** Null until a request is unserved. */
+    private WaitLog waits;
 
     RecoverySeries(SeriesSource source, int place, String operation, int workload, String transaction, int clients) {
         this.source = source;
@@ -97,9 +94,11 @@ final class RecoverySeries {
         return !judges.isEmpty() && log.next() > 0;
     }
 
-    /** The number of requests before the first fault. */
-    long usual() {
-        return before.count();
+    WaitLog waits() {
+        if (waits == null) {
+            waits = new WaitLog();
+        }
+        return waits;
     }
 
     // ---- during the run
@@ -111,7 +110,7 @@ final class RecoverySeries {
             if (measured) {
                 before.started(now);
             }
-            while (log.next() - log.first() > KEPT_LEAST && log.start(log.first()) < now - KEPT_NANOS) {
+            while (log.next() - log.first() > KEPT_LEAST && log.start(log.first()) < now - RULES.lastingNanos()) {
                 log.drop(log.first() + 1);
             }
         } else if (judges.isEmpty()) {
@@ -138,16 +137,16 @@ final class RecoverySeries {
         }
     }
 
-    /** Starts judging requests at the first fault. {@code listener} receives each outage when it ends. */
-    void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<Absence> listener) {
+    /** Starts judging requests at the first fault. {@code listener} receives each lapse when it ends. */
+    void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<ServiceOutage> listener) {
         windows = faults;
         before.close();
         if (!before.known() && !carriesTransactions()) {
             return;
         }
         for (FaultEntry fault : plan.faults()) {
-            if (judges.isEmpty() || (source != SeriesSource.ROUTE && judge(fault) == null)) {
-                SeriesOutages outages = outages(plan, fault, listener);
+            if (judge(fault) == null) {
+                RequestJudge outages = outages(plan, fault, listener);
                 judges.add(new Judge(
                         fault,
                         outages,
@@ -157,16 +156,20 @@ final class RecoverySeries {
         }
     }
 
-    private SeriesOutages outages(MeasurePlan plan, FaultEntry fault, Consumer<Absence> listener) {
-        LatencyLimits limits = new LatencyLimits(fault.withinNanos(), before, plan.kinds());
-        long window = carriesTransactions() ? Math.min(before.windowNanos(), WINDOW_MAX_NANOS) : before.windowNanos();
-        double share = source == SeriesSource.ROUTE ? HALF : Math.min(MOST, fault.servedShare());
+    private RequestJudge outages(MeasurePlan plan, FaultEntry fault, Consumer<ServiceOutage> listener) {
+        // A transaction type that never ran before the fault has no usual latency.
+        boolean lenient = transaction != null && before.medianNanos() == 0 && fault.slowIsServed();
+        long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
+        LatencyLimits limits = new LatencyLimits(fault.withinNanos(), margin, before, plan.kinds());
+        // A longer window would hide the few failures of a rare workload.
+        long window = carriesTransactions() ? Math.min(before.windowNanos(), RULES.lastingNanos()) : before.windowNanos();
+        double share = Math.min(RULES.windowShare(), fault.servedShare());
         SlowPeriods slow = new SlowPeriods(
                 log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
         long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
-        ServiceGrid grid = source == SeriesSource.ROUTE ? null : new ServiceGrid(origin, clients, before.rate());
+        ServiceGrid grid = new ServiceGrid(origin, clients, before.rate());
         SearchRules rules = new SearchRules(limits, window, share, source == SeriesSource.SUBSET);
-        return new SeriesOutages(log, before.sample(limits), windows, rules, slow, grid, listener);
+        return new RequestJudge(log, before.sample(limits), windows, rules, slow, grid, listener);
     }
 
     /** Notes an injection, to measure the time until the next request. */
@@ -192,19 +195,28 @@ final class RecoverySeries {
     }
 
     /**
-     * Ends the run. A pool stops connecting when it has enough connections, so an outage of connections may have no served request
-     * at its end. A transaction that succeeded later, at {@code lastSuccess}, shows that it is over.
+     * Ends the run. An outage may have no served request at its end, because a pool stops connecting or a transaction type is rare. It
+     * is over if other requests show that service worked at a later time, {@code workingAt}.
      */
-    void finish(long end, long lastSuccess) {
+    void finish(long end, long workingAt) {
         firstRequests.request(end);
         for (Judge judge : judges) {
-            judge.outages.finish(end, carriesConnections() ? lastSuccess : -1);
+            RequestJudge requests = judge.outages;
+            requests.finish(end, workingAt);
             judge.times.finish();
-            if (source != SeriesSource.ROUTE) {
-                judge.result =
-                        OutageList.of(judge.outages, windows, judge.rules.servedShare(), !carriesConnections(), end);
-            }
+            judge.result = new OutageFinder(requests.grid(), windows, requests.normal(), requests.withinNanos(), end);
+            judge.result.find(requests.lapses(), judge.rules.servedShare(), !carriesConnections());
         }
+    }
+
+    /** The number of requests so far. */
+    long count() {
+        return log.next();
+    }
+
+    /** The start of the last request. There must be one. */
+    long lastStart() {
+        return log.start(log.next() - 1);
     }
 
     /** The number of requests that are kept in memory. */
@@ -214,30 +226,35 @@ final class RecoverySeries {
 
     // ---- after the run
 
-    /** The outages by the rules of the first fault. */
-    OutageList outages() {
-        return known() ? judges.get(0).result : new OutageList(List.of(), List.of());
-    }
-
-    /** The outages by the rules of a fault, whichever fault caused them. */
-    OutageList outages(FaultEntry fault) {
+    /** The search by the rules of a fault. The series must be {@link #known}. */
+    OutageFinder finder(FaultEntry fault) {
         return judge(fault).result;
     }
 
-    /** The outages that the windows alone show, by the rules of the first fault. */
-    List<Absence> windowOutages() {
-        return judges.get(0).outages.all();
+    /** The outages by the rules of a fault, whichever fault caused them. */
+    List<ServiceOutage> outages(FaultEntry fault) {
+        return known() ? finder(fault).outages() : List.of();
+    }
+
+    /** The partial failures that the rules of a fault tolerate. */
+    List<ServiceOutage> tolerated(FaultEntry fault) {
+        return known() ? finder(fault).tolerated() : List.of();
     }
 
     /** True if an outage ended after a time. */
     boolean recoveredSince(FaultEntry fault, long time) {
-        return outages(fault).outages().stream().anyMatch(each -> each.ended() && each.to() > time);
+        return outages(fault).stream().anyMatch(each -> each.ended() && each.to() > time);
     }
 
-    /** The unserved share before the first fault; null unless most requests were unserved. */
+    /** The unserved share before the first fault; null unless it was more than a fault's objective tolerates. */
     Double failingBefore(FaultEntry fault) {
-        SeriesOutages outages = judge(fault).outages;
-        return outages.failingBefore() ? (Double) outages.normal().share() : null;
+        Sample normal = judge(fault).outages.normal();
+        return mostlyFailingBefore(fault) || normal.exceeds(1 - fault.servedShare()) ? (Double) normal.share() : null;
+    }
+
+    /** True if most requests were unserved before the first fault, so that it could do little more harm. */
+    boolean mostlyFailingBefore(FaultEntry fault) {
+        return judge(fault).outages.failingBefore();
     }
 
     /** The time of the first request that was open at an injection or started later; the end of the run without one. */
@@ -248,16 +265,6 @@ final class RecoverySeries {
     /** The latency up to which a typical request is on time. */
     long limitNanos(FaultEntry fault) {
         return judge(fault).outages.limitNanos();
-    }
-
-    /** The last outage that overlaps an interval; null without one. */
-    Absence lastWithin(long from, long to) {
-        return known() ? judges.get(0).outages.lastWithin(from, to) : null;
-    }
-
-    /** The end of the silence that holds a time within an outage; that time if there is none. */
-    long silentUntil(long time) {
-        return known() ? judges.get(0).outages.silentUntil(time) : time;
     }
 
     /** The latency of successful requests before the first fault and during a fault. */
@@ -299,13 +306,13 @@ final class RecoverySeries {
     /** For each fault, the latencies of the requests that started while it lasted and outside outages. */
     static final class TimesDuringFaults {
         private final OperationLog log;
-        private final SeriesOutages outages;
+        private final RequestJudge outages;
         private final Phases phases;
         private final Histogram[] times;
         /** Operations before this number are counted, or were open when their turn came. */
         private long next;
 
-        TimesDuringFaults(OperationLog log, SeriesOutages outages, Phases phases, int faults) {
+        TimesDuringFaults(OperationLog log, RequestJudge outages, Phases phases, int faults) {
             this.log = log;
             this.outages = outages;
             this.phases = phases;

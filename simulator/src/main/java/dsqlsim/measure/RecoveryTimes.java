@@ -2,17 +2,18 @@ package dsqlsim.measure;
 
 import dsqlsim.kernel.LongMap;
 import dsqlsim.measure.FaultWindows.Injection;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.RecoverySeries.SeriesSource;
-import dsqlsim.measure.SeriesOutages.Absence;
+import dsqlsim.measure.internal.ControlRunner;
+import dsqlsim.measure.internal.ScenarioTraits;
+import dsqlsim.measure.internal.ScenarioTraits.ClientTraits;
 import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
@@ -27,8 +28,6 @@ final class RecoveryTimes {
     private static final int CONNECT = 2;
     private static final int SERIES = 3;
 
-    private record OutageUnderRule(ServiceOutage outage, long withinNanos) {}
-
     private final MeasurePlan plan;
     private final Phases phases;
     private final FaultWindows windows;
@@ -37,36 +36,33 @@ final class RecoveryTimes {
     private final RecoverySeries[] origins;
     private final RecoverySeries[] endpoints;
     private final WorkloadSeries subsets;
-    /**
-     * The requests of a region's users to each endpoint, by region and then endpoint: attempts from the moment on at which they had a
-     * connection, and connections.
-     */
-    private final RecoverySeries[][] requests;
-    /** Of each series of origins. */
-    private final ConnectionQueue[] queues;
-    /** Of each workload the first of its kinds of transactions; before them come the connections of all. */
-    private final int[] firstKind;
+    /** Every series by its id: those of regions, of their subsets and of endpoints. */
+    private final List<RecoverySeries> all = new ArrayList<>();
 
+    private final WaitRecorder waits;
+    /** By workload, the first of its kinds of transaction. The connections of all workloads come before them. */
+    private final int[] firstKind;
     /** The time of the last successful transaction, by client region and by endpoint. */
     private final long[] lastSuccessFrom;
 
     private final long[] lastSuccessAt;
     private final boolean[] writesRecovered;
-    /** Numbers of open operations: of attempts and connections at endpoints with the endpoint, and of connections at their origin. */
+    /** The numbers of open requests in their series: of attempts and connections at endpoints, and of connections at their origin. */
     private final LongMap attempts = new LongMap();
 
-    private final LongMap sent = new LongMap();
     private final LongMap connections = new LongMap();
     private final LongMap connects = new LongMap();
-    private final LongMap asked = new LongMap();
-    private final Map<OutageUnderRule, List<Injection>> causes = new HashMap<>(); // Looked up, never iterated.
     private final FaultRecovery[] results;
-    private Attribution attribution;
+
+    private ScenarioTraits traits = ScenarioTraits.UNKNOWN;
+    private ControlRunner runner;
+    private ClientCounts counts;
+    private FaultExperiments experiments;
     private long runEnd;
     private boolean injected;
     private IntUnaryOperator regionOfNode = node -> -1;
 
-    /** {@code firstWrite} is told of each fault whose RTO for writes is known in some region, then. */
+    /** {@code firstWrite} is told of a fault when the writes of a region first recover from it. */
     RecoveryTimes(MeasurePlan plan, Phases phases, FaultWindows windows, NotedEvents marks, IntConsumer firstWrite) {
         this.plan = plan;
         this.phases = phases;
@@ -76,11 +72,15 @@ final class RecoveryTimes {
         this.origins = series(SeriesSource.REGION);
         this.endpoints = series(SeriesSource.ENDPOINT);
         this.subsets = new WorkloadSeries(plan);
+        all.addAll(origins());
+        all.addAll(subsets.all());
+        all.addAll(endpoints());
+        for (int id = 0; id < all.size(); id++) {
+            all.get(id).id = id;
+        }
+        this.waits = new WaitRecorder(
+                plan.faults().stream().mapToLong(FaultEntry::withinNanos).min().orElse(0));
         this.results = new FaultRecovery[plan.faults().size()];
-        this.requests = new RecoverySeries[plan.regions().size()][];
-        Arrays.setAll(requests, region -> series(SeriesSource.ROUTE));
-        this.queues = new ConnectionQueue[origins.length];
-        Arrays.setAll(queues, i -> new ConnectionQueue());
         this.lastSuccessFrom = new long[plan.regions().size()];
         this.lastSuccessAt = new long[plan.regions().size()];
         this.writesRecovered = new boolean[plan.faults().size()];
@@ -93,22 +93,32 @@ final class RecoveryTimes {
     }
 
     private RecoverySeries[] series(SeriesSource source) {
-        RecoverySeries[] all = new RecoverySeries
-                [plan.faults().isEmpty() ? 0 : SERIES * plan.regions().size()];
-        for (int i = 0; i < all.length; i++) {
+        int count = plan.faults().isEmpty() ? 0 : SERIES * plan.regions().size();
+        RecoverySeries[] series = new RecoverySeries[count];
+        for (int i = 0; i < count; i++) {
             String operation = MetricCatalog.OPERATIONS.get(i % SERIES);
             int only = source == SeriesSource.REGION ? WorkloadSeries.onlyWorkload(plan, i / SERIES) : -1;
-            int clients = only < 0 || i % SERIES == CONNECT
-                    ? 0
-                    : plan.workloads().get(only).clients();
-            all[i] = new RecoverySeries(source, i / SERIES, operation, only, null, clients);
+            int clients = only < 0 || i % SERIES == CONNECT ? 0 : plan.workloads().get(only).clients();
+            series[i] = new RecoverySeries(source, i / SERIES, operation, only, null, clients);
         }
-        return all;
+        return series;
     }
 
     /** Sets the source of each node's region. */
     void places(IntUnaryOperator of) {
         regionOfNode = of;
+    }
+
+    void explainWith(ScenarioTraits facts) {
+        traits = facts;
+    }
+
+    void controlWith(ControlRunner controls) {
+        runner = controls;
+    }
+
+    void commitsFrom(ClientCounts clients) {
+        counts = clients;
     }
 
     private boolean idle() {
@@ -127,7 +137,7 @@ final class RecoveryTimes {
         return SERIES * place + (transaction.readOnly() ? READ : WRITE);
     }
 
-    // ---- what users see
+    // ---- what clients see
 
     /** Starts a transaction and returns its number in the series of its region. */
     long offered(int region, long id, Plan transaction, long now) {
@@ -146,13 +156,25 @@ final class RecoveryTimes {
         }
     }
 
-    /** A transaction succeeds with this attempt. */
-    void succeeded(Attempt last) {
-        if (!idle()) {
-            queues[index(last.region, last.plan)].succeeded(last);
+    /** A transaction ends with this attempt. */
+    void finished(Attempt last, boolean succeeded) {
+        if (!injected) {
+            return;
+        }
+        if (succeeded) {
             lastSuccessFrom[last.region] = last.endedAt;
             if (last.endpoint >= 0) {
                 lastSuccessAt[last.endpoint] = last.endedAt;
+            }
+        }
+        List<Attempt> unserved = waits.finished(last);
+        if (!unserved.isEmpty()) {
+            int own = last.plan.readOnly() ? READ : WRITE;
+            int other = READ + WRITE - own;
+            int region = SERIES * last.region;
+            waits.log(unserved, origins[region + own].waits(), origins[region + other].waits());
+            for (RecoverySeries[] pair : subsets.pairsOf(last.plan)) {
+                waits.log(unserved, pair[own].waits(), pair[other].waits());
             }
         }
     }
@@ -161,22 +183,24 @@ final class RecoveryTimes {
         if (!idle()) {
             connects.put(connection, origins[SERIES * region + CONNECT].begin(workload, now, measured(now)));
             connections.put(connection, endpoints[SERIES * endpoint + CONNECT].begin(workload, now, measured(now)));
-            asked.put(connection, requests[region][SERIES * endpoint + CONNECT].begin(workload, now, measured(now)));
         }
     }
 
     void connected(int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         if (!idle()) {
-            origins[SERIES * region + CONNECT].end(
-                    connects.remove(connection), workload, from, now, succeeded, measured(from));
-            endpoints[SERIES * endpoint + CONNECT].end(
-                    connections.remove(connection), workload, from, now, succeeded, measured(from));
-            requests[region][SERIES * endpoint + CONNECT].end(
-                    asked.remove(connection), workload, from, now, succeeded, measured(from));
+            end(origins[SERIES * region + CONNECT], connects.remove(connection), workload, from, now, succeeded);
+            end(endpoints[SERIES * endpoint + CONNECT], connections.remove(connection), workload, from, now, succeeded);
         }
     }
 
-    // ---- what endpoints do
+    private void end(RecoverySeries series, long number, int kind, long from, long now, boolean succeeded) {
+        series.end(number, kind, from, now, succeeded, measured(from));
+        if (injected) {
+            waits.log(from, now, succeeded, series);
+        }
+    }
+
+    // ---- what the database does
 
     void started(Attempt attempt) {
         if (!idle() && attempt.endpoint >= 0) {
@@ -188,41 +212,34 @@ final class RecoveryTimes {
         }
     }
 
-    void sent(Attempt attempt) {
-        if (!idle() && attempt.endpoint >= 0) {
-            long now = attempt.beganAt;
-            long number = requests[attempt.region][index(attempt.endpoint, attempt.plan)].begin(
-                    kind(attempt.plan), now, measured(now));
-            if (number >= 0) {
-                sent.put(attempt.id, number * plan.regions().size() + attempt.endpoint);
-            }
-        }
-    }
-
-    /** An attempt that was begun at one endpoint and answered by another was not served by the first. */
+    /** An attempt that began at one endpoint and was answered by another was not served by the first. */
     void ended(Attempt attempt) {
-        boolean answered = (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted()) && !attempt.wrongData;
-        long request = idle() ? LongMap.ABSENT : sent.remove(attempt.id);
-        if (request != LongMap.ABSENT) {
-            int endpoint = (int) (request % plan.regions().size());
-            requests[attempt.region][index(endpoint, attempt.plan)].end(
-                    request / plan.regions().size(),
-                    kind(attempt.plan),
-                    attempt.beganAt,
-                    attempt.endedAt,
-                    answered && attempt.endpoint == endpoint,
-                    measured(attempt.beganAt));
+        if (injected) {
+            waits.ended(attempt);
         }
         long known = idle() ? LongMap.ABSENT : attempts.remove(attempt.id);
         if (known != LongMap.ABSENT) {
+            boolean answered = (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted()) && !attempt.wrongData;
             int endpoint = (int) (known % plan.regions().size());
-            endpoints[index(endpoint, attempt.plan)].end(
+            end(
+                    endpoints[index(endpoint, attempt.plan)],
                     known / plan.regions().size(),
                     kind(attempt.plan),
                     attempt.startedAt,
                     attempt.endedAt,
-                    answered && attempt.endpoint == endpoint,
-                    measured(attempt.startedAt));
+                    answered && attempt.endpoint == endpoint);
+        }
+    }
+
+    void happened(String type, long now) {
+        if (injected) {
+            waits.happened(type, now);
+        }
+    }
+
+    void queued(String queue, long from, long to) {
+        if (injected) {
+            waits.queued(queue, from, to);
         }
     }
 
@@ -231,58 +248,57 @@ final class RecoveryTimes {
     void injected(long now) {
         if (!injected) {
             injected = true;
-            subsets.all().forEach(each -> each.follow(plan, windows, phases, outage -> {}));
-            for (int i = 0; i < origins.length; i++) {
-                int series = i;
-                origins[i].follow(plan, windows, phases, outage -> isOver(series, outage));
-                endpoints[i].follow(plan, windows, phases, outage -> {});
-                for (RecoverySeries[] each : requests) {
-                    each[i].follow(plan, windows, phases, outage -> {});
-                }
+            for (RecoverySeries each : all) {
+                boolean writes = each.id < origins.length && each.id % SERIES == WRITE;
+                each.follow(plan, windows, phases, writes ? this::writesAreBack : lapse -> {});
             }
         }
         origins().forEach(each -> each.injected(now));
         subsets.all().forEach(each -> each.injected(now));
     }
 
-    private void isOver(int series, Absence outage) {
-        queues[series].over(outage);
-        if (series % SERIES == WRITE) {
-            writesAreBack(outage);
-        }
-    }
-
-    private void writesAreBack(Absence outage) {
-        for (int fault = 0; fault < writesRecovered.length; fault++) {
-            if (!writesRecovered[fault] && charged(fault, outage)) {
-                writesRecovered[fault] = true;
-                firstWrite.accept(fault);
-            }
-        }
-    }
-
-    private boolean charged(int fault, Absence outage) {
-        long within = plan.faults().get(fault).withinNanos();
+    private void writesAreBack(ServiceOutage lapse) {
         for (Injection each : windows.injections()) {
-            boolean current = outage.from() < windows.next(each.at() + within + 1);
-            if (each.fault() == fault && outage.to() - each.at() > within && current) {
-                return true;
+            long within = plan.faults().get(each.fault()).withinNanos();
+            boolean current = lapse.from() < windows.next(each.at() + within + 1);
+            if (!writesRecovered[each.fault()] && current && lapse.to() - each.at() > within) {
+                writesRecovered[each.fault()] = true;
+                firstWrite.accept(each.fault());
             }
         }
-        return false;
     }
 
     void finish(long end) {
         runEnd = end;
-        attribution = new Attribution(plan, windows, marks.all(), end);
-        subsets.all().forEach(each -> each.finish(end));
         for (int i = 0; i < origins.length; i++) {
-            origins[i].finish(end, lastSuccessFrom[i / SERIES]);
-            endpoints[i].finish(end, lastSuccessAt[i / SERIES]);
-            for (RecoverySeries[] each : requests) {
-                each[i].finish(end);
-            }
+            boolean connect = i % SERIES == CONNECT;
+            origins[i].finish(end, connect ? lastSuccessFrom[i / SERIES] : -1);
+            endpoints[i].finish(end, connect ? lastSuccessAt[i / SERIES] : -1);
         }
+        for (RecoverySeries each : subsets.all()) { // A workload comes before its transaction types.
+            each.finish(end, each.transaction != null && recoveredWithItsMix(each) ? end : -1);
+        }
+        experiments = new FaultExperiments(this, plan, runner);
+    }
+
+    /** True if the last request of a transaction type fell into an outage of other types too, which then ended. */
+    private boolean recoveredWithItsMix(RecoverySeries type) {
+        if (!type.known()) {
+            return false;
+        }
+        FaultEntry rules = plan.faults().get(0);
+        RecoverySeries region = origins[SERIES * type.place + MetricCatalog.OPERATIONS.indexOf(type.operation)];
+        RecoverySeries mix = workloadsOf(region).stream()
+                .filter(each -> each.workload == type.workload)
+                .findFirst()
+                .orElseThrow();
+        Period last = new Period(type.lastStart() - rules.withinNanos(), type.lastStart() + rules.withinNanos());
+        double ownShare = (double) type.count() / mix.count();
+        return mix.outages(rules).stream()
+                .anyMatch(each -> each.ended()
+                        && each.period().overlaps(last)
+                        && each.unserved() > 2 * ownShare
+                        && each.sample().unserved() >= OutageRules.RULES.fewestUnserved());
     }
 
     // ---- results
@@ -290,9 +306,25 @@ final class RecoveryTimes {
     /** The recovery times of a fault. */
     FaultRecovery of(int fault) {
         if (results[fault] == null) {
-            results[fault] = new FaultRecovery(this, plan, windows, fault, runEnd);
+            results[fault] = experiments.measure(fault);
         }
         return results[fault];
+    }
+
+    FaultExperiments experiments() {
+        return experiments;
+    }
+
+    MeasurePlan plan() {
+        return plan;
+    }
+
+    long runEnd() {
+        return runEnd;
+    }
+
+    RecoverySeries series(int id) {
+        return all.get(id);
     }
 
     /** The series of client regions, in the order of regions and operations. */
@@ -302,6 +334,11 @@ final class RecoveryTimes {
 
     List<RecoverySeries> endpoints() {
         return Arrays.asList(endpoints);
+    }
+
+    /** The series of client regions, workloads and transaction types. */
+    List<RecoverySeries> ofClients() {
+        return all.subList(0, all.size() - endpoints.length);
     }
 
     /** The series of the workloads that make up the series of a region. That series itself stands for a sole workload. */
@@ -318,16 +355,16 @@ final class RecoveryTimes {
 
     /** The outages and the tolerated partial failures of a workload, as one ordered list per series. */
     List<List<ServiceOutage>> outagesOf(int workload) {
-        List<List<ServiceOutage>> all = new ArrayList<>();
+        List<List<ServiceOutage>> found = new ArrayList<>();
         for (RecoverySeries region : origins) {
             for (RecoverySeries series : workloadsOf(region)) {
                 if (series.workload == workload) {
-                    all.add(series.outages().outages());
-                    all.add(series.outages().tolerated());
+                    found.add(series.outages(plan.faults().get(0)));
+                    found.add(series.tolerated(plan.faults().get(0)));
                 }
             }
         }
-        return all;
+        return found;
     }
 
     /** The time of the first transaction of any client at or after an injection. */
@@ -339,93 +376,102 @@ final class RecoveryTimes {
                 .orElse(runEnd);
     }
 
-    List<Injection> causes(ServiceOutage outage, long withinNanos) {
-        return causes.computeIfAbsent(
-                new OutageUnderRule(outage, withinNanos), key -> attribution.causes(outage, withinNanos));
+    /** The number of transactions of all clients in a period. */
+    double transactionsIn(Period period, FaultEntry rules) {
+        return origins().stream()
+                .filter(each -> each.carriesTransactions() && each.known())
+                .mapToDouble(each -> each.finder(rules).grid().sample(period).requests())
+                .sum();
+    }
+
+    /** The injections of a fault; none for a response to another fault. */
+    List<Injection> injectionsOf(int fault) {
+        return windows.injections().stream().filter(each -> each.fault() == fault).toList();
+    }
+
+    Attribution attribution(FaultEntry rules) {
+        return new Attribution(windows.injections(), rules.withinNanos());
     }
 
     /**
      * The period by which an outage is attributed. A pool connects only on demand, so a connection outage that starts during an
      * outage of the region's transactions counts from the start of that one.
      */
-    ServiceOutage incident(RecoverySeries series, ServiceOutage outage, MeasurePlan.FaultEntry rules) {
+    Period incident(RecoverySeries series, ServiceOutage outage, FaultEntry rules) {
         long from = outage.from();
-        for (RecoverySeries other : series.operation.equals("connect") ? origins() : List.<RecoverySeries>of()) {
-            if (other.place == series.place && other.carriesTransactions() && other.known()) {
-                for (ServiceOutage each : other.outages(rules).outages()) {
-                    from = each.to() > outage.from() ? Math.min(from, each.from()) : from;
+        if (series.operation.equals("connect")) {
+            for (int operation : new int[] {READ, WRITE}) {
+                for (ServiceOutage each : origins[SERIES * series.place + operation].outages(rules)) {
+                    if (each.to() > outage.from()) {
+                        from = Math.min(from, each.from());
+                    }
                 }
             }
         }
-        return outage.startingAt(from);
+        return new Period(from, outage.to());
     }
 
-    Attribution attribution() {
-        return attribution;
-    }
-
-    /** The fault that started a write outage without an end; -1 if there is no such outage. */
+    /** The first fault that is charged with a write outage without an end; -1 if there is none. */
     int unrecoveredFault() {
-        for (int i = WRITE; i < origins.length; i += SERIES) {
-            for (ServiceOutage outage : origins[i].outages().outages()) {
-                List<Injection> found = outage.ended()
-                        ? List.of()
-                        : causes(outage, plan.faults().get(0).withinNanos());
-                if (!found.isEmpty()) {
-                    return found.get(0).fault();
-                }
+        for (Injection each : windows.injections()) {
+            if (of(each.fault()).leavesWritesDown()) {
+                return each.fault();
             }
         }
         return -1;
     }
 
-    /** The periods in which any clients had an outage, in order and without overlap. */
-    List<UsersAway> away() {
-        List<ServiceOutage> all = new ArrayList<>();
-        for (RecoverySeries region : origins) {
-            all.addAll(region.outages().outages());
-            workloadsOf(region).forEach(each -> all.addAll(each.outages().outages()));
-        }
-        all.sort(Comparator.comparingLong(ServiceOutage::from));
-        List<UsersAway> away = new ArrayList<>();
-        for (int first = 0, next = 0; first < all.size(); first = next) {
-            long from = all.get(first).from();
-            long to = from;
-            while (next < all.size() && all.get(next).from() <= to) {
-                to = Math.max(to, all.get(next++).to());
-            }
-            double share = AvailabilityByTime.meanShare(all.subList(first, next), from, Math.min(to, runEnd));
-            away.add(new UsersAway(from / 1e9, to == SeriesOutages.NEVER ? Double.POSITIVE_INFINITY : to / 1e9, share));
-        }
-        return away;
-    }
+    // ---- causes
 
-    /** The events during an outage. Injections and healings of faults that did not cause it are left out. */
-    OutageMarks marks(RecoverySeries series, ServiceOutage outage, List<Injection> charged) {
+    /** The events during a period. Injections and healings of faults that are not among the causes are left out. */
+    OutageMarks marks(RecoverySeries series, Period period, List<Injection> causes) {
         List<NotedEvents.Mark> relevant = marks.all().stream()
-                .filter(mark -> mark.fault() < 0 || charged.stream().anyMatch(each -> each.fault() == mark.fault()))
+                .filter(mark -> mark.fault() < 0 || causes.stream().anyMatch(each -> each.fault() == mark.fault()))
                 .toList();
-        return new OutageMarks(plan, relevant, regionOfNode, series.place, new Absence(outage.from(), outage.to()));
+        Period observed = new Period(period.from(), Math.min(period.to(), runEnd));
+        return new OutageMarks(plan, relevant, regionOfNode, series.place, observed);
     }
 
-    /** The phases of an outage that ended, in seconds. */
-    Map<String, Double> parts(RecoverySeries series, ServiceOutage outage, OutageMarks events) {
-        Absence period = new Absence(outage.from(), outage.to());
-        if (series.source == SeriesSource.ENDPOINT) {
-            return RecoveryParts.of(events, period, series, series, false);
-        }
-        int operation = MetricCatalog.OPERATIONS.indexOf(series.operation);
-        RecoverySeries[] routes = requests[series.place];
-        boolean queued = queues[SERIES * series.place + operation].ended(period);
-        return RecoveryParts.of(events, period, usual(routes, operation), usual(routes, CONNECT), queued);
+    /** The phases of an outage, up to the end of the run. */
+    RecoveryParts parts(RecoverySeries series, ServiceOutage outage, OutageMarks events) {
+        return new RecoveryParts(
+                events,
+                new WaitEvidence(series.waits(), waits.queues()),
+                traits.rowNames(),
+                new Period(outage.from(), Math.min(outage.to(), runEnd)),
+                outage.ended());
     }
 
-    /** Of the requests of a region's users those to the endpoint that they usually ask. */
-    private static RecoverySeries usual(RecoverySeries[] requests, int operation) {
-        RecoverySeries most = requests[operation];
-        for (int i = operation; i < requests.length; i += SERIES) {
-            most = requests[i].usual() > most.usual() ? requests[i] : most;
+    /** True if the requests of an outage mostly lost to each other. */
+    boolean isContention(RecoverySeries series, ServiceOutage outage) {
+        WaitEvidence evidence = new WaitEvidence(series.waits(), waits.queues());
+        return evidence.slices(outage.from(), Math.min(outage.to(), runEnd), 1, 1).get(0).state()
+                == WaitLog.WaitState.CONFLICT;
+    }
+
+    /** The median commit latency of a series' workload in a phase, in seconds; null without one. */
+    Double commitLatency(RecoverySeries series, int phase) {
+        return series.workload < 0 || !series.operation.equals("write")
+                ? null
+                : counts.of(series.workload, phase).latency(Operation.COMMIT).quantile(50);
+    }
+
+    /** The clients that send the requests of a series; none if they are unknown. */
+    List<ClientTraits> clientsOf(RecoverySeries series) {
+        List<ClientTraits> found = new ArrayList<>();
+        for (int w = 0; w < traits.clients().size() && series.source != SeriesSource.ENDPOINT; w++) {
+            if (series.workload < 0 ? plan.workloads().get(w).region() == series.place : series.workload == w) {
+                found.add(traits.clients().get(w));
+            }
         }
-        return most;
+        return found;
+    }
+
+    /** True if every fault that lasted in a period affected only one region. */
+    boolean failedOnly(int region, Period period) {
+        List<Integer> regions = traits.faultRegions();
+        return windows.injections().stream()
+                .filter(each -> period.overlaps(new Period(each.at(), each.healed())))
+                .allMatch(each -> each.fault() < regions.size() && regions.get(each.fault()) == region);
     }
 }

@@ -122,7 +122,7 @@ public final class ResultBuilder {
 
     /** Every time for which users of any region were away since the first fault. */
     public List<UsersAway> away() {
-        return recorder.recoveries.away();
+        return AwayPeriods.of(recorder.recoveries);
     }
 
     public List<FailoverGap> failoverGaps() {
@@ -139,10 +139,12 @@ public final class ResultBuilder {
 
     /** Warnings to a reader of these numbers; empty as a rule. */
     public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(TransactionTypeWarnings.of(recorder.recoveries));
         long dropped = recorder.marks.dropped();
-        return dropped == 0
-                ? List.of()
-                : List.of("The event list is truncated: " + dropped + " later events are not listed.");
+        if (dropped > 0) {
+            warnings.add("The event list is truncated: " + dropped + " later events are not listed.");
+        }
+        return warnings;
     }
 
     /**

@@ -1,13 +1,11 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
 import org.apache.commons.math3.util.FastMath;
 
 /** A number of requests and how many of them were unserved. Closed loops contribute fractions, because they are weighted by time. */
 record Sample(double requests, double unserved) {
     static final Sample EMPTY = new Sample(0, 0);
-
-    /** The log-likelihood ratio above which a difference is not chance. Chance exceeds it about once in 50,000 comparisons. */
-    private static final double SIGNIFICANT = 9;
 
     /** The unserved share; 0 without requests. */
     double share() {
@@ -20,10 +18,24 @@ record Sample(double requests, double unserved) {
 
     /** True if chance does not explain the unserved requests, given a reference sample. This is a G-test. */
     boolean worseThan(Sample reference) {
-        if (reference.unserved == 0) {
-            return unserved > 0;
-        }
-        return share() > reference.share() && plus(reference).entropy() - entropy() - reference.entropy() > SIGNIFICANT;
+        return reference.unserved == 0 ? unserved > 0 : differsFrom(reference);
+    }
+
+    /** The same, but a reference without unserved requests proves only as much as its size allows. */
+    boolean differsFrom(Sample reference) {
+        return share() > reference.share()
+                && plus(reference).entropy() - entropy() - reference.entropy() > RULES.significance();
+    }
+
+    /** True if the unserved share is substantially and significantly higher than that of another sample. */
+    boolean isHarderThan(Sample other) {
+        return share() >= RULES.harderRatio() * other.share() && differsFrom(other);
+    }
+
+    /** True if the unserved share is more than two standard deviations above a limit. */
+    boolean exceeds(double limit) {
+        double excess = unserved - limit * requests;
+        return unserved >= RULES.fewestUnserved() && excess > 0 && excess * excess >= 4 * requests * limit * (1 - limit);
     }
 
     private double entropy() {

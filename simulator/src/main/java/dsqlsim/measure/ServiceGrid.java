@@ -36,6 +36,9 @@ final class ServiceGrid {
         }
     }
 
+    /** A range of cells, inclusive. */
+    record Cells(int first, int last) {}
+
     private final long origin;
     private final int clients;
     private final double usualRate;
@@ -131,25 +134,40 @@ final class ServiceGrid {
         return sum;
     }
 
+    /** The requests of the cells whose middle lies in a period, or of the one cell that holds it. */
+    Sample sample(Period period) {
+        if (size == 0 || period.from() >= from(size)) {
+            return Sample.EMPTY;
+        }
+        int first = index(period.from() + width / 2);
+        return sample(first, Math.max(first, index(period.to() - width / 2)));
+    }
+
+    /** The unserved requests of a cell beyond a share of all. */
+    double excess(int cell, double share) {
+        Sample sample = sample(cell);
+        return sample.unserved() - share * sample.requests();
+    }
+
     /** The share of client time spent waiting for unserved requests; 0 for an open loop. */
     double waitingShare(int cell) {
         return clients == 0 ? 0 : Math.min(1, cells[cell].waiting / clients);
     }
 
     /** The largest number of clients that waited throughout a cell. */
-    int hungClients(int first, int last) {
+    int hungClients(Period period) {
         double most = 0;
-        for (int i = first; i <= last; i++) {
+        for (int i = index(period.from()); i <= index(period.to()); i++) {
             most = Math.max(most, cells[i].waiting);
         }
         return (int) Math.min(clients, Math.round(most));
     }
 
     /** The share of the unserved requests that never succeeded. */
-    double failedOfUnserved(int first, int last) {
+    double failedOfUnserved(Period period) {
         long failed = 0;
         long unserved = 0;
-        for (int i = first; i <= last; i++) {
+        for (int i = Math.max(0, index(period.from()) - 1); i <= index(period.to()); i++) {
             failed += cells[i].failed;
             unserved += cells[i].unserved;
         }

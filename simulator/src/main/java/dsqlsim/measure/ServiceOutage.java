@@ -5,31 +5,29 @@ package dsqlsim.measure;
  *
  * @param to {@link FaultWindows#NEVER} if it had not ended when the run did
  * @param lastEvidence the last time at which a request was seen to be unserved
- * @param unserved the share of requests that failed or were late
- * @param failed the share of requests that never succeeded
- * @param hungClients the largest number of closed-loop clients that waited at the same time
+ * @param sample the requests of the period, and those of them that failed or were late
  */
-record ServiceOutage(long from, long to, long lastEvidence, double unserved, double failed, int hungClients) {
+record ServiceOutage(long from, long to, long lastEvidence, Sample sample) {
     boolean ended() {
         return to != FaultWindows.NEVER;
     }
 
+    Period period() {
+        return new Period(from, to);
+    }
+
+    /** The share of requests that failed or were late. */
+    double unserved() {
+        return sample.share();
+    }
+
     /** The length; {@link FaultWindows#NEVER} if it did not end. */
     long nanos() {
-        return ended() ? to - from : FaultWindows.NEVER;
+        return period().nanos();
     }
 
     /** The length up to the end of the run. */
     long nanosUntil(long runEnd) {
         return Math.min(to, runEnd) - from;
-    }
-
-    /** The part from a time on. */
-    ServiceOutage since(long time) {
-        return startingAt(Math.max(from, time));
-    }
-
-    ServiceOutage startingAt(long time) {
-        return new ServiceOutage(time, to, lastEvidence, unserved, failed, hungClients);
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
 import dsqlsim.measure.Baseline.LatencyLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,19 +11,11 @@ import java.util.List;
  * answered when it ends. During slow service they stay level. Late requests that succeed during slow service count as served.
  */
 final class SlowPeriods {
-    /** A request that takes longer is never served, however steady the latency is. */
-    static final long SLOWEST_NANOS = 30_000_000_000L;
-
-    /** The shortest period of slow service. */
-    private static final long PERIOD_NANOS = 10_000_000_000L;
-
     private static final long CHECK_EVERY_NANOS = 1_000_000_000L;
     /** The most that the median may move between the thirds of a period. A stall moves it by more than six seconds. */
     private static final long LEVEL_NANOS = 2_000_000_000L;
-    /** A request may take this many times the median of its period. */
-    private static final int SPREAD = 3;
 
-    private record Period(long from, long to, long limitNanos) {}
+    private record SlowPeriod(long from, long to, long limitNanos) {}
 
     private final OperationLog log;
     private final LatencyLimits limits;
@@ -31,7 +24,7 @@ final class SlowPeriods {
     /** By kind: a request that took this long ran into its timeout. Null if slow requests never count as served. */
     private final long[] timeouts;
 
-    private final List<Period> periods = new ArrayList<>();
+    private final List<SlowPeriod> periods = new ArrayList<>();
     /** The number of the first request that may still start a period. */
     private long next;
 
@@ -41,7 +34,7 @@ final class SlowPeriods {
         this.log = log;
         this.limits = limits;
         this.windows = windows;
-        this.periodNanos = Math.max(PERIOD_NANOS, Math.min(windowNanos, 6 * PERIOD_NANOS));
+        this.periodNanos = Math.max(RULES.lastingNanos(), Math.min(windowNanos, 6 * RULES.lastingNanos()));
         this.timeouts = timeouts;
         this.next = log.first();
     }
@@ -98,7 +91,7 @@ final class SlowPeriods {
         }
         if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
             periods.removeIf(each -> each.to < log.start(log.first()));
-            periods.add(new Period(from, to, SPREAD * lowest));
+            periods.add(new SlowPeriod(from, to, RULES.latencySpread() * lowest));
         }
     }
 

@@ -94,6 +94,18 @@ final class WorkloadSeries {
         return all;
     }
 
+    /** The pairs of series, for reads and for writes, that a transaction belongs to. */
+    List<RecoverySeries[]> pairsOf(Plan plan) {
+        List<RecoverySeries[]> pairs = new ArrayList<>();
+        if (workloads[plan.workload] != null) {
+            pairs.add(workloads[plan.workload]);
+        }
+        if (transactions[plan.workload].length > 0) {
+            pairs.add(transactions[plan.workload][plan.kind]);
+        }
+        return pairs;
+    }
+
     /** The series of whole workloads that have requests in the series of a region. */
     List<RecoverySeries> workloadsOf(RecoverySeries region) {
         return all.stream()

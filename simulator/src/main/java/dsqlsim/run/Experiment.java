@@ -56,6 +56,10 @@ public final class Experiment {
     private boolean stopped;
 
     Experiment(Scenario given, Architecture architecture, long seed, Options options) {
+        this(given, architecture, seed, options, null);
+    }
+
+    private Experiment(Scenario given, Architecture architecture, long seed, Options options, MeasurePlan fixed) {
         scenario = given.forOneRun();
         this.architecture = architecture;
         this.options = options;
@@ -69,7 +73,7 @@ public final class Experiment {
         keyspace = Keyspace.of(scenario.workloads());
         NodeClocks clocks = new NodeClocks(geography, scenario.settings(), scenario.clocks());
         LinkLatency latency = new LinkLatency(geography, scenario.settings(), scenario.network(), architecture);
-        plan = facts.plan(architecture);
+        plan = fixed == null ? facts.plan(architecture) : fixed;
         listeners =
                 new Listeners(options, plan, Listeners.limits(scenario, architecture), facts.checksReads(architecture));
         Runbook runbook = new Runbook(scenario.around().operations());
@@ -112,7 +116,16 @@ public final class Experiment {
             listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients));
             listeners.recorder.clocks(places::clockBound);
             listeners.recorder.places(node -> world.node(node).region);
+            listeners.recorder.explainWith(facts.traits(keyspace));
+            if (options.controlRuns()) {
+                listeners.recorder.controlWith(new ScenarioControls(this, given));
+            }
         }
+    }
+
+    /** Prepares a control run: another scenario with the same architecture, seed and plan. */
+    Experiment repeated(Scenario control, Options itsOptions) {
+        return new Experiment(control, architecture, simulation.seed(), itsOptions, plan);
     }
 
     private void faultsChanged() {

@@ -16,6 +16,10 @@ final class MeasuredOperations {
 
     private MeasuredOperations() {}
 
+    static boolean canInterrupt(Order order) {
+        return REGIONAL.contains(order.action()) || LOCAL.contains(order.action());
+    }
+
     /** The scheduled actions and those that an alarm triggers. Equal actions share one entry, like the repetitions of a fault. */
     static List<MeasuredOrder> of(Scenario scenario) {
         List<Order> orders = new ArrayList<>();
@@ -28,7 +32,7 @@ final class MeasuredOperations {
         List<MeasuredOrder> all = new ArrayList<>();
         for (Order order : orders) {
             boolean regional = REGIONAL.contains(order.action());
-            if ((regional || LOCAL.contains(order.action()))
+            if (canInterrupt(order)
                     && all.stream().noneMatch(each -> each.order.equals(order))) {
                 String id = order.action();
                 for (int number = 2; ids.contains(id); number++) {

@@ -110,6 +110,12 @@ public final class Observers implements Observer {
     }
 
     @Override
+    public void queued(String role, long waitNanos, long now) {
+        first.queued(role, waitNanos, now);
+        second.queued(role, waitNanos, now);
+    }
+
+    @Override
     public void replicated(int region, long lagNanos, long now) {
         first.replicated(region, lagNanos, now);
         second.replicated(region, lagNanos, now);

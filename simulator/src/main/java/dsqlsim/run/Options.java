@@ -15,6 +15,7 @@ import java.util.function.DoubleConsumer;
  * @param observer is told what happens beside the measures; null for none
  * @param tracers listen to the messages too
  * @param progress is told the share that is done, 0..1, now and then; null for none
+ * @param controlRuns whether the run may be repeated without some faults, to find the one that caused an outage
  */
 public record Options(
         boolean checks,
@@ -22,34 +23,45 @@ public record Options(
         EventListener listener,
         Observer observer,
         List<Tracer> tracers,
-        DoubleConsumer progress) {
+        DoubleConsumer progress,
+        boolean controlRuns) {
     /** With checks, and nobody else listening. */
-    public static final Options STANDARD = new Options(true, true, null, null, List.of(), null);
+    public static final Options STANDARD = new Options(true, true, null, null, List.of(), null, true);
+
+    /** Options that allow control runs. */
+    public Options(boolean checks, boolean measured, EventListener listener, Observer observer, List<Tracer> tracers, DoubleConsumer progress) {
+        this(checks, measured, listener, observer, tracers, progress, true);
+    }
+
+    /** Without control runs. Downtime is the same, but the RTO of a fault that shares an outage may be unknown. */
+    public Options withoutControlRuns() {
+        return new Options(checks, measured, listener, observer, tracers, progress, false);
+    }
 
     public Options listening(EventListener to) {
-        return new Options(checks, measured, to, observer, tracers, progress);
+        return new Options(checks, measured, to, observer, tracers, progress, controlRuns);
     }
 
     public Options reporting(DoubleConsumer to) {
-        return new Options(checks, measured, listener, observer, tracers, to);
+        return new Options(checks, measured, listener, observer, tracers, to, controlRuns);
     }
 
     public Options withoutChecks() {
-        return new Options(false, measured, listener, observer, tracers, progress);
+        return new Options(false, measured, listener, observer, tracers, progress, controlRuns);
     }
 
     /** With one more who is told what happens. */
     public Options observing(Observer by) {
         Observer all = observer == null ? by : new Observers(observer, by);
-        return new Options(checks, measured, listener, all, tracers, progress);
+        return new Options(checks, measured, listener, all, tracers, progress, controlRuns);
     }
 
     public Options tracing(List<Tracer> by) {
-        return new Options(checks, measured, listener, observer, by, progress);
+        return new Options(checks, measured, listener, observer, by, progress, controlRuns);
     }
 
     /** Checks and nothing else: two thirds of the time. */
     public Options unmeasured() {
-        return new Options(checks, false, listener, observer, tracers, progress);
+        return new Options(checks, false, listener, observer, tracers, progress, controlRuns);
     }
 }

@@ -4,6 +4,9 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.Target;
+import dsqlsim.measure.internal.ScenarioTraits;
+import dsqlsim.measure.internal.ScenarioTraits.ClientTraits;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.MeasurePlan.Engine;
@@ -24,9 +27,6 @@ import java.util.List;
 
 /** The contents of a scenario, in the words of those who are told them: the world, the design, the clients, the measures. */
 final class ScenarioFacts {
-    /** The transactions of a larger mix are judged together. */
-    private static final int SEPARATE_KINDS_MAX = 16;
-
     private final Scenario scenario;
     final Geography geography;
 
@@ -76,7 +76,7 @@ final class ScenarioFacts {
     private MeasuredWorkload workload(WorkloadSpec spec) {
         int kinds = spec.transactions().size();
         boolean separate =
-                kinds > 1 && kinds <= SEPARATE_KINDS_MAX && !(spec.arrivals() instanceof ArrivalsSpec.Schedule);
+                kinds > 1 && !(spec.arrivals() instanceof ArrivalsSpec.Schedule);
         return new MeasuredWorkload(
                 spec.name(),
                 geography.regionIndex(spec.region()),
@@ -121,6 +121,25 @@ final class ScenarioFacts {
             case SELF_MANAGED -> Engine.SELF_MANAGED;
             default -> Engine.OTHER;
         };
+    }
+
+    ScenarioTraits traits(Keyspace keyspace) {
+        List<ClientTraits> clients = scenario.workloads().stream()
+                .map(each -> new ClientTraits(
+                        geography.regionIndex(each.routing().home()),
+                        !each.routing().failover().isEmpty(),
+                        each.retry().attempts() > 1,
+                        each.connections().policy().keepsReadOnly()))
+                .toList();
+        return new ScenarioTraits(clients, scenario.faults().stream().map(this::onlyRegion).toList(), keyspace::label);
+    }
+
+    /** The index of the only full region that a fault names; -1 if there is none. */
+    private int onlyRegion(Fault fault) {
+        List<Target> targets = fault.action().targets();
+        String region = targets.isEmpty() ? null : targets.get(0).region();
+        boolean one = region != null && targets.stream().allMatch(each -> region.equals(each.region()));
+        return one ? geography.fullRegionNames().indexOf(region) : -1;
     }
 
     Labels labels(Keyspace keyspace) {

@@ -6,6 +6,7 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.measure.Recorder;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -90,6 +91,27 @@ public record ShortRun(
                                 && experiment.restores.restoredCopyAge().isPresent()
                         ? experiment.restores.restoredCopyAge()
                         : experiment.deployment.restoredBackupAge());
+    }
+
+    /** Makes a control run of an experiment and returns its recorder. It is repeated in full if the shortened run leaves an RTO open. */
+    static Recorder control(Scenario scenario, Experiment main, Options options, Shortening shortening) {
+        boolean open = shortening == Shortening.UNTIL_RECOVERED;
+        Recorder recorder = control(scenario, main, options, shortening, QUIET_NANOS);
+        return recorder != null
+                ? recorder
+                : control(scenario, main, options, open ? shortening : Shortening.NONE, LONG_QUIET_NANOS);
+    }
+
+    /** Returns null if the run settled after the short quiet period, but left an RTO open. */
+    private static Recorder control(
+            Scenario scenario, Experiment main, Options options, Shortening shortening, long quietNanos) {
+        ClientWatch watch = new ClientWatch(scenario.workloads().size(), lateNanos(scenario));
+        Experiment experiment = main.repeated(scenario, options.observing(watch));
+        SettleDetector detector =
+                new SettleDetector(experiment, watch, new ScenarioDeadlines(scenario), shortening, quietNanos);
+        experiment.play(detector);
+        Recorder recorder = experiment.listeners.recorder;
+        return quietNanos == QUIET_NANOS && detector.settled() && !recorder.measuredEveryRecovery() ? null : recorder;
     }
 
     /**

@@ -98,6 +98,7 @@ public final class Trial {
         for (FaultResult fault : faults) {
             fault.rto().stream()
                     .filter(each -> WorstReplications.seconds(each) > 0)
+                    .filter(each -> each.downtime() != null || fault.rtoUnknown() == null)
                     .max(Comparator.comparingDouble(WorstReplications::seconds)
                             .thenComparing(each -> each.operation().equals("write")))
                     .ifPresent(each -> longest.put(fault.id(), each));

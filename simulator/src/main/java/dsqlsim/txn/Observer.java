@@ -64,6 +64,9 @@ public interface Observer {
     /** A statement waited for row locks, in designs that have them. */
     default void lockWaited(int region, long waitNanos, long now) {}
 
+    /** Work waits for a busy node of a role, from now on. */
+    default void queued(String role, long waitNanos, long now) {}
+
     /** A commit of another region has reached this one after so long, in designs that do it afterwards. */
     default void replicated(int region, long lagNanos, long now) {}
 

@@ -175,10 +175,13 @@ public abstract class Node {
     /** When a piece of work is done that queues for servers, and usually takes so long. */
     protected final long doneAt(Station servers, long nanos) {
         long now = world.now();
+        long waits = servers.backlog(now);
+        if (waits > 0) {
+            world.observer().queued(role, waits, now);
+        }
         if (slowdowns.isEmpty()) {
             return servers.admit(now, nanos);
         }
-        long waits = servers.backlog(now);
         long left = Math.max(0, Distribution.MAX_NANOS - waits); // No queue reaches the end of time.
         return servers.admit(now, Math.min(left, takes(nanos, false, now + waits)));
     }

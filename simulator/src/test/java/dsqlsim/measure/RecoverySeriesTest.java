@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.measure.OutageOracle.Op;
-import dsqlsim.measure.SeriesOutages.Absence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +37,7 @@ class RecoverySeriesTest {
                 List<OutageOracle.Outage> expected = oracle.outages().stream()
                         .filter(each -> each.to() > first)
                         .toList();
-                List<Absence> found = series.windowOutages().stream()
+                List<ServiceOutage> found = series.finder(STRICT).lapses().stream()
                         .filter(each -> each.to() > first)
                         .toList();
                 assertThat(found).as("case %d: %s", i, expected).hasSameSizeAs(expected);
@@ -114,9 +113,9 @@ class RecoverySeriesTest {
     }
 
     private static long nanos(RecoverySeries series, long at) {
-        return series.windowOutages().stream()
+        return series.finder(STRICT).lapses().stream()
                 .filter(each -> each.to() > at)
-                .mapToLong(Absence::nanos)
+                .mapToLong(ServiceOutage::nanos)
                 .max()
                 .orElse(0);
     }

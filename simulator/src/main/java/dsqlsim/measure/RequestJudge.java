@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
 import dsqlsim.measure.Baseline.LatencyLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,40 +8,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Finds the outages of one series of requests in a single pass, in the order of their start. docs/RESULTS.md defines them.
- *
- * <p>A request is judged once every request of its window has ended or is late.
+ * Judges the requests of one series in a single pass, in the order of their start, and counts them in a grid. It also finds the exact
+ * edges of each lapse: a stretch of requests whose windows are not good. A request is judged once every request of its window has ended
+ * or is late.
  */
-final class SeriesOutages {
-    /** The end of an outage that outlasts the run. */
-    static final long NEVER = FaultWindows.NEVER;
-
-    /** Outages that are less than this apart are joined. */
-    static final long APART_NANOS = 10_000_000_000L;
-
+final class RequestJudge {
+    private static final long NEVER = FaultWindows.NEVER;
     private static final long NONE = -1;
     private static final long ENDLESS = Long.MAX_VALUE;
-    /** A gap between requests is a silence if it is longer than this fraction of a window. */
-    private static final int SILENT = 4;
     /** The last, incomplete window shows a recovery if this many of its requests would have failed without one. */
     private static final int CONVINCING = 3;
-    /** A system counts as failing before the fault only with at least this many unserved requests. */
-    private static final int FAILING_FEWEST = 5;
-
-    /**
-     * An outage with its requests.
-     *
-     * @param lastEvidence the last time at which a request was seen to be unserved
-     */
-    record Absence(long from, long to, Sample sample, long lastEvidence) {
-        Absence(long from, long to) {
-            this(from, to, Sample.EMPTY, to);
-        }
-
-        long nanos() {
-            return to == NEVER ? NEVER : to - from;
-        }
-    }
 
     /**
      * The parameters of the search.
@@ -56,33 +33,29 @@ final class SeriesOutages {
     private final LatencyLimits limits;
     private final SlowPeriods slow;
     private final ServiceGrid grid;
-    private final Consumer<Absence> listener;
+    private final Consumer<ServiceOutage> listener;
     private final Sample baseline;
     private final double needed;
     private final long lagNanos;
     private final long firstNumber;
     private final long firstInjection;
-    /** The silences within outages. */
-    private final List<Absence> silences = new ArrayList<>();
-
-    private final List<Absence> outages = new ArrayList<>();
+    private final List<ServiceOutage> lapses = new ArrayList<>();
     /** The requests of the last seconds before the first fault. */
     private Sample recent = Sample.EMPTY;
 
     private long runEnd = NEVER;
     /** The number of the request that is judged next. */
     private long next;
-    /** The start of the current outage; {@link #NONE} without one. */
+    /** The start of the current lapse; {@link #NONE} without one. */
     private long begun = NONE;
 
     /** The requests judged so far, and those of them that were unserved. */
     private long requests;
 
     private long unserved;
-    /** The same counts at the start of the current outage, and at the start of the last one in the list. */
+    /** The same counts at the start of the current lapse. */
     private Sample beforeCurrent = Sample.EMPTY;
 
-    private Sample beforeLast = Sample.EMPTY;
     private long lastEvidence;
     /** The requests that were judged to be unserved and are still open. */
     private long waiting;
@@ -95,15 +68,15 @@ final class SeriesOutages {
     private long served;
     private long[] delays = new long[64];
 
-    /** {@code listener} receives each outage when it ends. {@code grid} may be null. */
-    SeriesOutages(
+    /** {@code listener} receives each lapse when it ends. */
+    RequestJudge(
             OperationLog log,
             Sample baseline,
             FaultWindows windows,
             SearchRules rules,
             SlowPeriods slow,
             ServiceGrid grid,
-            Consumer<Absence> listener) {
+            Consumer<ServiceOutage> listener) {
         this.log = log;
         this.baseline = baseline;
         this.windows = windows;
@@ -143,7 +116,7 @@ final class SeriesOutages {
     }
 
     private static boolean isFailing(Sample sample) {
-        return sample.share() > 0.5 && sample.unserved() >= FAILING_FEWEST;
+        return sample.share() > RULES.overloadShare() && sample.unserved() >= RULES.fewestUnserved();
     }
 
     /** The number of the oldest request that is still needed. */
@@ -164,9 +137,7 @@ final class SeriesOutages {
         if (number >= firstNumber && number < next) {
             waiting--;
             lastEvidence = Math.max(lastEvidence, now);
-            if (grid != null) {
-                grid.ended(start, now, succeeded);
-            }
+            grid.ended(start, now, succeeded);
         }
     }
 
@@ -180,40 +151,18 @@ final class SeriesOutages {
         if (begun != NONE) {
             add(evidence() < (log.succeeded(next - 1) ? end : workingAt) - 2 * limits.withinNanos ? evidence() : NEVER);
         }
-        if (grid != null) {
-            grid.finish(end);
-        }
+        grid.finish(end);
     }
 
-    /** All outages in order; complete when the run is over. */
-    List<Absence> all() {
-        return outages;
-    }
-
-    /** The last outage that overlaps an interval; null without one. */
-    Absence lastWithin(long from, long to) {
-        for (int i = outages.size() - 1; i >= 0; i--) {
-            if (outages.get(i).from < to) {
-                return outages.get(i).to > from ? outages.get(i) : null;
-            }
-        }
-        return null;
-    }
-
-    /** The end of the silence that holds a time; that time if there is none. */
-    long silentUntil(long time) {
-        for (int i = silences.size() - 1; i >= 0 && silences.get(i).to > time; i--) {
-            if (silences.get(i).from <= time) {
-                return silences.get(i).to;
-            }
-        }
-        return time;
+    /** The lapses that count as outages, in order; complete when the run is over. */
+    List<ServiceOutage> lapses() {
+        return lapses;
     }
 
     /** True if a time lies in an outage. It must have been judged {@link #settledNanos} ago. */
     boolean cover(long time) {
-        for (int i = outages.size() - 1; i >= 0 && outages.get(i).to > time; i--) {
-            if (outages.get(i).from <= time) {
+        for (int i = lapses.size() - 1; i >= 0 && lapses.get(i).to() > time; i--) {
+            if (lapses.get(i).from() <= time) {
                 return true;
             }
         }
@@ -222,7 +171,7 @@ final class SeriesOutages {
 
     /** The time after which it is certain whether a moment lies in an outage. */
     long settledNanos() {
-        return APART_NANOS + lagNanos;
+        return RULES.lastingNanos() + lagNanos;
     }
 
     /** The number of the request that is judged next. */
@@ -234,9 +183,6 @@ final class SeriesOutages {
         long number = next;
         long start = log.start(number);
         boolean in = isServed(number);
-        if (begun != NONE && SILENT * (start - log.start(number - 1)) > rules.windowNanos) {
-            silences.add(new Absence(log.start(number - 1), start));
-        }
         if (begun == NONE) {
             if (!in && !isUndecided(number) && !isGood(number)) {
                 begun = begin(number);
@@ -270,9 +216,9 @@ final class SeriesOutages {
             lastEvidence = Math.max(lastEvidence, seen);
             waiting += log.open(number) ? 1 : 0;
         }
-        if (grid != null && in) {
+        if (in) {
             grid.served(start);
-        } else if (grid != null) {
+        } else {
             grid.unserved(start);
             if (!log.open(number)) {
                 grid.ended(start, log.end(number), log.succeeded(number));
@@ -351,7 +297,7 @@ final class SeriesOutages {
         return delay == ENDLESS ? ENDLESS : log.start(number) + delay;
     }
 
-    // ---- outages
+    // ---- lapses
 
     private long begin(long number) {
         long start = log.start(number);
@@ -362,7 +308,7 @@ final class SeriesOutages {
         long injected = windows.lastLasting(lastServed, start);
         // After a long silence, a request that was only briefly delayed does not show that service was down since the
         // injection.
-        boolean brief = start - injected > Math.max(APART_NANOS, delay(number));
+        boolean brief = start - injected > Math.max(RULES.lastingNanos(), delay(number));
         return injected < 0 || brief ? start : injected;
     }
 
@@ -381,21 +327,13 @@ final class SeriesOutages {
     }
 
     private void add(long to) {
-        Sample sample = since(beforeCurrent);
-        if (Math.min(to, runEnd) - begun <= limits.withinNanos || !sample.worseThan(normal())) {
-            return;
-        }
-        Absence whole = new Absence(begun, to, sample, Math.min(evidence(), Math.min(to, runEnd)));
-        Absence last = outages.isEmpty() ? null : outages.get(outages.size() - 1);
-        if (last != null && begun - last.to < APART_NANOS && windows.next(last.to) > begun) {
-            outages.remove(outages.size() - 1);
-            whole = new Absence(last.from, to, since(beforeLast), whole.lastEvidence);
-        } else {
-            beforeLast = beforeCurrent;
-        }
-        outages.add(whole);
-        if (to != NEVER) {
-            listener.accept(whole);
+        long lastSeen = Math.min(evidence(), Math.min(to, runEnd));
+        ServiceOutage lapse = new ServiceOutage(begun, to, lastSeen, since(beforeCurrent));
+        if (OutageFinder.counts(lapse, normal(), limits.withinNanos, runEnd)) {
+            lapses.add(lapse);
+            if (lapse.ended()) {
+                listener.accept(lapse);
+            }
         }
     }
 }

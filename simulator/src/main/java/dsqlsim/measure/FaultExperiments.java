@@ -1,0 +1,278 @@
+package dsqlsim.measure;
+
+import static dsqlsim.measure.FaultWindows.NEVER;
+import static dsqlsim.measure.OutageRules.RULES;
+
+import dsqlsim.measure.Attribution.Charge;
+import dsqlsim.measure.FaultWindows.Injection;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.internal.ControlRunner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+
+/**
+ * Charges outages to faults by experiment. A control run has the same seed and lacks some faults, so it is identical up to the first of
+ * them. None is made for an outage that only one fault can have caused.
+ *
+ * <ol>
+ *   <li>A fault whose outage overlaps a later fault is measured in the run without the later faults.
+ *   <li>A fault is not charged with an outage that the run without it has too.
+ *   <li>A fault that begins during the outage of another is also run alone, because that outage hides its effect.
+ * </ol>
+ */
+final class FaultExperiments {
+    private final RecoveryTimes main;
+    private final MeasurePlan plan;
+    /** Null if the run cannot be repeated. Timing then decides, and leaves shared outages uncertain. */
+    private final ControlRunner runner;
+    /** The control runs by the faults that they lack; null for one that is impossible. Looked up, never iterated. */
+    private final Map<Set<Integer>, Recorder> controls = new HashMap<>();
+    /** By fault: its first injection; {@link FaultWindows#NEVER} for a response and for a fault that was not injected. */
+    private final long[] firstAt;
+
+    FaultExperiments(RecoveryTimes main, MeasurePlan plan, ControlRunner runner) {
+        this.main = main;
+        this.plan = plan;
+        this.runner = runner;
+        this.firstAt = new long[plan.faults().size()];
+        for (int fault = 0; fault < firstAt.length; fault++) {
+            List<Injection> own = main.injectionsOf(fault);
+            firstAt[fault] = own.isEmpty() ? NEVER : own.get(0).at();
+        }
+    }
+
+    /** The number of control runs so far. */
+    int controlRuns() {
+        return controls.size();
+    }
+
+    /** The control run without the faults after one; null if none was needed. */
+    Recorder withoutLater(int fault) {
+        return controls.get(later(fault));
+    }
+
+    FaultRecovery measure(int fault) {
+        Set<Integer> later = later(fault);
+        Recorder control = overlapsLater(fault, later) ? control(later) : null;
+        FaultInRun inContext =
+                control == null ? new FaultInRun(fault, main, Set.of()) : new FaultInRun(fault, control.recoveries, later);
+        FaultRecovery recovery = inContext.recovery();
+        FaultRecovery alone = inContext.hidden ? inContext.alone() : null;
+        return alone != null && alone.isWorseThan(recovery) ? alone : recovery;
+    }
+
+    private Set<Integer> later(int fault) {
+        return injected(each -> firstAt[each] > firstAt[fault]);
+    }
+
+    private Set<Integer> injected(IntPredicate test) {
+        Set<Integer> found = new TreeSet<>();
+        for (int each = 0; each < firstAt.length; each++) {
+            if (firstAt[each] != NEVER && test.test(each)) {
+                found.add(each);
+            }
+        }
+        return found;
+    }
+
+    private boolean overlapsLater(int fault, Set<Integer> later) {
+        if (later.isEmpty()) {
+            return false;
+        }
+        FaultEntry entry = plan.faults().get(fault);
+        Attribution timing = main.attribution(entry);
+        for (RecoverySeries series : main.ofClients()) {
+            for (ServiceOutage outage : series.outages(entry)) {
+                List<Injection> suspects = timing.suspects(main.incident(series, outage, entry));
+                if (suspects.stream().anyMatch(each -> each.fault() == fault)
+                        && suspects.stream().anyMatch(each -> later.contains(each.fault()))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private Recorder control(Set<Integer> omitted) {
+        if (!controls.containsKey(omitted) && runner != null && controls.size() < RULES.controlRunsMax()) {
+            controls.put(omitted, runner.without(omitted));
+        }
+        return controls.get(omitted);
+    }
+
+    /** The outages of one fault in one run. */
+    private final class FaultInRun implements FaultRecovery.Charges {
+        private final int fault;
+        private final FaultEntry entry;
+        private final RecoveryTimes run;
+        private final Set<Integer> omitted;
+        private final Attribution timing;
+        /** True if the fault began during an outage of clients that it was not charged with. */
+        private boolean hidden;
+
+        FaultInRun(int fault, RecoveryTimes run, Set<Integer> omitted) {
+            this.fault = fault;
+            this.entry = plan.faults().get(fault);
+            this.run = run;
+            this.omitted = omitted;
+            this.timing = run.attribution(entry);
+        }
+
+        FaultRecovery recovery() {
+            return new FaultRecovery(run, fault, this, new OutageDetails(run, fault, omitted));
+        }
+
+        /** The recovery in the run without any other fault; null if there is no such run. */
+        FaultRecovery alone() {
+            Set<Integer> others = injected(each -> each != fault);
+            Recorder control = control(others);
+            return control == null ? null : new FaultInRun(fault, control.recoveries, others).recovery();
+        }
+
+        @Override
+        public List<Charge> of(RecoverySeries series, List<ServiceOutage> outages, boolean decisive) {
+            List<Charge> charges = new ArrayList<>();
+            for (ServiceOutage outage : outages) {
+                Period incident = run.incident(series, outage, entry);
+                List<Injection> suspects = timing.suspects(incident);
+                for (Injection own : suspects) {
+                    if (own.fault() == fault && outage.to() > own.at()) {
+                        ServiceOutage since =
+                                series.finder(entry).part(outage, Math.max(outage.from(), own.at()), outage.to());
+                        Charge charge = suspects.size() == 1
+                                ? sole(series, since, own, decisive)
+                                : contested(series, since, incident, own, decisive);
+                        if (charge != null) {
+                            charges.add(charge);
+                        }
+                    }
+                }
+            }
+            return charges;
+        }
+
+        /** Conflicts also fail requests in normal operation. If the baseline is too short to rule that out, a control run does. */
+        private Charge sole(RecoverySeries series, ServiceOutage outage, Injection own, boolean decisive) {
+            boolean doubtful = decisive
+                    && !outage.sample().differsFrom(series.finder(entry).normal())
+                    && run.isContention(series, outage);
+            RecoverySeries without = doubtful ? withoutFault(series, true) : null;
+            return without != null && happensAnyway(without, outage) ? null : new Charge(outage, List.of(own), NEVER);
+        }
+
+        private Charge contested(
+                RecoverySeries series, ServiceOutage outage, Period incident, Injection own, boolean decisive) {
+            List<Injection> suspects = timing.suspects(incident);
+            boolean ordered = suspects.stream().allMatch(each -> firstAt[each.fault()] <= firstAt[fault]);
+            RecoverySeries without = ordered ? withoutFault(series, decisive) : null;
+            if (without == null) {
+                return timing.byTiming(own, outage, incident);
+            }
+            ServiceOutage same = counterpart(without, outage, decisive);
+            boolean meets = timing.meets(own, incident);
+            if (same == null && (meets ? isChance(series, without, outage) : isUsual(series, without, outage))) {
+                return null;
+            }
+            List<Injection> causes = new ArrayList<>(List.of(own));
+            for (Injection each : suspects) {
+                if (each.fault() != fault && (same != null || each.at() == own.at())) {
+                    causes.add(each);
+                }
+            }
+            if (same == null) {
+                return new Charge(outage, causes, NEVER);
+            }
+            long addedNanos = !same.ended() ? 0 : outage.ended() ? outage.to() - same.to() : NEVER;
+            if (addedNanos <= slackNanos(outage)) {
+                hidden |= decisive && meets;
+                return null;
+            }
+            return new Charge(meets && decisive ? caused(series, outage, addedNanos) : outage, causes, NEVER);
+        }
+
+        /** The part of a prolonged outage that the fault caused: the added time, and the outage that it causes alone. */
+        private ServiceOutage caused(RecoverySeries series, ServiceOutage outage, long addedNanos) {
+            boolean sameVerdict = addedNanos > entry.rtoNanos() == outage.nanos() > entry.rtoNanos();
+            if (!outage.ended() || (sameVerdict && addedNanos >= RULES.sameLength() * outage.nanos())) {
+                return outage;
+            }
+            Recorder control = control(injected(each -> each != fault));
+            long aloneNanos = control == null ? NEVER : longest(control.recoveries.series(series.id));
+            if (aloneNanos >= outage.nanos() - addedNanos) {
+                return outage;
+            }
+            return series.finder(entry).part(outage, outage.to() - addedNanos - aloneNanos, outage.to());
+        }
+
+        /** The outage of a control run that is in progress when this one starts, and about as severe; null if there is none. */
+        private ServiceOutage counterpart(RecoverySeries without, ServiceOutage outage, boolean decisive) {
+            List<ServiceOutage> candidates = new ArrayList<>(without.outages(entry));
+            if (!decisive) {
+                candidates.addAll(without.tolerated(entry));
+            }
+            for (ServiceOutage each : candidates) {
+                if (each.period().overlaps(outage.period()) && each.from() - outage.from() <= slackNanos(outage)) {
+                    Period common = new Period(Math.max(each.from(), outage.from()), Math.min(each.to(), outage.to()));
+                    Sample there = without.finder(entry).grid().sample(common);
+                    Sample here = run.series(without.id).finder(entry).grid().sample(common);
+                    if (there.requests() == 0 || !here.isHarderThan(there)) {
+                        return each;
+                    }
+                }
+            }
+            return null;
+        }
+
+        /** True if the other faults cause such outages too, at times that any change of the run shifts. */
+        private boolean isUsual(RecoverySeries series, RecoverySeries without, ServiceOutage outage) {
+            return isChance(series, without, outage)
+                    || without.outages(entry).stream()
+                            .anyMatch(each -> each.to() > firstAt[fault]
+                                    && each.nanos() >= outage.nanos() - slackNanos(outage)
+                                    && !outage.sample().isHarderThan(each.sample()));
+        }
+
+        private boolean isChance(RecoverySeries series, RecoverySeries without, ServiceOutage outage) {
+            return run.isContention(series, outage) && happensAnyway(without, outage);
+        }
+
+        /** True if a control run has about the same unserved share since the fault's time. */
+        private boolean happensAnyway(RecoverySeries without, ServiceOutage outage) {
+            if (!without.known()) {
+                return false;
+            }
+            Sample there = without.finder(entry).grid().sample(new Period(firstAt[fault], NEVER));
+            return there.unserved() > 0 && !outage.sample().differsFrom(there);
+        }
+
+        /** The same series in the run without this fault and the later ones; null if there is no such run. */
+        private RecoverySeries withoutFault(RecoverySeries series, boolean mayRun) {
+            Set<Integer> lacking = later(fault);
+            lacking.addAll(omitted);
+            lacking.add(fault);
+            boolean none = lacking.equals(injected(each -> true));
+            if (none && mayRun && runner != null && !controls.containsKey(lacking)) {
+                controls.put(lacking, runner.placebo(fault, firstAt[fault], run.runEnd()));
+            }
+            Recorder control = mayRun && !none ? control(lacking) : controls.get(lacking);
+            return control == null ? null : control.recoveries.series(series.id);
+        }
+
+        private long longest(RecoverySeries series) {
+            return series.outages(entry).stream()
+                    .mapToLong(ServiceOutage::nanos)
+                    .max()
+                    .orElse(0);
+        }
+
+        /** The difference between two runs that any change of the timing can cause. */
+        private long slackNanos(ServiceOutage outage) {
+            return Math.max(entry.withinNanos(), (long) ((1 - RULES.sameLength()) * outage.nanosUntil(run.runEnd())));
+        }
+    }
+}

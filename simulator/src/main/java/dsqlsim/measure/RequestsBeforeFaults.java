@@ -1,0 +1,97 @@
+package dsqlsim.measure;
+
+import static dsqlsim.measure.FaultWindows.NEVER;
+import static dsqlsim.measure.OutageRules.RULES;
+
+import dsqlsim.txn.Plan;
+
+/**
+ * Judges the transactions of one workload before the first fault. They have no period of normal operation to be compared with, so the
+ * latency limit is absolute and lenient. An abort is an answer: contention alone is no outage.
+ */
+final class RequestsBeforeFaults {
+    private final FaultWindows windows;
+    private final long warmupNanos;
+    private final ServiceGrid grid;
+
+    private long longestWork;
+    private long fastest = NEVER;
+    private long lastAnswer;
+    /** The longest period in which a transaction waited and the workload received no answer. */
+    private Period stall = new Period(0, 0);
+
+    RequestsBeforeFaults(FaultWindows windows, long warmupNanos) {
+        this.windows = windows;
+        this.warmupNanos = warmupNanos;
+        this.grid = new ServiceGrid(warmupNanos, 0, 0);
+    }
+
+    void offered(Plan transaction) {
+        longestWork = Math.max(longestWork, transaction.workNanos);
+    }
+
+    /** The database answered a statement or aborted an attempt. The client had waited since {@code from}. */
+    void answered(long from, long now) {
+        if (now - lastAnswer > RULES.lastingNanos()) {
+            waited(from, now);
+        }
+        lastAnswer = now;
+    }
+
+    /** A transaction is over. {@code answered} is true if it committed or aborted. */
+    void finished(long offeredAt, long now, boolean answered) {
+        if (now >= windows.next(0)) {
+            unfinished(offeredAt, now);
+            return;
+        }
+        if (answered) {
+            fastest = Math.min(fastest, now - offeredAt);
+        }
+        count(offeredAt, answered && !isLate(now - offeredAt));
+    }
+
+    /** A transaction is still open at the end of the run. Only its wait before the first fault counts. */
+    void unfinished(long offeredAt, long now) {
+        if (isLate(Math.min(now, windows.next(0)) - offeredAt)) {
+            count(offeredAt, false);
+        }
+    }
+
+    /** The longest outage; null without one. {@code oldestOpen} is the start of the oldest transaction that is still open. */
+    ServiceOutage finish(long oldestOpen, long runEnd) {
+        waited(oldestOpen, runEnd);
+        long end = Math.min(runEnd, windows.next(0));
+        ServiceOutage overload = new OutageFinder(grid, windows, Sample.EMPTY, limitNanos(), end).withoutBaseline();
+        if (stall.nanos() <= (overload == null ? 0 : overload.nanosUntil(end))) {
+            return overload;
+        }
+        return new ServiceOutage(stall.from(), stall.to() == end ? NEVER : stall.to(), stall.to(), new Sample(1, 1));
+    }
+
+    private void waited(long since, long now) {
+        long from = Math.max(warmupNanos, Math.max(since, lastAnswer));
+        long to = Math.min(now, windows.next(0));
+        if (to - from > Math.max(stall.nanos(), limitNanos())) {
+            stall = new Period(from, to);
+        }
+    }
+
+    private long limitNanos() {
+        return RULES.lastingNanos() + RULES.latencySpread() * longestWork;
+    }
+
+    private boolean isLate(long nanos) {
+        return nanos > limitNanos() && nanos / RULES.latencySpread() > fastest;
+    }
+
+    private void count(long offeredAt, boolean served) {
+        if (offeredAt < warmupNanos) {
+            return;
+        }
+        if (served) {
+            grid.served(offeredAt);
+        } else {
+            grid.unserved(offeredAt);
+        }
+    }
+}

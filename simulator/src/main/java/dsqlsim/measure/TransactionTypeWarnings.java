@@ -1,0 +1,44 @@
+package dsqlsim.measure;
+
+import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.report.Figures;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the transaction types about which the RTO says little: they failed before the first fault, or sent nothing during one. */
+final class TransactionTypeWarnings {
+    private static final int NAMED_MAX = 5;
+
+    private TransactionTypeWarnings() {}
+
+    static List<String> of(RecoveryTimes run) {
+        MeasurePlan plan = run.plan();
+        List<String> warnings = new ArrayList<>();
+        List<String> failing = new ArrayList<>();
+        for (RecoverySeries each : run.ofClients()) {
+            Double share = each.transaction != null && each.known() ? each.failingBefore(plan.faults().get(0)) : null;
+            if (share != null) {
+                String workload = plan.workloads().get(each.workload).name();
+                failing.add(workload + "/" + each.transaction + " (" + Figures.share(share) + ")");
+            }
+        }
+        if (!failing.isEmpty()) {
+            warnings.add("These transaction types were partly unserved before the first fault: " + listed(failing)
+                    + ". An outage counts only the failures beyond that.");
+        }
+        for (int fault = 0; fault < plan.faults().size(); fault++) {
+            FaultEntry entry = plan.faults().get(fault);
+            List<String> untested = run.of(fault).untestedTypes.stream().distinct().toList();
+            if (!untested.isEmpty() && entry.rtoNanos() != MeasurePlan.NONE) {
+                warnings.add("fault '" + entry.id() + "': the RTO does not cover these transaction types, which sent no"
+                        + " request during the fault: " + listed(untested) + ". Raise the load or lengthen the fault.");
+            }
+        }
+        return warnings;
+    }
+
+    private static String listed(List<String> names) {
+        String named = String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())));
+        return names.size() <= NAMED_MAX ? named : named + " and " + (names.size() - NAMED_MAX) + " more";
+    }
+}

@@ -1,0 +1,86 @@
+package dsqlsim.measure;
+
+import dsqlsim.measure.WaitLog.WaitState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a {@link WaitLog}: the main state of the unserved requests in each slice of a period. */
+final class WaitEvidence {
+    /** A queue inside the database explains slow answers if it holds this share of their time. */
+    private static final double QUEUE_SHARE = 0.3;
+
+    /**
+     * The evidence of one slice.
+     *
+     * @param state the main state; null if no request was unserved in the slice
+     * @param moving true if late requests succeeded
+     * @param queue the queue inside the database that held the requests up; null if none did
+     */
+    record WaitSlice(long from, long to, WaitState state, boolean moving, String queue) {}
+
+    private final WaitLog log;
+    private final Map<String, Occupancy> queues;
+
+    WaitEvidence(WaitLog log, Map<String, Occupancy> queues) {
+        this.log = log;
+        this.queues = queues;
+    }
+
+    int hotRow() {
+        return log.hotRow();
+    }
+
+    /** Divides an interval into at most {@code most} equal slices of at least {@code leastNanos}. */
+    List<WaitSlice> slices(long from, long to, int most, long leastNanos) {
+        int count = (int) Math.max(1, Math.min(most, (to - from) / leastNanos));
+        long[] bounds = new long[count + 1];
+        for (int i = 0; i < count; i++) {
+            bounds[i] = from + i * ((to - from) / count);
+        }
+        bounds[count] = to;
+        WaitState[] states = WaitState.values();
+        double[][] seconds = new double[states.length][];
+        for (WaitState each : states) {
+            seconds[each.ordinal()] = log.of(each).between(bounds);
+        }
+        double[] successes = log.successes().between(bounds);
+        String[] busiest = new String[count];
+        double[] queued = new double[count];
+        queues.forEach((name, queue) -> {
+            double[] own = queue.between(bounds);
+            for (int i = 0; i < count; i++) {
+                // Locks also pile up behind a transaction that hangs for another reason.
+                if (own[i] > queued[i] && (successes[i] > 0 || !name.equals(WaitRecorder.LOCKS))) {
+                    queued[i] = own[i];
+                    busiest[i] = name;
+                }
+            }
+        });
+        List<WaitSlice> slices = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            double length = (bounds[i + 1] - bounds[i]) / 1e9;
+            boolean moving = successes[i] > 0;
+            double inDatabase = seconds[WaitState.SLOW.ordinal()][i];
+            boolean held = queued[i] >= Math.max(length, QUEUE_SHARE * inDatabase);
+            slices.add(new WaitSlice(
+                    bounds[i], bounds[i + 1], main(seconds, i, length, moving), moving, held ? busiest[i] : null));
+        }
+        return slices;
+    }
+
+    /** Requests wait for the pool because others hold its connections. The pool is the cause only if those others are answered. */
+    private static WaitState main(double[][] seconds, int slice, double length, boolean moving) {
+        WaitState main = null;
+        double most = 0;
+        for (WaitState each : WaitState.values()) {
+            if (each != WaitState.POOL && seconds[each.ordinal()][slice] > most) {
+                most = seconds[each.ordinal()][slice];
+                main = each;
+            }
+        }
+        boolean heldByDead = main == WaitState.STALE && most >= length;
+        boolean pool = seconds[WaitState.POOL.ordinal()][slice] > most && (main == null || (moving && !heldByDead));
+        return pool ? WaitState.POOL : main;
+    }
+}

@@ -1,0 +1,21 @@
+package dsqlsim.measure.internal;
+
+import dsqlsim.measure.Recorder;
+import java.util.Set;
+
+/** Repeats a run with the same seed and plan, but without some of its faults. */
+public interface ControlRunner {
+    /**
+     * Runs without faults and operations, given by their indices in the plan, and without the operators' responses to them.
+     *
+     * @return the finished recorder; null if one of them cannot be left out
+     */
+    Recorder without(Set<Integer> omitted);
+
+    /**
+     * Runs without any fault until a time. The recorder is told that one fault is injected, so that it judges the same requests.
+     *
+     * @return the finished recorder; null if a fault cannot be left out
+     */
+    Recorder placebo(int fault, long atNanos, long untilNanos);
+}

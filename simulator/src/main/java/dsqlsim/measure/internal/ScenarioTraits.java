@@ -1,0 +1,22 @@
+package dsqlsim.measure.internal;
+
+import java.util.List;
+import java.util.function.IntFunction;
+
+/**
+ * The facts of a scenario that explain an outage and decide which remedies are left.
+ *
+ * @param clients by workload; empty if they are unknown
+ * @param faultRegions by fault, the index of the only region that it affects, or -1
+ * @param rowNames the name of a row, such as {@code promotion(1)}
+ */
+public record ScenarioTraits(List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames) {
+    public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row);
+
+    /**
+     * The behaviour of a workload's clients.
+     *
+     * @param home the index of the region whose endpoint they use in normal operation
+     */
+    public record ClientTraits(int home, boolean failsOver, boolean retries, boolean keepsReadOnly) {}
+}

@@ -1,0 +1,172 @@
+package dsqlsim.run;
+
+import dsqlsim.fault.Disruption;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Mistake;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.Recorder;
+import dsqlsim.measure.internal.ControlRunner;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.surroundings.Order.ScheduledOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes the control runs of an experiment. An omitted fault stays in the scenario with no injection, so that indices and the setup are
+ * the same. An operator's response is omitted with the fault that it answers.
+ */
+final class ScenarioControls implements ControlRunner {
+    private static final Options QUIET = Options.STANDARD.withoutChecks().withoutControlRuns();
+
+    /** A fault or a scheduled operation that is no disruption of its own. */
+    private record Response(Object step, String kind, long atNanos) {}
+
+    private final Experiment main;
+    private final Scenario scenario;
+
+    /** {@code scenario} is that of the experiment, before it was prepared for one run. */
+    ScenarioControls(Experiment main, Scenario scenario) {
+        this.main = main;
+        this.scenario = scenario;
+    }
+
+    @Override
+    public Recorder without(Set<Integer> omitted) {
+        Scenario control = omitting(omitted);
+        if (control == null) {
+            return null;
+        }
+        Shortening shortening = main.isTimed() && scenario.durationNanos() >= ShortRun.MAX_RECOVERY_NANOS
+                ? Shortening.UNTIL_RECOVERED
+                : Shortening.SETTLED;
+        return ShortRun.control(control, main, QUIET, shortening);
+    }
+
+    @Override
+    public Recorder placebo(int fault, long atNanos, long untilNanos) {
+        Set<Integer> all = new HashSet<>();
+        for (int each = 0; each < main.plan.faults().size(); each++) {
+            if (isDisruption(each)) {
+                all.add(each);
+            }
+        }
+        Scenario control = omitting(all);
+        if (control == null) {
+            return null;
+        }
+        Experiment run = main.repeated(control.lasting(untilNanos), QUIET);
+        Recorder recorder = run.listeners.recorder;
+        run.simulation.at(atNanos, new FaultTimeline.FaultEvent(fault, () -> recorder.injected(fault, atNanos)));
+        run.play(Experiment.EarlyEnd.NEVER);
+        return recorder;
+    }
+
+    /** Returns the scenario without some entries of the plan; null if an alarm orders one of them. */
+    private Scenario omitting(Set<Integer> omitted) {
+        List<Object> dropped = new ArrayList<>();
+        for (int index = 0; index < main.plan.faults().size(); index++) {
+            if (omitted.contains(index)) {
+                List<?> steps = stepsOf(index);
+                if (steps.isEmpty()) {
+                    return null;
+                }
+                dropped.addAll(steps);
+            }
+        }
+        List<String> answered = new ArrayList<>();
+        for (Response response : responses()) {
+            int cause = causeOf(response, answered);
+            answered.add(cause + response.kind);
+            if (omitted.contains(cause)) {
+                dropped.add(response.step);
+            }
+        }
+        return scenario.without(List.of())
+                .facing(scenario.faults().stream()
+                        .map(each -> dropped.contains(each) ? neverInjected(each) : each)
+                        .toList())
+                .answered(scenario.around().operations().stream()
+                        .filter(each -> !dropped.contains(each))
+                        .toList());
+    }
+
+    private static Fault neverInjected(Fault fault) {
+        return new Fault(fault.id(), fault.kind(), 0, 0, 0, 0, fault.disruption(), fault.action(), fault.line());
+    }
+
+    /** The fault, or the scheduled operations, behind an entry of the plan. */
+    private List<?> stepsOf(int index) {
+        FaultEntry entry = main.plan.faults().get(index);
+        if (entry.order() == null) {
+            return List.of(scenario.faults().get(index));
+        }
+        return scenario.around().operations().stream()
+                .filter(each -> each.order().toString().equals(entry.order()) && isDisruption(each))
+                .toList();
+    }
+
+    private boolean isDisruption(int index) {
+        return !main.listeners.recorder.injectionTimes(index).isEmpty();
+    }
+
+    private boolean isDisruption(ScheduledOrder operation) {
+        List<FaultEntry> entries = main.plan.faults();
+        for (int index = 0; index < entries.size(); index++) {
+            if (operation.order().toString().equals(entries.get(index).order())) {
+                return main.listeners.recorder.injectionTimes(index).contains(operation.atNanos());
+            }
+        }
+        return false;
+    }
+
+    /** The responses in the order of time. */
+    private List<Response> responses() {
+        List<Response> all = new ArrayList<>();
+        for (int index = 0; index < scenario.faults().size(); index++) {
+            Fault fault = scenario.faults().get(index);
+            if (!isDisruption(index)) {
+                all.add(new Response(fault, fault.kind(), fault.atNanos()));
+            }
+        }
+        for (ScheduledOrder each : scenario.around().operations()) {
+            if (MeasuredOperations.canInterrupt(each.order()) && !isDisruption(each)) {
+                all.add(new Response(each, each.order().action(), each.atNanos()));
+            }
+        }
+        all.sort(Comparator.comparingLong(Response::atNanos));
+        return all;
+    }
+
+    /** The fault that a response answers: the earliest of those that call for it most; -1 without one. */
+    private int causeOf(Response response, List<String> answered) {
+        int cause = -1;
+        int best = -1;
+        for (int index = 0; index < scenario.faults().size(); index++) {
+            Fault fault = scenario.faults().get(index);
+            if (isDisruption(index) && fault.atNanos() <= response.atNanos) {
+                int rank = rank(fault, response, answered.contains(index + response.kind));
+                if (rank > best || (rank == best && fault.atNanos() < scenario.faults().get(cause).atNanos())) {
+                    best = rank;
+                    cause = index;
+                }
+            }
+        }
+        return cause;
+    }
+
+    /** A fault that lasts calls for a response more than one that healed, then one of a fitting kind, then one that has none yet. */
+    private static int rank(Fault fault, Response response, boolean answered) {
+        long healed = fault.atNanos() + (fault.count() - 1L) * fault.everyNanos() + fault.forNanos();
+        boolean lasting = fault.lasts() || healed > response.atNanos;
+        int fit;
+        if (fault.action() instanceof Mistake) {
+            fit = response.kind.equals("restore") ? 3 : 0;
+        } else {
+            fit = fault.disruption() == Disruption.REGION ? 2 : fault.disruption() == Disruption.APPLICATION ? 0 : 1;
+        }
+        return (lasting ? 8 : 0) + 2 * fit + (answered ? 0 : 1);
+    }
+}
