@@ -16,7 +16,8 @@ final class Advice {
     private static final String UNEXPLAINED = "unexplained";
     private static final String OTHER_REGION = "give clients another region to fail over to (routing)";
     /** The phases that the provider controls, unless the user has a remedy. */
-    private static final Set<String> PROVIDER = Set.of("detect", "evict", "elect", "rebuild", "restore", "switchover", "readmit", "catch-up", "dns");
+    private static final Set<String> PROVIDER =
+            Set.of("detect", "evict", "elect", "rebuild", "restore", "switchover", "readmit", "catch-up", "dns");
     /** A phase with a smaller share of the outage is not mentioned. */
     private static final double MINOR_SHARE = 0.05;
     /** The number of phases that the advice names, the longest first. */
@@ -139,7 +140,8 @@ final class Advice {
             String name = part.getKey();
             String label = label(name, time);
             String length = Figures.duration(part.getValue());
-            String remedy = isOperatorPhase(name, time.parts()) ? MISTAKE_REMEDIES.get(name) : remedy(result, name, time);
+            String remedy =
+                    isOperatorPhase(name, time.parts()) ? MISTAKE_REMEDIES.get(name) : remedy(result, name, time);
             if (name.equals(UNEXPLAINED)) {
                 sentences.add("No recorded event explains " + length + " of the " + outage + ".");
             } else if (remedy == null && PROVIDER.contains(name)) {
@@ -148,9 +150,10 @@ final class Advice {
                 }
             } else if (sentences.size() < NAMED) {
                 String share = length.equals(Figures.duration(time.seconds())) ? "all" : length;
-                sentences.add(Story.capitalized(label) + (name.equals("schema-change") ? " account for " : " accounts for ")
-                        + share + (sentences.isEmpty() ? " of the " + outage : "") + "."
-                        + (remedy != null && remedies.add(remedy) ? " To reduce this, " + remedy + "." : ""));
+                sentences.add(
+                        Story.capitalized(label) + (name.equals("schema-change") ? " account for " : " accounts for ")
+                                + share + (sentences.isEmpty() ? " of the " + outage : "") + "."
+                                + (remedy != null && remedies.add(remedy) ? " To reduce this, " + remedy + "." : ""));
             }
         }
         if (!provider.isEmpty()) {
@@ -171,17 +174,21 @@ final class Advice {
         if (subject == null) {
             return what(name);
         }
-        return what(name) + (name.equals("contention") ? " on " : name.equals("catch-up") ? " in the " : " of the ") + subject;
+        return what(name)
+                + (name.equals("contention") ? " on " : name.equals("catch-up") ? " in the " : " of the ")
+                + subject;
     }
 
     private static String subject(String name, RecoveryTime time) {
-        OutageEvidence evidence = time.downtime() == null ? null : time.downtime().evidence();
+        OutageEvidence evidence =
+                time.downtime() == null ? null : time.downtime().evidence();
         return evidence == null ? null : evidence.subjects().get(name);
     }
 
     /** The remedy for a phase; null if the scenario already follows it, or if it cannot help. */
     private static String remedy(RunResult result, String name, RecoveryTime time) {
-        OutageEvidence evidence = time.downtime() == null ? null : time.downtime().evidence();
+        OutageEvidence evidence =
+                time.downtime() == null ? null : time.downtime().evidence();
         if (evidence == null) {
             return byTimer(result, PHASES.get(name), timers(time).get(name));
         }
@@ -210,7 +217,10 @@ final class Advice {
             return "fail over to the secondary region (failover)";
         }
         // Clients do not fail over while most of their requests succeed.
-        return left.contains(OutageEvidence.FAILOVER_ROUTING) && !time.downtime().partial() ? OTHER_REGION : null;
+        return left.contains(OutageEvidence.FAILOVER_ROUTING)
+                        && !time.downtime().partial()
+                ? OTHER_REGION
+                : null;
     }
 
     private static String enlarge(String resource) {
@@ -226,7 +236,8 @@ final class Advice {
         if (result.run().selfOperated()) {
             return timer == null ? null : "tune " + timer;
         }
-        boolean wrapper = used(result, List.of("aurora.driver")).stream().anyMatch(each -> each.value().equals("wrapper"));
+        boolean wrapper = used(result, List.of("aurora.driver")).stream()
+                .anyMatch(each -> each.value().equals("wrapper"));
         return wrapper || timer == null ? null : byTimer(result, PHASES.get("dns"), timer);
     }
 

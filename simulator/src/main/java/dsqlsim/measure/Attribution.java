@@ -62,7 +62,8 @@ final class Attribution {
         List<Injection> starters = those(earlier, each -> starts(each, onset));
         boolean triggered = !starters.isEmpty();
         if (!triggered) {
-            long lastHealed = earlier.stream().mapToLong(Injection::healed).max().orElse(0);
+            long lastHealed =
+                    earlier.stream().mapToLong(Injection::healed).max().orElse(0);
             starters = those(earlier, each -> each.healed() > onset || each.healed() == lastHealed);
         }
         List<Injection> later = those(suspects, each -> !earlier.contains(each));
@@ -74,7 +75,9 @@ final class Attribution {
         causes.remove(fault);
         causes.add(0, fault);
         boolean certain = starters.contains(fault) && (triggered || starters.size() == 1);
-        long until = !certain ? 0 : later.isEmpty() ? FaultWindows.NEVER : later.get(0).at();
+        long until = !certain
+                ? 0
+                : later.isEmpty() ? FaultWindows.NEVER : later.get(0).at();
         return new Charge(outage, causes, until);
     }
 
@@ -84,7 +87,8 @@ final class Attribution {
     }
 
     private long onset(Period outage) {
-        return Math.max(outage.from(), injections.isEmpty() ? 0 : injections.get(0).at());
+        return Math.max(
+                outage.from(), injections.isEmpty() ? 0 : injections.get(0).at());
     }
 
     private boolean starts(Injection fault, long onset) {

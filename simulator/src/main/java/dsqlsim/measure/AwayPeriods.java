@@ -41,11 +41,13 @@ final class AwayPeriods {
             }
             add(finder, outage, new Period(from, outage.to()), false);
         }
-        List<Period> own = series.outages(rules).stream().map(ServiceOutage::period).toList();
+        List<Period> own =
+                series.outages(rules).stream().map(ServiceOutage::period).toList();
         for (RecoverySeries type : types) {
             for (ServiceOutage outage : type.outages(rules)) {
                 for (ServiceOutage part : OutageDetails.outside(type.finder(rules), outage, own)) {
-                    parts.add(new WeightedPart(part.period(), finder.grid().sample(part.period()).share(), false));
+                    parts.add(new WeightedPart(
+                            part.period(), finder.grid().sample(part.period()).share(), false));
                 }
             }
         }
@@ -53,7 +55,8 @@ final class AwayPeriods {
 
     private void add(OutageFinder finder, ServiceOutage outage, Period period, boolean down) {
         if (period.to() > period.from()) {
-            parts.add(new WeightedPart(period, finder.part(outage, period.from(), period.to()).unserved(), down));
+            parts.add(new WeightedPart(
+                    period, finder.part(outage, period.from(), period.to()).unserved(), down));
         }
     }
 

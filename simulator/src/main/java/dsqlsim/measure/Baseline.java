@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import static dsqlsim.measure.OutageRules.RULES;
+
 import dsqlsim.measure.Latency.Histogram;
 import java.util.Arrays;
 
@@ -81,7 +82,9 @@ final class Baseline {
 
     /** One second, or ten mean gaps between requests if that is longer. */
     long windowNanos() {
-        return started < 2 ? RULES.windowNanos() : Math.max(RULES.windowNanos(), RULES.windowRequests() * (lastStart - firstStart) / (started - 1));
+        return started < 2
+                ? RULES.windowNanos()
+                : Math.max(RULES.windowNanos(), RULES.windowRequests() * (lastStart - firstStart) / (started - 1));
     }
 
     /** The requests that ended, and those that failed or were late. Empty if there were too few. */

@@ -170,8 +170,7 @@ final class ClientCounts implements Observer {
         List<List<ServiceOutage>> all = new ArrayList<>(recoveries.outagesOf(workload));
         ServiceOutage own = withoutFault[workload];
         if (own != null) {
-            all.add(List.of(
-                    new ServiceOutage(own.from(), own.lastEvidence(), own.lastEvidence(), own.sample())));
+            all.add(List.of(new ServiceOutage(own.from(), own.lastEvidence(), own.lastEvidence(), own.sample())));
         }
         return all;
     }

@@ -30,8 +30,8 @@ final class FaultExperiments {
     private final MeasurePlan plan;
     /** Null if the run cannot be repeated. Timing then decides, and leaves shared outages uncertain. */
     private final ControlRunner runner;
-    /** The control runs by the faults that they lack; null for one that is impossible. Looked up, never iterated. */
-    private final Map<Set<Integer>, Recorder> controls = new HashMap<>();
+    /** The control runs by the faults that they lack; null for one that is impossible. */
+    private final Map<Set<Integer>, Recorder> controls = new HashMap<>(); // Looked up, never iterated.
     /** By fault: its first injection; {@link FaultWindows#NEVER} for a response and for a fault that was not injected. */
     private final long[] firstAt;
 
@@ -59,10 +59,11 @@ final class FaultExperiments {
     FaultRecovery measure(int fault) {
         Set<Integer> later = later(fault);
         Recorder control = overlapsLater(fault, later) ? control(later) : null;
-        FaultInRun inContext =
-                control == null ? new FaultInRun(fault, main, Set.of()) : new FaultInRun(fault, control.recoveries, later);
+        FaultInRun inContext = control == null
+                ? new FaultInRun(fault, main, Set.of())
+                : new FaultInRun(fault, control.recoveries, later);
         FaultRecovery recovery = inContext.recovery();
-        FaultRecovery alone = inContext.hidden ? inContext.alone() : null;
+        FaultRecovery alone = inContext.hidden && !inContext.sufficient ? inContext.alone() : null;
         return alone != null && alone.isWorseThan(recovery) ? alone : recovery;
     }
 
@@ -114,6 +115,8 @@ final class FaultExperiments {
         private final Attribution timing;
         /** True if the fault began during an outage of clients that it was not charged with. */
         private boolean hidden;
+        /** True if the fault alone would have caused such an outage too. */
+        private boolean sufficient;
 
         FaultInRun(int fault, RecoveryTimes run, Set<Integer> omitted) {
             this.fault = fault;
@@ -188,25 +191,37 @@ final class FaultExperiments {
                 return new Charge(outage, causes, NEVER);
             }
             long addedNanos = !same.ended() ? 0 : outage.ended() ? outage.to() - same.to() : NEVER;
-            if (addedNanos <= slackNanos(outage)) {
-                hidden |= decisive && meets;
+            if (addedNanos > slackNanos(outage)) {
+                return new Charge(meets && decisive ? caused(series, outage, same) : outage, causes, NEVER);
+            }
+            if (!meets || !decisive) {
                 return null;
             }
-            return new Charge(meets && decisive ? caused(series, outage, addedNanos) : outage, causes, NEVER);
+            long aloneNanos = aloneNanos(series);
+            if (aloneNanos < 0) {
+                return timing.byTiming(own, outage, incident);
+            }
+            if (aloneNanos < outage.nanos() - slackNanos(outage)) {
+                hidden |= aloneNanos > 0;
+                return null;
+            }
+            sufficient |= series.carriesTransactions();
+            return new Charge(outage, causes, NEVER);
         }
 
-        /** The part of a prolonged outage that the fault caused: the added time, and the outage that it causes alone. */
-        private ServiceOutage caused(RecoverySeries series, ServiceOutage outage, long addedNanos) {
-            boolean sameVerdict = addedNanos > entry.rtoNanos() == outage.nanos() > entry.rtoNanos();
-            if (!outage.ended() || (sameVerdict && addedNanos >= RULES.sameLength() * outage.nanos())) {
+        /**
+         * The part of a prolonged outage that the fault answers for: the added time, and the outage that it causes alone. It answers
+         * for all of it if its objective would have been met without it.
+         */
+        private ServiceOutage caused(RecoverySeries series, ServiceOutage outage, ServiceOutage without) {
+            if (!outage.ended() || without.nanos() <= entry.rtoNanos()) {
                 return outage;
             }
-            Recorder control = control(injected(each -> each != fault));
-            long aloneNanos = control == null ? NEVER : longest(control.recoveries.series(series.id));
-            if (aloneNanos >= outage.nanos() - addedNanos) {
+            long aloneNanos = aloneNanos(series);
+            if (aloneNanos < 0 || aloneNanos >= without.to() - outage.from()) {
                 return outage;
             }
-            return series.finder(entry).part(outage, outage.to() - addedNanos - aloneNanos, outage.to());
+            return series.finder(entry).part(outage, without.to() - aloneNanos, outage.to());
         }
 
         /** The outage of a control run that is in progress when this one starts, and about as severe; null if there is none. */
@@ -263,8 +278,13 @@ final class FaultExperiments {
             return control == null ? null : control.recoveries.series(series.id);
         }
 
-        private long longest(RecoverySeries series) {
-            return series.outages(entry).stream()
+        /** The longest outage of a series in the run without any other fault; -1 if there is no such run. */
+        private long aloneNanos(RecoverySeries series) {
+            Recorder control = control(injected(each -> each != fault));
+            if (control == null) {
+                return -1;
+            }
+            return control.recoveries.series(series.id).outages(entry).stream()
                     .mapToLong(ServiceOutage::nanos)
                     .max()
                     .orElse(0);

@@ -1,7 +1,7 @@
 package dsqlsim.measure;
 
-import static dsqlsim.measure.OutageRules.RULES;
 import static dsqlsim.measure.FaultWindows.NEVER;
+import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.measure.Attribution.Charge;
 import dsqlsim.measure.FaultWindows.Injection;
@@ -78,7 +78,9 @@ final class FaultRecovery {
         this.runEnd = all.runEnd();
         if (!injections.isEmpty()) {
             clients();
-            all.origins().stream().filter(RecoverySeries::known).forEach(each -> all.workloadsOf(each).forEach(this::addDegraded));
+            all.origins().stream()
+                    .filter(RecoverySeries::known)
+                    .forEach(each -> all.workloadsOf(each).forEach(this::addDegraded));
             for (RecoverySeries series : all.endpoints()) {
                 SeriesResult result = series.known() ? find(series, false) : null;
                 if (result != null && result.known) {
@@ -195,7 +197,8 @@ final class FaultRecovery {
     private boolean isHarder(SeriesCharges one, SeriesCharges other) {
         ServiceOutage outage = one.longest().outage();
         boolean sameVerdict = one.nanos() > entry.rtoNanos() == other.nanos() > entry.rtoNanos();
-        boolean moreTelling = outage.unserved() >= RULES.harderRatio() * other.longest().outage().unserved()
+        boolean moreTelling = outage.unserved()
+                        >= RULES.harderRatio() * other.longest().outage().unserved()
                 || (one.series().finder(entry).grid().hungClients(outage.period()) > 0
                         && other.series().clients == 0
                         && other.series().workload < 0);
@@ -265,8 +268,10 @@ final class FaultRecovery {
             return;
         }
         Charge longest = new SeriesCharges(series, started).longest();
-        long to = Math.max(mistake.healed(), started.get(started.size() - 1).outage().to());
-        Sample sample = series.finder(entry).part(longest.outage(), mistake.at(), to).sample();
+        long to = Math.max(
+                mistake.healed(), started.get(started.size() - 1).outage().to());
+        Sample sample =
+                series.finder(entry).part(longest.outage(), mistake.at(), to).sample();
         ServiceOutage whole = new ServiceOutage(mistake.at(), to, Math.min(to, runEnd), sample);
         own.set(own.indexOf(started.get(0)), new Charge(whole, longest.causes(), longest.certainUntil()));
         started.subList(1, started.size()).forEach(own::remove);
@@ -279,8 +284,9 @@ final class FaultRecovery {
         ServiceOutage outage = charge.outage();
         outageCauses.add(charge.causes());
         long silence = outage.ended() ? outage.to() - outage.lastEvidence() : 0;
-        long proven =
-                !outage.ended() ? observedNanos(charge) : outage.nanos() - (silence > RULES.lastingNanos() ? silence : 0);
+        long proven = !outage.ended()
+                ? observedNanos(charge)
+                : outage.nanos() - (silence > RULES.lastingNanos() ? silence : 0);
         long certain = Math.min(proven, charge.certainUntil() - outage.from());
         provenNanos = Math.max(provenNanos, certain);
         if (unknown == null && certain <= entry.rtoNanos() && proven > entry.rtoNanos()) {
@@ -294,7 +300,8 @@ final class FaultRecovery {
 
     /** The length that an outage without an end is known to have. */
     private long observedNanos(Charge charge) {
-        return (isStale(charge) ? charge.outage().lastEvidence() : runEnd) - charge.outage().from();
+        return (isStale(charge) ? charge.outage().lastEvidence() : runEnd)
+                - charge.outage().from();
     }
 
     /** True if no request has tested the service for a long time before the end of the run. */
@@ -325,8 +332,8 @@ final class FaultRecovery {
             return endedAfter(first.at());
         }
         if (series.mostlyFailingBefore(entry)) {
-            return "the system was failing before the fault: " + Figures.value(series.failingBefore(entry), "share") + " of "
-                    + subject(series) + " were not served";
+            return "the system was failing before the fault: " + Figures.value(series.failingBefore(entry), "share")
+                    + " of " + subject(series) + " were not served";
         }
         return withoutRequests(series);
     }
@@ -358,7 +365,8 @@ final class FaultRecovery {
     }
 
     private boolean missesFault(Injection injection, long silenceNanos) {
-        return silenceNanos > RULES.lastingNanos() && injection.at() + silenceNanos >= Math.min(injection.healed(), runEnd);
+        return silenceNanos > RULES.lastingNanos()
+                && injection.at() + silenceNanos >= Math.min(injection.healed(), runEnd);
     }
 
     private String silence(RecoverySeries series, long nanos) {

@@ -205,7 +205,9 @@ final class OutageDetails {
         return new Degradation(
                 plan.regions().get(series.place),
                 series.operation,
-                series.workload < 0 || !series.carriesTransactions() ? null : plan.workloads().get(series.workload).name(),
+                series.workload < 0 || !series.carriesTransactions()
+                        ? null
+                        : plan.workloads().get(series.workload).name(),
                 series.transaction,
                 part.from() / 1e9,
                 part.nanosUntil(run.runEnd()) / 1e9,
@@ -219,7 +221,8 @@ final class OutageDetails {
                         kind,
                         phases.subjects().get(kind),
                         run.commitLatency(series, Phases.BEFORE),
-                        run.commitLatency(series, phaseOf(part, degraded.charge.causes().get(0)))));
+                        run.commitLatency(
+                                series, phaseOf(part, degraded.charge.causes().get(0)))));
     }
 
     private static double fraction(double part, double whole) {
@@ -257,7 +260,8 @@ final class OutageDetails {
     }
 
     /** True if another endpoint served during an outage. If none was asked, the only failed region must be the clients' own. */
-    private boolean couldFailOver(ClientTraits clients, RecoverySeries series, Charge charge, Map<String, Double> parts) {
+    private boolean couldFailOver(
+            ClientTraits clients, RecoverySeries series, Charge charge, Map<String, Double> parts) {
         Period period = charge.outage().period();
         Sample elsewhere = Sample.EMPTY;
         for (RecoverySeries endpoint : run.endpoints()) {

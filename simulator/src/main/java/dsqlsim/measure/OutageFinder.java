@@ -137,11 +137,15 @@ final class OutageFinder {
         }
         List<Period> closed = new ArrayList<>();
         for (Period each : down) {
-            long previous = closed.isEmpty() ? outage.from() : closed.get(closed.size() - 1).to();
+            long previous = closed.isEmpty()
+                    ? outage.from()
+                    : closed.get(closed.size() - 1).to();
             if (isDegradation(new Period(previous, each.from()))) {
                 closed.add(each);
             } else {
-                long from = closed.isEmpty() ? previous : closed.remove(closed.size() - 1).from();
+                long from = closed.isEmpty()
+                        ? previous
+                        : closed.remove(closed.size() - 1).from();
                 closed.add(new Period(from, each.to()));
             }
         }

@@ -76,7 +76,9 @@ final class OutageMarks {
                 }
             }
         }
-        return lasting.isEmpty() ? null : plan.faults().get(lasting.get(lasting.size() - 1)).kind();
+        return lasting.isEmpty()
+                ? null
+                : plan.faults().get(lasting.get(lasting.size() - 1)).kind();
     }
 
     /** True for operator actions and maintenance, whose end is not the end of a failure. */

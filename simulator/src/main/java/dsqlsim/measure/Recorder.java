@@ -297,13 +297,16 @@ public final class Recorder implements Observer {
 
     /** The times at which an entry of the plan was injected; none for a response to another fault. */
     public List<Long> injectionTimes(int fault) {
-        return recoveries.injectionsOf(fault).stream().map(FaultWindows.Injection::at).toList();
+        return recoveries.injectionsOf(fault).stream()
+                .map(FaultWindows.Injection::at)
+                .toList();
     }
 
     /** True if every outage of the finished run ended, and every RTO is known. */
     public boolean measuredEveryRecovery() {
         return AwayPeriods.of(recoveries).stream().allMatch(each -> Double.isFinite(each.to()))
-                && windows.injections().stream().allMatch(each -> recoveries.of(each.fault()).unknown() == null);
+                && windows.injections().stream()
+                        .allMatch(each -> recoveries.of(each.fault()).unknown() == null);
     }
 
     /** When the run ended. */

@@ -142,7 +142,8 @@ final class RecoveryParts {
         } while (reached > before && reached + SOON_NANOS < lastFailure(slices, true));
         untilHealed(marks.healedAbout(end), end);
         // A step did not restore service if new attempts go on failing for long.
-        boolean helped = explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
+        boolean helped =
+                explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
         byEvidence(end, helped || (explained && !all.struck(end)) ? Stage.RECOVERED : Stage.IMPAIRED);
     }
 
@@ -152,13 +153,12 @@ final class RecoveryParts {
     private void restores() {
         List<Mark> steps = marks.restoreSteps();
         for (Mark step : steps) {
-            String phase =
-                    switch (step.type()) {
-                        case EventTypes.MISTAKE_NOTICED -> "detect";
-                        case EventTypes.RESTORE_ORDERED -> "decide";
-                        case EventTypes.CLUSTER_RESTORED -> "restore";
-                        default -> "repoint";
-                    };
+            String phase = switch (step.type()) {
+                case EventTypes.MISTAKE_NOTICED -> "detect";
+                case EventTypes.RESTORE_ORDERED -> "decide";
+                case EventTypes.CLUSTER_RESTORED -> "restore";
+                default -> "repoint";
+            };
             part(phase, step.at());
         }
         if (!steps.isEmpty()) {
@@ -174,7 +174,8 @@ final class RecoveryParts {
     private void maintenance() {
         for (MaintenancePhases.MaintenancePhase phase : marks.maintenance()) {
             long decided = marks.lastUpTo(phase.toNanos(), EventTypes.OPERATOR_DECIDED);
-            if (decided > phase.fromNanos() && marks.first(EventTypes.FAILOVER_ORDERED) >= decided) {
+            boolean interrupted = phase.fromNanos() < from - SOON_NANOS && decided != NONE;
+            if (interrupted && marks.first(EventTypes.FAILOVER_ORDERED) >= decided) {
                 return;
             }
             if (phase.fromNanos() - reached > SOON_NANOS) {

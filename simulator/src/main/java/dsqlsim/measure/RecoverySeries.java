@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import static dsqlsim.measure.OutageRules.RULES;
+
 import dsqlsim.kernel.LongMap;
 import dsqlsim.measure.Baseline.LatencyLimits;
 import dsqlsim.measure.Latency.Histogram;
@@ -29,15 +30,15 @@ final class RecoverySeries {
         ENDPOINT
     }
 
-    /** The outages by one definition of "served". Faults with equal definitions share a judge. */
-    private static final class Judge {
+    /** The outages by one definition of "served". Faults with equal definitions share a measurement. */
+    private static final class Measurement {
         final FaultEntry rules;
         final RequestJudge outages;
         final TimesDuringFaults times;
         /** Set when the run is over. */
         OutageFinder result;
 
-        Judge(FaultEntry rules, RequestJudge outages, TimesDuringFaults times) {
+        Measurement(FaultEntry rules, RequestJudge outages, TimesDuringFaults times) {
             this.rules = rules;
             this.outages = outages;
             this.times = times;
@@ -59,7 +60,7 @@ final class RecoverySeries {
 
     private final OperationLog log = new OperationLog();
     private final Baseline before = new Baseline();
-    private final List<Judge> judges = new ArrayList<>();
+    private final List<Measurement> measurements = new ArrayList<>();
     private final FirstRequests firstRequests = new FirstRequests();
     private FaultWindows windows;
     private long open;
@@ -91,7 +92,7 @@ final class RecoverySeries {
 
     /** True if it can be judged. Transactions always can; other requests need a baseline. */
     boolean known() {
-        return !judges.isEmpty() && log.next() > 0;
+        return !measurements.isEmpty() && log.next() > 0;
     }
 
     WaitLog waits() {
@@ -113,7 +114,7 @@ final class RecoverySeries {
             while (log.next() - log.first() > KEPT_LEAST && log.start(log.first()) < now - RULES.lastingNanos()) {
                 log.drop(log.first() + 1);
             }
-        } else if (judges.isEmpty()) {
+        } else if (measurements.isEmpty()) {
             return -1;
         } else {
             firstRequests.request(now);
@@ -129,10 +130,10 @@ final class RecoverySeries {
             before.ended(kind, now - start, succeeded);
         }
         log.end(number, now, succeeded);
-        for (Judge judge : judges) {
-            judge.outages.ended(number, start, now, succeeded);
+        for (Measurement measurement : measurements) {
+            measurement.outages.ended(number, start, now, succeeded);
             if (succeeded) {
-                judge.times.succeeded(number, start, now);
+                measurement.times.succeeded(number, start, now);
             }
         }
     }
@@ -145,9 +146,9 @@ final class RecoverySeries {
             return;
         }
         for (FaultEntry fault : plan.faults()) {
-            if (judge(fault) == null) {
+            if (measurement(fault) == null) {
                 RequestJudge outages = outages(plan, fault, listener);
-                judges.add(new Judge(
+                measurements.add(new Measurement(
                         fault,
                         outages,
                         new TimesDuringFaults(
@@ -162,7 +163,8 @@ final class RecoverySeries {
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
         LatencyLimits limits = new LatencyLimits(fault.withinNanos(), margin, before, plan.kinds());
         // A longer window would hide the few failures of a rare workload.
-        long window = carriesTransactions() ? Math.min(before.windowNanos(), RULES.lastingNanos()) : before.windowNanos();
+        long window =
+                carriesTransactions() ? Math.min(before.windowNanos(), RULES.lastingNanos()) : before.windowNanos();
         double share = Math.min(RULES.windowShare(), fault.servedShare());
         SlowPeriods slow = new SlowPeriods(
                 log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
@@ -182,10 +184,10 @@ final class RecoverySeries {
 
     private void advance(long now) {
         long needed = log.next();
-        for (Judge judge : judges) {
-            judge.outages.advance(now);
-            judge.times.advance();
-            needed = Math.min(needed, Math.min(judge.outages.needs(), judge.times.needs()));
+        for (Measurement measurement : measurements) {
+            measurement.outages.advance(now);
+            measurement.times.advance();
+            needed = Math.min(needed, Math.min(measurement.outages.needs(), measurement.times.needs()));
         }
         log.drop(needed);
     }
@@ -200,12 +202,13 @@ final class RecoverySeries {
      */
     void finish(long end, long workingAt) {
         firstRequests.request(end);
-        for (Judge judge : judges) {
-            RequestJudge requests = judge.outages;
+        for (Measurement measurement : measurements) {
+            RequestJudge requests = measurement.outages;
             requests.finish(end, workingAt);
-            judge.times.finish();
-            judge.result = new OutageFinder(requests.grid(), windows, requests.normal(), requests.withinNanos(), end);
-            judge.result.find(requests.lapses(), judge.rules.servedShare(), !carriesConnections());
+            measurement.times.finish();
+            measurement.result =
+                    new OutageFinder(requests.grid(), windows, requests.normal(), requests.withinNanos(), end);
+            measurement.result.find(requests.lapses(), measurement.rules.servedShare(), !carriesConnections());
         }
     }
 
@@ -228,7 +231,7 @@ final class RecoverySeries {
 
     /** The search by the rules of a fault. The series must be {@link #known}. */
     OutageFinder finder(FaultEntry fault) {
-        return judge(fault).result;
+        return measurement(fault).result;
     }
 
     /** The outages by the rules of a fault, whichever fault caused them. */
@@ -248,13 +251,13 @@ final class RecoverySeries {
 
     /** The unserved share before the first fault; null unless it was more than a fault's objective tolerates. */
     Double failingBefore(FaultEntry fault) {
-        Sample normal = judge(fault).outages.normal();
+        Sample normal = measurement(fault).outages.normal();
         return mostlyFailingBefore(fault) || normal.exceeds(1 - fault.servedShare()) ? (Double) normal.share() : null;
     }
 
     /** True if most requests were unserved before the first fault, so that it could do little more harm. */
     boolean mostlyFailingBefore(FaultEntry fault) {
-        return judge(fault).outages.failingBefore();
+        return measurement(fault).outages.failingBefore();
     }
 
     /** The time of the first request that was open at an injection or started later; the end of the run without one. */
@@ -264,17 +267,17 @@ final class RecoverySeries {
 
     /** The latency up to which a typical request is on time. */
     long limitNanos(FaultEntry fault) {
-        return judge(fault).outages.limitNanos();
+        return measurement(fault).outages.limitNanos();
     }
 
     /** The latency of successful requests before the first fault and during a fault. */
     Slower slower(FaultEntry entry, int fault) {
         Double usual = before.p95();
-        return new Slower(usual, usual == null ? null : judge(entry).times.p95(fault));
+        return new Slower(usual, usual == null ? null : measurement(entry).times.p95(fault));
     }
 
-    private Judge judge(FaultEntry fault) {
-        for (Judge each : judges) {
+    private Measurement measurement(FaultEntry fault) {
+        for (Measurement each : measurements) {
             if (each.rules.servesAlike(fault)) {
                 return each;
             }

@@ -98,7 +98,9 @@ final class RecoveryTimes {
         for (int i = 0; i < count; i++) {
             String operation = MetricCatalog.OPERATIONS.get(i % SERIES);
             int only = source == SeriesSource.REGION ? WorkloadSeries.onlyWorkload(plan, i / SERIES) : -1;
-            int clients = only < 0 || i % SERIES == CONNECT ? 0 : plan.workloads().get(only).clients();
+            int clients = only < 0 || i % SERIES == CONNECT
+                    ? 0
+                    : plan.workloads().get(only).clients();
             series[i] = new RecoverySeries(source, i / SERIES, operation, only, null, clients);
         }
         return series;
@@ -219,7 +221,8 @@ final class RecoveryTimes {
         }
         long known = idle() ? LongMap.ABSENT : attempts.remove(attempt.id);
         if (known != LongMap.ABSENT) {
-            boolean answered = (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted()) && !attempt.wrongData;
+            boolean answered =
+                    (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted()) && !attempt.wrongData;
             int endpoint = (int) (known % plan.regions().size());
             end(
                     endpoints[index(endpoint, attempt.plan)],
@@ -386,7 +389,9 @@ final class RecoveryTimes {
 
     /** The injections of a fault; none for a response to another fault. */
     List<Injection> injectionsOf(int fault) {
-        return windows.injections().stream().filter(each -> each.fault() == fault).toList();
+        return windows.injections().stream()
+                .filter(each -> each.fault() == fault)
+                .toList();
     }
 
     Attribution attribution(FaultEntry rules) {
@@ -445,7 +450,9 @@ final class RecoveryTimes {
     /** True if the requests of an outage mostly lost to each other. */
     boolean isContention(RecoverySeries series, ServiceOutage outage) {
         WaitEvidence evidence = new WaitEvidence(series.waits(), waits.queues());
-        return evidence.slices(outage.from(), Math.min(outage.to(), runEnd), 1, 1).get(0).state()
+        return evidence.slices(outage.from(), Math.min(outage.to(), runEnd), 1, 1)
+                        .get(0)
+                        .state()
                 == WaitLog.WaitState.CONFLICT;
     }
 

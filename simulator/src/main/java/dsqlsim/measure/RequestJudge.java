@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import static dsqlsim.measure.OutageRules.RULES;
+
 import dsqlsim.measure.Baseline.LatencyLimits;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import static dsqlsim.measure.OutageRules.RULES;
+
 import org.apache.commons.math3.util.FastMath;
 
 /** A number of requests and how many of them were unserved. Closed loops contribute fractions, because they are weighted by time. */
@@ -35,7 +36,9 @@ record Sample(double requests, double unserved) {
     /** True if the unserved share is more than two standard deviations above a limit. */
     boolean exceeds(double limit) {
         double excess = unserved - limit * requests;
-        return unserved >= RULES.fewestUnserved() && excess > 0 && excess * excess >= 4 * requests * limit * (1 - limit);
+        return unserved >= RULES.fewestUnserved()
+                && excess > 0
+                && excess * excess >= 4 * requests * limit * (1 - limit);
     }
 
     private double entropy() {

@@ -16,7 +16,9 @@ final class TransactionTypeWarnings {
         List<String> warnings = new ArrayList<>();
         List<String> failing = new ArrayList<>();
         for (RecoverySeries each : run.ofClients()) {
-            Double share = each.transaction != null && each.known() ? each.failingBefore(plan.faults().get(0)) : null;
+            Double share = each.transaction != null && each.known()
+                    ? each.failingBefore(plan.faults().get(0))
+                    : null;
             if (share != null) {
                 String workload = plan.workloads().get(each.workload).name();
                 failing.add(workload + "/" + each.transaction + " (" + Figures.share(share) + ")");
@@ -28,7 +30,8 @@ final class TransactionTypeWarnings {
         }
         for (int fault = 0; fault < plan.faults().size(); fault++) {
             FaultEntry entry = plan.faults().get(fault);
-            List<String> untested = run.of(fault).untestedTypes.stream().distinct().toList();
+            List<String> untested =
+                    run.of(fault).untestedTypes.stream().distinct().toList();
             if (!untested.isEmpty() && entry.rtoNanos() != MeasurePlan.NONE) {
                 warnings.add("fault '" + entry.id() + "': the RTO does not cover these transaction types, which sent no"
                         + " request during the fault: " + listed(untested) + ". Raise the load or lengthen the fault.");

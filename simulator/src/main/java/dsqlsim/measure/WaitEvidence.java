@@ -45,6 +45,7 @@ final class WaitEvidence {
             seconds[each.ordinal()] = log.of(each).between(bounds);
         }
         double[] successes = log.successes().between(bounds);
+        double[] working = log.working().between(bounds);
         String[] busiest = new String[count];
         double[] queued = new double[count];
         queues.forEach((name, queue) -> {
@@ -64,13 +65,13 @@ final class WaitEvidence {
             double inDatabase = seconds[WaitState.SLOW.ordinal()][i];
             boolean held = queued[i] >= Math.max(length, QUEUE_SHARE * inDatabase);
             slices.add(new WaitSlice(
-                    bounds[i], bounds[i + 1], main(seconds, i, length, moving), moving, held ? busiest[i] : null));
+                    bounds[i], bounds[i + 1], main(seconds, i, working[i], moving), moving, held ? busiest[i] : null));
         }
         return slices;
     }
 
-    /** Requests wait for the pool because others hold its connections. The pool is the cause only if those others are answered. */
-    private static WaitState main(double[][] seconds, int slice, double length, boolean moving) {
+    /** Requests wait for the pool because others hold its connections. The pool is the cause only if most of those are answered. */
+    private static WaitState main(double[][] seconds, int slice, double working, boolean moving) {
         WaitState main = null;
         double most = 0;
         for (WaitState each : WaitState.values()) {
@@ -79,7 +80,7 @@ final class WaitEvidence {
                 main = each;
             }
         }
-        boolean heldByDead = main == WaitState.STALE && most >= length;
+        boolean heldByDead = (main == WaitState.STALE || main == WaitState.STALE_RETRIED) && most >= working;
         boolean pool = seconds[WaitState.POOL.ordinal()][slice] > most && (main == null || (moving && !heldByDead));
         return pool ? WaitState.POOL : main;
     }

@@ -2,7 +2,7 @@ package dsqlsim.measure;
 
 import dsqlsim.kernel.LongMap;
 
-/** What the unserved requests of one series waited for or failed with, over time. */
+/** A log of what the unserved requests of one series waited for or failed with. */
 final class WaitLog {
     private static final int ROWS_MAX = 1024;
     /** A row is named if it has this share of the conflicts. */
@@ -36,6 +36,9 @@ final class WaitLog {
     /** The late successes. They show that a queue moves. */
     private final Occupancy successes = new Occupancy();
 
+    /** The connections that late requests used with success. */
+    private final Occupancy working = new Occupancy();
+
     private final LongMap votesByRow = new LongMap();
     private long votes;
     private long topVotes;
@@ -50,6 +53,10 @@ final class WaitLog {
 
     Occupancy successes() {
         return successes;
+    }
+
+    Occupancy working() {
+        return working;
     }
 
     /** Counts a request that lost on a row, or that may have waited for the lock of one of these rows. */

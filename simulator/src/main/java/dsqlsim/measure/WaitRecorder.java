@@ -35,8 +35,8 @@ final class WaitRecorder {
     private record TransactionKey(Plan plan, long offeredAt) {}
 
     private final long lateNanos;
-    /** The failed attempts of each open transaction. Looked up, never iterated. */
-    private final Map<TransactionKey, List<Attempt>> failures = new HashMap<>();
+    /** The failed attempts of each open transaction. */
+    private final Map<TransactionKey, List<Attempt>> failures = new HashMap<>(); // Looked up, never iterated.
 
     private final List<Long> recoveries = new ArrayList<>();
     private final Map<String, Occupancy> queues = new LinkedHashMap<>();
@@ -140,6 +140,7 @@ final class WaitRecorder {
             return;
         }
         log.successes().addInstant(attempt.endedAt, lateNanos);
+        log.working().add(sent, attempt.endedAt);
         if (attempt.endedAt - sent - attempt.plan.workNanos > lateNanos / 2) {
             log.of(WaitState.SLOW).add(sent, attempt.endedAt);
         }

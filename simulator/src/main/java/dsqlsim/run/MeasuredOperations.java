@@ -32,8 +32,7 @@ final class MeasuredOperations {
         List<MeasuredOrder> all = new ArrayList<>();
         for (Order order : orders) {
             boolean regional = REGIONAL.contains(order.action());
-            if (canInterrupt(order)
-                    && all.stream().noneMatch(each -> each.order.equals(order))) {
+            if (canInterrupt(order) && all.stream().noneMatch(each -> each.order.equals(order))) {
                 String id = order.action();
                 for (int number = 2; ids.contains(id); number++) {
                     id = order.action() + "-" + number;

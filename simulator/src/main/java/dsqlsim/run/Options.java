@@ -29,7 +29,13 @@ public record Options(
     public static final Options STANDARD = new Options(true, true, null, null, List.of(), null, true);
 
     /** Options that allow control runs. */
-    public Options(boolean checks, boolean measured, EventListener listener, Observer observer, List<Tracer> tracers, DoubleConsumer progress) {
+    public Options(
+            boolean checks,
+            boolean measured,
+            EventListener listener,
+            Observer observer,
+            List<Tracer> tracers,
+            DoubleConsumer progress) {
         this(checks, measured, listener, observer, tracers, progress, true);
     }
 

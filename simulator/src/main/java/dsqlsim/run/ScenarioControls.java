@@ -10,9 +10,9 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Makes the control runs of an experiment. An omitted fault stays in the scenario with no injection, so that indices and the setup are
@@ -47,7 +47,7 @@ final class ScenarioControls implements ControlRunner {
 
     @Override
     public Recorder placebo(int fault, long atNanos, long untilNanos) {
-        Set<Integer> all = new HashSet<>();
+        Set<Integer> all = new TreeSet<>();
         for (int each = 0; each < main.plan.faults().size(); each++) {
             if (isDisruption(each)) {
                 all.add(each);
@@ -148,7 +148,10 @@ final class ScenarioControls implements ControlRunner {
             Fault fault = scenario.faults().get(index);
             if (isDisruption(index) && fault.atNanos() <= response.atNanos) {
                 int rank = rank(fault, response, answered.contains(index + response.kind));
-                if (rank > best || (rank == best && fault.atNanos() < scenario.faults().get(cause).atNanos())) {
+                if (rank > best
+                        || (rank == best
+                                && fault.atNanos()
+                                        < scenario.faults().get(cause).atNanos())) {
                     best = rank;
                     cause = index;
                 }

@@ -5,13 +5,13 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
-import dsqlsim.measure.internal.ScenarioTraits;
-import dsqlsim.measure.internal.ScenarioTraits.ClientTraits;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.MeasurePlan.Engine;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.MeasurePlan.MeasuredWorkload;
+import dsqlsim.measure.internal.ScenarioTraits;
+import dsqlsim.measure.internal.ScenarioTraits.ClientTraits;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Isolation;
 import dsqlsim.scenario.Scenario.Objective;
@@ -75,8 +75,7 @@ final class ScenarioFacts {
 
     private MeasuredWorkload workload(WorkloadSpec spec) {
         int kinds = spec.transactions().size();
-        boolean separate =
-                kinds > 1 && !(spec.arrivals() instanceof ArrivalsSpec.Schedule);
+        boolean separate = kinds > 1 && !(spec.arrivals() instanceof ArrivalsSpec.Schedule);
         return new MeasuredWorkload(
                 spec.name(),
                 geography.regionIndex(spec.region()),
@@ -131,7 +130,8 @@ final class ScenarioFacts {
                         each.retry().attempts() > 1,
                         each.connections().policy().keepsReadOnly()))
                 .toList();
-        return new ScenarioTraits(clients, scenario.faults().stream().map(this::onlyRegion).toList(), keyspace::label);
+        return new ScenarioTraits(
+                clients, scenario.faults().stream().map(this::onlyRegion).toList(), keyspace::label);
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

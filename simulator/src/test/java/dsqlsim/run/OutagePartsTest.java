@@ -50,7 +50,7 @@ class OutagePartsTest {
     }
 
     @Test
-    void clientsThatSitOutTheirTimeoutsAreNotTheServicesFault() {
+    void aSmallPoolThatDrainsBeforeAnyTimeoutIsNoRetry() {
         RecoveryTime time = of(
                 Told.run(
                         Told.TWO_REGIONS,
@@ -60,7 +60,9 @@ class OutagePartsTest {
                         "faults=[{at: 5s, region-outage: us-east-2}]"),
                 "us-east-1");
         assertThat(time.parts().keySet()).startsWith("detect", "evict", "elect");
-        assertThat(time.parts().get("retry")).isGreaterThan(0.5);
+        assertThat(time.parts().get("catch-up")).isGreaterThan(0.5);
+        assertThat(time.downtime().evidence().subjects()).containsEntry("catch-up", "connection pool");
+        assertThat(time.parts()).doesNotContainKey("retry");
         sums(time);
     }
 
@@ -140,7 +142,7 @@ class OutagePartsTest {
         assertThat(time.seconds()).isBetween(19.0, 22.0);
         assertThat(time.from()).as("long after the injection at 10 s").isBetween(18.0, 21.0);
         assertThat(time.from() + time.seconds()).isCloseTo(40, within(0.5));
-        assertThat(time.parts().keySet()).startsWith("fault");
+        assertThat(time.parts().keySet()).startsWith("dns-failure");
         sums(time);
     }
 

@@ -73,16 +73,16 @@ class VerdictEvidenceTest {
     }
 
     @Test
-    void aFaultThatMayHaveProlongedAnOutageSharesIt() {
+    void aHarmlessFaultDuringAnOutageIsClearedByControlRuns() {
         RunResult result = globalDatabase(
                 "duration=90s",
                 "faults=[{id: dark, at: 5s, region-outage: us-east-1}, {id: busy, at: 15s, " + LOAD + "}]",
                 "operations=[{at: 10s, failover: {to: us-east-2}}]",
                 "objectives={region: {rto: 80s}, application: {rto: 5s}}");
         assertThat(result.faults()).extracting(FaultResult::id).containsExactly("dark", "busy");
-        assertThat(writes(result, "dark").downtime().sharedWith()).containsExactly("busy");
-        assertThat(fault(result, "busy").objective().verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(fault(result, "busy").rtoUnknown()).contains("shared with 'dark'");
+        assertThat(writes(result, "dark").downtime().evidence().without()).containsExactly("busy");
+        assertThat(fault(result, "busy").objective().verdict()).isEqualTo(Verdict.MET);
+        assertThat(writes(result, "busy").seconds()).isZero();
     }
 
     @Test
@@ -155,6 +155,9 @@ class VerdictEvidenceTest {
                     REGION_OBJECTIVE,
                     "expect=[rto < 1m]");
             assertUnknown(result, "the run ended");
+            assertThat(fault(result, "f").rto().isEmpty())
+                    .as("no outage was seen yet")
+                    .isEqualTo(at.equals("7.2s"));
             assertThat(result.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
             assertThat(result.expectations().get(0).found()).startsWith("the run ended");
         }
@@ -186,7 +189,7 @@ class VerdictEvidenceTest {
     private static void assertUnknown(RunResult result, String reason) {
         FaultResult fault = fault(result, "f");
         assertThat(fault.rtoUnknown()).startsWith(reason);
-        assertThat(fault.rto()).isEmpty();
+        assertThat(fault.rto()).allMatch(each -> each.seconds() == null && !each.recovered());
         assertThat(fault.objective().rtoVerdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.metrics()).doesNotContainKey("rto");
         assertThat(result.verdict()).isEqualTo(RunVerdict.MISSED);

@@ -187,11 +187,12 @@ class MaintenanceTest {
     }
 
     @Test
-    void theBreakdownKeepsAFailoverThatPrecedesTheUpgrade() {
+    void aFailoverThatPrecedesTheUpgradeHasItsOwnBreakdown() {
         Ran ran = Ran.of(
                 MULTI_AZ,
                 "faults=[{id: c, at: 20s, crash: {role: writer}}, {id: m, at: 35s, for: 30s, upgrade: major}]");
-        assertThat(writes(ran, "c").parts()).containsKeys("detect", "elect", "upgrade");
+        assertThat(writes(ran, "c").parts()).containsKeys("detect", "elect").doesNotContainKey("upgrade");
+        assertThat(writes(ran, "m").parts().get("upgrade")).isCloseTo(30.0, within(1.0));
     }
 
     @Test
@@ -214,9 +215,11 @@ class MaintenanceTest {
     @Test
     void theLossOfASecondaryRegionRollsBack() {
         Ran ran = Ran.of(
-                GLOBAL, "faults=[{id: m, at: 20s, blue-green: {timeout: 80s}}, {at: 25s, region-outage: us-east-2}]");
+                GLOBAL,
+                "faults=[{id: m, at: 20s, blue-green: {timeout: 80s}}, {id: f, at: 25s, region-outage: us-east-2}]");
         assertWarns(ran, "timed out after 80s because us-east-2 was unavailable");
-        assertThat(writes(ran, "m").seconds()).isBetween(80.0, 82.0);
+        assertThat(writes(ran, "m").seconds()).as("without the later fault").isLessThan(60);
+        assertThat(writes(ran, "f").seconds()).as("from 25 s to the rollback").isBetween(75.0, 77.0);
     }
 
     @Test
