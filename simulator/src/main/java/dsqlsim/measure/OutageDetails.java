@@ -127,13 +127,14 @@ final class OutageDetails {
         whole.charges.forEach(each -> down.addAll(whole.series.finder(entry).down(each.outage())));
         long after = down.stream().mapToLong(Period::nanos).max().orElse(0);
         DegradedPart mix = longestDegraded(whole, down);
-        DegradedPart worst = mix;
+        DegradedPart worst = null;
         for (SeriesCharges type : types) {
             DegradedPart own = longestDegraded(type, down);
-            if (own != null && standsOut(own, mix) && (worst == mix || weight(own) > weight(worst))) {
+            if (own != null && standsOut(own, mix) && (worst == null || weight(own) > weight(worst))) {
                 worst = own;
             }
         }
+        worst = worst == null ? mix : worst;
         return new ServiceReturn(
                 after == FaultWindows.NEVER ? null : (Double) (after / 1e9),
                 worst == null ? null : degradation(worst, whole.series));

@@ -458,7 +458,7 @@ final class RecoveryTimes {
 
     /** The median commit latency of a series' workload in a phase, in seconds; null without one. */
     Double commitLatency(RecoverySeries series, int phase) {
-        return series.workload < 0 || !series.operation.equals("write")
+        return counts == null || series.workload < 0 || !series.operation.equals("write")
                 ? null
                 : counts.of(series.workload, phase).latency(Operation.COMMIT).quantile(50);
     }
