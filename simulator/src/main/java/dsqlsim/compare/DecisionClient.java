@@ -1,6 +1,6 @@
 package dsqlsim.compare;
 
-import static dsqlsim.compare.TransactionText.number;
+import static dsqlsim.yaml.internal.YamlScalar.number;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.scenario.Scenario;
@@ -9,40 +9,47 @@ import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.RetrySpec.ExponentialBackoff;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** The client of the scenario that {@code decide} runs: its keys in the scenario's text, and the note that names it in a comparison. */
 final class DecisionClient {
-    /** The retry policy of a client that names no library. */
-    private static final String RETRY = "{attempts: 8, base: 50ms, cap: 4s, jitter: full}";
-
-    private static final String INDENT = "    ";
-
     private DecisionClient() {}
 
     /** The keys of a client with the defaults of some libraries, or of the default client if there are none. */
-    static String keys(List<String> libraries, long timeoutNanos, long pool) {
-        return (libraries.isEmpty() ? line("retry", RETRY) : libraries(libraries))
-                + line("timeout", time(timeoutNanos))
-                + line("connections", "{pool: " + pool + "}");
+    static YamlMap keys(List<String> libraries, long timeoutNanos, long pool) {
+        YamlMap keys = new YamlMap();
+        if (libraries.isEmpty()) {
+            keys.map("retry")
+                    .flow()
+                    .put("attempts", 8)
+                    .put("base", "50ms")
+                    .put("cap", "4s")
+                    .put("jitter", "full");
+        } else {
+            keys.put("client", libraries);
+        }
+        return keys.put("timeout", time(timeoutNanos))
+                .put("connections", new YamlMap().flow().put("pool", pool));
     }
 
     /** The keys of a workload that names its libraries, with its own changes to them. {@code pool} applies unless it changes the size. */
-    static String keys(WorkloadSpec own, long pool) {
-        Map<String, String> connections =
+    static YamlMap keys(WorkloadSpec own, long pool) {
+        YamlMap connections =
                 changes(connections(own.connections()), connections(own.client().connections()));
-        connections.putIfAbsent("pool", String.valueOf(pool));
-        Map<String, String> retry =
-                changes(retry(own.retry()), retry(own.client().retry()));
-        return libraries(own.client().libraries())
-                + (retry.isEmpty() ? "" : line("retry", own.retry().attempts() == 1 ? "none" : flow(retry)))
-                + (own.timeoutNanos() == WorkloadSpec.NONE ? "" : line("timeout", time(own.timeoutNanos())))
-                + (own.deadlineNanos() == WorkloadSpec.NONE ? "" : line("deadline", time(own.deadlineNanos())))
-                + line("connections", flow(connections));
+        if (!connections.has("pool")) {
+            connections.put("pool", pool);
+        }
+        YamlMap retry = changes(retry(own.retry()), retry(own.client().retry()));
+        YamlMap keys = new YamlMap().put("client", own.client().libraries());
+        if (!retry.isEmpty()) {
+            keys.put("retry", own.retry().attempts() == 1 ? "none" : retry);
+        }
+        return keys.put("timeout", own.timeoutNanos() == WorkloadSpec.NONE ? null : time(own.timeoutNanos()))
+                .put("deadline", own.deadlineNanos() == WorkloadSpec.NONE ? null : time(own.deadlineNanos()))
+                .put("connections", connections);
     }
 
     /** One note for each distinct client. Outside {@code decide}, the default client gets none. */
@@ -65,8 +72,8 @@ final class DecisionClient {
         return notes;
     }
 
-    private static Map<String, String> retry(RetrySpec spec) {
-        Map<String, String> keys = new LinkedHashMap<>();
+    private static YamlMap retry(RetrySpec spec) {
+        YamlMap keys = new YamlMap();
         keys.put("attempts", String.valueOf(spec.attempts()));
         if (spec.backoff() instanceof ExponentialBackoff law) {
             keys.put("base", time(law.baseNanos()));
@@ -76,24 +83,23 @@ final class DecisionClient {
                 keys.put("jitter-share", percent(law.jitterShare()));
             }
         } else {
-            keys.put("delay", "'" + ((RetrySpec.Delay) spec.backoff()).delay() + "'");
+            keys.put("delay", ((RetrySpec.Delay) spec.backoff()).delay());
         }
         keys.put("unknown", spec.retryUnknown() ? "retry" : "stop");
         keys.put("errors", spec.conflictsOnly() ? "conflicts" : "all");
         if (spec.bucket() != null) {
             double refill = spec.bucket().refillPerSecond();
-            keys.put(
-                    "token-bucket",
-                    "{capacity: " + number(spec.bucket().capacity())
-                            + (refill > 0 ? ", refill: " + number(refill) + "/s" : "")
-                            + ", refill-per-success: " + number(spec.bucket().refillPerSuccess()) + "}");
+            keys.map("token-bucket")
+                    .put("capacity", spec.bucket().capacity())
+                    .put("refill", refill > 0 ? number(refill) + "/s" : null)
+                    .put("refill-per-success", spec.bucket().refillPerSuccess());
         }
         return keys;
     }
 
-    private static Map<String, String> connections(ConnectionsSpec spec) {
+    private static YamlMap connections(ConnectionsSpec spec) {
         PoolPolicy policy = spec.policy();
-        Map<String, String> keys = new LinkedHashMap<>();
+        YamlMap keys = new YamlMap();
         keys.put("pool", String.valueOf(spec.pool()));
         keys.put("max-age", time(spec.maxAgeNanos()));
         keys.put("max-age-jitter", percent(spec.maxAgeJitter()));
@@ -112,23 +118,14 @@ final class DecisionClient {
         return keys;
     }
 
-    private static Map<String, String> changes(Map<String, String> own, Map<String, String> defaults) {
-        own.entrySet().removeIf(each -> each.getValue().equals(defaults.get(each.getKey())));
-        return own;
-    }
-
-    private static String flow(Map<String, String> keys) {
-        List<String> entries = new ArrayList<>();
-        keys.forEach((key, value) -> entries.add(key + ": " + value));
-        return "{" + String.join(", ", entries) + "}";
-    }
-
-    private static String libraries(List<String> libraries) {
-        return line("client", "[" + String.join(", ", libraries) + "]");
-    }
-
-    private static String line(String key, String value) {
-        return INDENT + key + ": " + value + "\n";
+    private static YamlMap changes(YamlMap own, YamlMap defaults) {
+        for (String key : own.keys()) {
+            if (defaults.has(key)
+                    && own.get(key).toString().equals(defaults.get(key).toString())) {
+                own.remove(key);
+            }
+        }
+        return own.flow();
     }
 
     private static String time(long nanos) {

@@ -5,12 +5,14 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.architecture.Topology;
 import dsqlsim.ledger.RegionSet;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The scenario that {@code decide} runs, as editable text: one region fails permanently.
@@ -63,53 +65,51 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
         if (rowSize != null) {
             settings.put("cost.row-size", rowSize);
         }
-        return file(
-                topology(own == null ? null : own.topology()),
-                own == null
-                        ? "workload:\n" + workloads() + OwnWorkload.settingsSection(settings)
-                        : own.sections(regions, pool(), settings, client));
-    }
-
-    private String file(String topology, String workload) {
-        return """
-                # `dsqlsim compare` runs this against every architecture and fails each region in turn.
-                dsqlsim: 1
-                name: decision
-                question: What are the downtime and data loss of each architecture when %s is lost?
-                duration: 5m            # long enough for an operator to decide and fail over
-                warmup: 10s
-                repeat: 3               # client timeouts vary the RTO by seconds between runs
-
-                topology:
-                %s
-                %s
-                faults:
-                  - id: dark
-                    at: 40s
-                    region-outage: %s
-                %s""".formatted(String.join(" or ", regions), topology, workload, regions.get(0), objectives());
+        YamlMap sections = own == null ? builtInWorkload(settings) : own.sections(regions, pool(), settings, client);
+        sections.get(sections.keys().get(0)).blankLine();
+        YamlMap fault = new YamlMap().put("id", "dark").put("at", "40s").put("region-outage", regions.get(0));
+        YamlMap file = new YamlMap()
+                .put("dsqlsim", 1)
+                .put("name", "decision")
+                .put(
+                        "question",
+                        "What are the downtime and data loss of each architecture when " + String.join(" or ", regions)
+                                + " is lost?")
+                .put("duration", YamlNode.of("5m").note("long enough for an operator to decide and fail over"))
+                .put("warmup", "10s")
+                .put("repeat", YamlNode.of(3).note("client timeouts vary the RTO by seconds between runs"))
+                .put("topology", topology(own == null ? null : own.topology()).blankLine())
+                .putAll(sections)
+                .put("faults", new YamlList().add(fault).blankLine());
+        if (rto != null || rpo != null) {
+            YamlMap limits = new YamlMap().flow().put("rto", rto).put("rpo", rpo);
+            file.put("objectives", new YamlMap().put("region", limits).blankLine());
+        }
+        return file.comment("`dsqlsim compare` runs this against every architecture and fails each region in turn.")
+                .toString();
     }
 
     /** Uses Aurora as the base architecture if the regions cannot form a DSQL cluster. {@code own} is the user's topology, or null. */
-    private String topology(Topology own) {
+    private YamlMap topology(Topology own) {
         Optional<String> witness = witness(own);
         boolean threePeers = regions.size() == 3 && regions.stream().allMatch(RegionSet::canPeer);
         Architecture design = Architectures.of(threePeers || witness.isPresent() ? Family.DSQL : Family.AURORA, true);
-        return "  architecture: " + design.name() + "\n"
-                + "  regions: " + places(own) + "\n"
-                + witness.map(each -> "  witness: " + each + "\n").orElse("")
-                + (own == null || own.shards() == 1 ? "" : "  shards: " + own.shards() + "\n")
-                + (own == null || own.partitions() == 1 ? "" : "  partitions: " + own.partitions() + "\n");
+        return new YamlMap()
+                .put("architecture", design.name())
+                .put("regions", places(own))
+                .put("witness", witness.orElse(null))
+                .put("shards", own == null || own.shards() == 1 ? null : own.shards())
+                .put("partitions", own == null || own.partitions() == 1 ? null : own.partitions());
     }
 
     /** Returns the regions as a list, or as a mapping if the user's topology gives one of them an unusual number of zones. */
-    private String places(Topology own) {
+    private YamlNode places(Topology own) {
         if (regions.stream().allMatch(each -> zones(own, each) == ZONES)) {
-            return "[" + String.join(", ", regions) + "]";
+            return YamlNode.of(regions);
         }
-        return regions.stream()
-                .map(each -> each + ": {zones: " + zones(own, each) + "}")
-                .collect(Collectors.joining(", ", "{", "}"));
+        YamlMap places = new YamlMap().flow();
+        regions.forEach(each -> places.map(each).put("zones", zones(own, each)));
+        return places;
     }
 
     private static int zones(Topology own, String region) {
@@ -129,32 +129,42 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
                 : RegionSet.witnessOf(regions);
     }
 
-    private String workloads() {
-        String each = new BigDecimal(perSecond / regions.size(), new MathContext(6))
+    private YamlMap builtInWorkload(Map<String, String> settings) {
+        String rate = new BigDecimal(perSecond / regions.size(), new MathContext(6))
                 .stripTrailingZeros()
                 .toPlainString();
-        return regions.stream().map(region -> workload(region, each)).collect(Collectors.joining());
+        return new YamlMap()
+                .put(
+                        "workload",
+                        regions.stream().map(region -> workload(region, rate)).toList())
+                .put("settings", settings.isEmpty() ? null : settings);
     }
 
-    private String workload(String region, String rate) {
+    private YamlMap workload(String region, String rate) {
+        YamlMap change = new YamlMap()
+                .flow()
+                .put("name", "change")
+                .put("weight", 8)
+                .put("reads", 2)
+                .put("writes", 2)
+                .put("statements", 3);
+        YamlMap lookup =
+                new YamlMap().flow().put("name", "lookup").put("weight", 2).put("reads", 4);
+        return new YamlMap()
+                .put("name", "from-" + region)
+                .put("region", region)
+                .put("arrivals", rate + "/s")
+                .put("transactions", List.of(change, lookup))
+                .put("keys", new YamlMap().flow().put("space", 100_000))
+                .putAll(DecisionClient.keys(client, OwnWorkload.TIMEOUT_NANOS, pool()))
+                .put("routing", routing(region, regions));
+    }
+
+    /** Returns the routing of clients that fail over from their own region to all others. */
+    static YamlMap routing(String home, List<String> regions) {
         List<String> others =
-                regions.stream().filter(each -> !each.equals(region)).toList();
-        return """
-                  - name: from-%s
-                    region: %s
-                    arrivals: %s/s
-                    transactions:
-                      - {name: change, weight: 8, reads: 2, writes: 2, statements: 3}
-                      - {name: lookup, weight: 2, reads: 4}
-                    keys: {space: 100000}
-                %s    routing: {home: %s, failover: [%s]}
-                """.formatted(
-                        region,
-                        region,
-                        rate,
-                        DecisionClient.keys(client, OwnWorkload.TIMEOUT_NANOS, pool()),
-                        region,
-                        String.join(", ", others));
+                regions.stream().filter(each -> !each.equals(home)).toList();
+        return new YamlMap().flow().put("home", home).put("failover", others);
     }
 
     /**
@@ -164,19 +174,5 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
     private int pool() {
         double limit = Math.max(ALL_POOLS, perSecond * TRANSACTION_SECONDS) / regions.size();
         return (int) Math.min(10_000, Math.max(20, Math.ceil(Math.min(perSecond, limit))));
-    }
-
-    /** Quotes a value that would end a YAML flow mapping's entry, such as {@code 1,000 ms}. */
-    private static String scalar(String text) {
-        return text.contains(",") || text.contains(":") ? "'" + text + "'" : text;
-    }
-
-    private String objectives() {
-        if (rto == null && rpo == null) {
-            return "";
-        }
-        String both = rto == null || rpo == null ? "" : ", ";
-        return "\nobjectives:\n  region: {" + (rto == null ? "" : "rto: " + scalar(rto)) + both
-                + (rpo == null ? "" : "rpo: " + scalar(rpo)) + "}\n";
     }
 }

@@ -1,19 +1,16 @@
 package dsqlsim.compare;
 
-import static dsqlsim.compare.TransactionText.number;
-import static dsqlsim.compare.TransactionText.quoted;
+import static dsqlsim.yaml.internal.YamlScalar.number;
 
 import dsqlsim.architecture.Topology;
-import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Settings.Setting;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Script;
-import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
 import java.util.Map;
 
@@ -58,11 +55,8 @@ public final class OwnWorkload {
             throw new IllegalArgumentException(
                     subject + "has 'clients', so its share of --load is unknown; give it 'arrivals' or omit --load");
         }
-        StringBuilder first = new StringBuilder();
-        StringBuilder second = new StringBuilder();
-        workload.transactions().forEach(new TransactionText(first, 0)::transaction);
-        workload.transactions().forEach(new TransactionText(second, 1)::transaction);
-        if (first.length() != second.length()) {
+        String first = TransactionText.mix(workload.transactions(), 0).toString();
+        if (!first.equals(TransactionText.mix(workload.transactions(), 1).toString())) {
             throw new IllegalArgumentException(
                     subject + "uses " + Script.CLIENT_ID + ", which needs its 'clients'; omit --load");
         }
@@ -93,42 +87,26 @@ public final class OwnWorkload {
      * @param overrides settings that replace the scenario's own
      * @param client libraries that replace every workload's own client; empty to keep those
      */
-    String sections(List<String> regions, int pool, Map<String, String> overrides, List<String> client) {
-        StringBuilder text = new StringBuilder();
-        List<TableSpec> tables = source.workloads().stream()
-                .flatMap(each -> each.tables().stream())
-                .distinct()
-                .toList();
-        section(text, "tables", tables.stream().map(TransactionText::table).toList());
-        text.append("workload:\n");
+    YamlMap sections(List<String> regions, int pool, Map<String, String> overrides, List<String> client) {
+        YamlMap sections = new YamlMap();
+        for (WorkloadSpec workload : source.workloads()) {
+            workload.tables().forEach(each -> sections.map("tables").put(each.name(), TransactionText.table(each)));
+        }
+        YamlList workloads = sections.list("workload");
         for (WorkloadSpec workload : source.workloads()) {
             for (int region = 0; region < regions.size(); region++) {
-                workload(text, workload, regions, region, pool, client);
+                workload(workloads, workload, regions, region, pool, client);
             }
         }
         if (source.isolation() != Scenario.Isolation.SNAPSHOT) {
-            text.append("isolation: ").append(source.isolation().label()).append('\n');
+            sections.put("isolation", source.isolation().label());
         }
-        Map<String, String> settings = new LinkedHashMap<>();
         source.settings().all().stream()
                 .filter(each -> describesTransactions(each) || (client.isEmpty() && describesOwnDriver(each)))
-                .forEach(each -> settings.put(each.assumption().id(), each.text()));
-        settings.putAll(overrides);
-        text.append(settingsSection(settings));
-        section(
-                text,
-                "caveats",
-                source.caveats().stream().map(each -> "- " + quoted(each)).toList());
-        return text.toString();
-    }
-
-    /** The section {@code settings}; empty if there are none. */
-    static String settingsSection(Map<String, String> settings) {
-        List<String> lines = new ArrayList<>();
-        settings.forEach((id, value) -> lines.add(id + ": " + quoted(value)));
-        StringBuilder text = new StringBuilder();
-        section(text, "settings", lines);
-        return text.toString();
+                .forEach(each -> sections.map("settings").put(each.assumption().id(), each.text()));
+        overrides.forEach((id, value) -> sections.map("settings").put(id, value));
+        source.caveats().forEach(each -> sections.list("caveats").add(each));
+        return sections;
     }
 
     private static boolean describesTransactions(Setting setting) {
@@ -144,21 +122,14 @@ public final class OwnWorkload {
                         .anyMatch(each -> !each.client().libraries().isEmpty());
     }
 
-    private static void section(StringBuilder text, String name, List<String> lines) {
-        if (!lines.isEmpty()) {
-            text.append(name).append(":\n");
-            lines.forEach(each -> text.append("  ").append(each).append('\n'));
-        }
-    }
-
     private void workload(
-            StringBuilder text,
+            YamlList workloads,
             WorkloadSpec workload,
             List<String> regions,
             int index,
             int regionPool,
             List<String> client) {
-        String arrivals;
+        YamlMap arrivals = new YamlMap();
         long pool;
         int firstClient = 0;
         if (load == null && workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
@@ -167,42 +138,39 @@ public final class OwnWorkload {
             if (clients == 0) {
                 return;
             }
-            arrivals = "clients: {count: " + clients + ", think: " + quotedInBraces(closed.think()) + "}";
+            arrivals.map("clients").flow().put("count", clients).put("think", closed.think());
             pool = Math.min(clients, WorkloadSpec.ConnectionsSpec.POOL_MAX);
         } else {
             double share =
                     workload.arrivals() instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() / ownRate() : 1;
             double rate = perSecond() * share / regions.size();
-            arrivals = "arrivals: " + number(rate) + "/s";
+            arrivals.put("arrivals", number(rate) + "/s");
             double busy = rate * (timeoutNanos(workload) - TIMEOUT_NANOS) / 1e9;
             pool = (long) Math.min(POOL_MAX, Math.max(POOL_MIN, Math.ceil(Math.max(regionPool * share, busy))));
         }
         String region = regions.get(index);
-        List<String> others =
-                regions.stream().filter(each -> !each.equals(region)).toList();
-        text.append("  - name: " + workload.name() + "-from-" + region + "\n    region: " + region + "\n");
-        text.append("    " + arrivals + "\n    transactions:\n");
-        workload.transactions().forEach(new TransactionText(text, firstClient)::transaction);
+        YamlMap fields = new YamlMap()
+                .put("name", workload.name() + "-from-" + region)
+                .put("region", region)
+                .putAll(arrivals)
+                .put("transactions", TransactionText.mix(workload.transactions(), firstClient));
         if (workload.usesKeys()) {
             boolean whole = workload.tables().stream()
                     .anyMatch(each -> each.name().equals(workload.keys().table())
                             && each.rows() == workload.keys().space());
-            text.append("    keys: " + TransactionText.keys(workload.keys(), whole) + "\n");
+            fields.put("keys", TransactionText.keys(workload.keys(), whole));
         }
         long timeout = workload.timeoutNanos() == WorkloadSpec.NONE ? timeoutNanos(workload) : workload.timeoutNanos();
         boolean ownClient = client.isEmpty() && !workload.client().libraries().isEmpty();
-        text.append(ownClient ? DecisionClient.keys(workload, pool) : DecisionClient.keys(client, timeout, pool));
-        text.append(workload.autocommit() ? "    autocommit: true\n" : "");
-        text.append("    routing: {home: " + region + ", failover: [" + String.join(", ", others) + "]}\n");
+        workloads.add(fields.putAll(
+                        ownClient ? DecisionClient.keys(workload, pool) : DecisionClient.keys(client, timeout, pool))
+                .put("autocommit", workload.autocommit() ? "true" : null)
+                .put("routing", DecisionFile.routing(region, regions)));
     }
 
     /** The clients of the regions before one; earlier regions get the remainder. */
     private static int clientsBefore(int clients, int region, int regions) {
         return region * (clients / regions) + Math.min(region, clients % regions);
-    }
-
-    private static String quotedInBraces(Distribution distribution) {
-        return "'" + distribution + "'";
     }
 
     /** A timeout that the longest transaction does not reach in normal operation, in whole tenths of a second. */

@@ -11,69 +11,62 @@ import dsqlsim.workload.Script.StepSpec;
 import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec.KeysSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prints tables, keys and transactions in the scenario language. */
+/** Converts tables, keys and transactions back into the scenario language. */
 final class TransactionText {
-    private final StringBuilder text;
     private final int firstClient;
 
-    /** Appends to {@code text}. Every use of {@code client_id} is raised by {@code firstClient}. */
-    TransactionText(StringBuilder text, int firstClient) {
-        this.text = text;
+    private TransactionText(int firstClient) {
         this.firstClient = firstClient;
     }
 
-    static String table(TableSpec table) {
-        List<String> fields = new ArrayList<>();
-        if (table.hasKey()) {
-            fields.add("key: " + table.key());
-        }
-        if (table.indexOf() != null) {
-            fields.add("index-of: " + quoted(table.indexOf()));
-        }
-        return quoted(table.name()) + ": {" + String.join(", ", fields) + "}";
+    static YamlMap table(TableSpec table) {
+        List<String> key = table.key().stream().map(Object::toString).toList();
+        return new YamlMap().flow().put("key", table.hasKey() ? key : null).put("index-of", table.indexOf());
     }
 
     /** The keys of a workload; {@code wholeTable} leaves the space to a declared table. */
-    static String keys(KeysSpec keys, boolean wholeTable) {
-        String distribution = switch (keys.kind()) {
-            case UNIFORM -> "";
-            case ZIPF -> ", distribution: zipf, skew: " + number(keys.skew());
+    static YamlMap keys(KeysSpec keys, boolean wholeTable) {
+        YamlMap fields = new YamlMap().flow().put("table", keys.table()).put("space", wholeTable ? null : keys.space());
+        return switch (keys.kind()) {
+            case UNIFORM -> fields;
+            case ZIPF -> fields.put("distribution", "zipf").put("skew", keys.skew());
             case HOTSPOT ->
-                ", distribution: hotspot, hot-share: " + number(keys.hotShare()) + ", hot-keys: " + keys.hotKeys();
+                fields.put("distribution", "hotspot")
+                        .put("hot-share", keys.hotShare())
+                        .put("hot-keys", keys.hotKeys());
         };
-        return "{table: " + quoted(keys.table()) + (wholeTable ? "" : ", space: " + keys.space()) + distribution + "}";
     }
 
-    /** Appends one transaction of a mix. */
-    void transaction(TransactionSpec transaction) {
-        line("      - name: " + quoted(transaction.name()));
-        line("        weight: " + number(transaction.weight()));
+    /** Returns a mix in which every use of {@code client_id} is raised by {@code firstClient}. */
+    static YamlList mix(List<TransactionSpec> transactions, int firstClient) {
+        YamlList mix = new YamlList();
+        transactions.forEach(each -> mix.add(new TransactionText(firstClient).transaction(each)));
+        return mix;
+    }
+
+    private YamlMap transaction(TransactionSpec transaction) {
+        YamlMap fields = new YamlMap().put("name", transaction.name()).put("weight", transaction.weight());
         Script script = transaction.script();
         if (script == null) {
-            line("        reads: " + transaction.reads());
-            line("        writes: " + transaction.writes());
-            line("        for-update: " + transaction.forUpdate());
-            line("        blind: " + transaction.blind());
-            line("        statements: " + transaction.statements());
-            line("        work: " + transaction.work());
-            return;
+            return fields.put("reads", transaction.reads())
+                    .put("writes", transaction.writes())
+                    .put("for-update", transaction.forUpdate())
+                    .put("blind", transaction.blind())
+                    .put("statements", transaction.statements())
+                    .put("work", transaction.work());
         }
-        if (!script.let().isEmpty()) {
-            line("        let:");
-            script.let().forEach(each -> line("          " + quoted(each.name()) + ": " + quoted(of(each.value()))));
-        }
-        line("        steps:");
-        script.steps().forEach(this::step);
+        script.let().forEach(each -> fields.map("let").put(each.name(), of(each.value())));
+        return fields.put("steps", script.steps().stream().map(this::step).toList());
     }
 
-    private void step(StepSpec step) {
+    private Map<String, String> step(StepSpec step) {
         Map<String, String> fields = new LinkedHashMap<>();
         for (RowReference row : step.rows()) {
             fields.merge(row.verb().label(), row(row), (before, next) -> before + ", " + next);
@@ -92,11 +85,7 @@ final class TransactionText {
         if (step.when() != null) {
             fields.put("when", of(step.when()));
         }
-        String prefix = "          - ";
-        for (Map.Entry<String, String> field : fields.entrySet()) {
-            line(prefix + field.getKey() + ": " + quoted(field.getValue()));
-            prefix = "            ";
-        }
+        return fields;
     }
 
     private String row(RowReference row) {
@@ -113,27 +102,5 @@ final class TransactionText {
                         ? new Call(Builtin.ADD, List.of(variable, new Literal(firstClient, 0)), 0)
                         : variable)
                 .toString();
-    }
-
-    private void line(String line) {
-        text.append(line).append('\n');
-    }
-
-    static String number(double value) {
-        return new BigDecimal(value, new MathContext(9)).stripTrailingZeros().toPlainString();
-    }
-
-    /** A YAML scalar for any text: plain where that is safe, else in double quotes. */
-    static String quoted(String value) {
-        if (value.matches("[A-Za-z0-9_(][A-Za-z0-9_(). ,+*/%<>=-]*") && !value.matches("(?i)null|.* ")) {
-            return value;
-        }
-        StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            boolean escaped = c < ' ' || c > '~' || c == '"' || c == '\\';
-            quoted.append(escaped ? "\\u" + Integer.toHexString(0x10000 | c).substring(1) : String.valueOf(c));
-        }
-        return quoted.append('"').toString();
     }
 }
