@@ -1,8 +1,10 @@
 package dsqlsim.pgbench;
 
+import com.google.common.base.CharMatcher;
 import dsqlsim.sql.internal.SqlLexer;
 import dsqlsim.sql.internal.SqlSplitter;
 import dsqlsim.sql.internal.SqlToken;
+import dsqlsim.sql.internal.SqlToken.TokenType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -13,6 +15,9 @@ final class SourceSplitter {
     private static final Pattern COPY_FROM_STDIN = Pattern.compile("(?is)\\\\?copy .* from stdin\\b.*");
     private static final Pattern END_OF_COPY = Pattern.compile("(?m)^\\\\\\.$");
     private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+    /** Characters from copied text that PostgreSQL rejects or reads as part of a name. */
+    private static final CharMatcher INVISIBLE =
+            CharMatcher.anyOf("\u00a0\u202f\u200b\ufeff").or(CharMatcher.javaIsoControl());
 
     private final String file;
     private final String source;
@@ -22,6 +27,7 @@ final class SourceSplitter {
     private final StringBuilder statement = new StringBuilder();
 
     private SqlSplitter splitter = new SqlSplitter();
+    private boolean hasInvisible;
     private int statementStart;
     private int statementEnd;
     /** The line of the position {@link #counted}. */
@@ -57,6 +63,8 @@ final class SourceSplitter {
                 endQuery(token.to());
             } else {
                 append(token.from(), token.to());
+                boolean bare = token.type() == TokenType.WORD || token.type() == TokenType.SYMBOL;
+                hasInvisible |= bare && INVISIBLE.matchesAnyOf(token.value());
             }
         }
         if (splitter.isNested()) {
@@ -109,6 +117,11 @@ final class SourceSplitter {
             return false;
         }
         add(statementStart, statement.toString(), position);
+        if (hasInvisible) {
+            items.get(items.size() - 1)
+                    .unsupported("the statement contains a no-break space or a control character; use plain spaces");
+        }
+        hasInvisible = false;
         statement.setLength(0);
         return true;
     }

@@ -215,6 +215,7 @@ class PgbenchImportTest {
             DO $$ BEGIN IF true THEN EXECUTE 'CREATE UNIQUE INDEX ON t (ref)'; END IF; END $$ # is not run
             ALTER TABLE t ADD EXCLUDE (ref WITH =)                                   # exclusion constraint
             ALTER TABLE t DROP CONSTRAINT other                                      # has no constraint other
+            DROP\u00a0INDEX\u00a0i                                                   # no-break space
             FROBNICATE t                                                             # not a known schema statement
             CREATE TABLE u (a int) CREATE UNIQUE INDEX ON t (ref)                    # missing semicolon
             DROP TABLE t; CREATE UNIQUE INDEX ON t (ref); CREATE TABLE t (ref int)   # does not exist yet
