@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,11 +26,12 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of docs/ARCHITECTURE.md, read from its table and checked. */
 class ArchitectureTest {
+    /** The tests, and the test support that the module reports shares. */
+    private static final Pattern TEST_CODE =
+            Pattern.compile(".*(/test/|/test-classes/|/dsqlsim/testing/|/Browser[.]class).*");
+
     private static final JavaClasses CODE = new ClassFileImporter()
-            .withImportOption(new DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/test/")
-                    && !location.contains("-tests.jar")
-                    && !location.contains("/dsqlsim/testing/"))
+            .withImportOption(location -> !location.matches(TEST_CODE))
             .importPackages("dsqlsim");
 
     /** A package, what it is, and what it may use: {@code kernel, txn; of world `Geography`}. */
