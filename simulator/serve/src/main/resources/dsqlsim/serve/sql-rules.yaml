@@ -4,6 +4,7 @@
 # match:     a regular expression over tokens. They are in lower case, and each is followed by one space.
 #            A quoted name becomes ", and a string becomes ' unless it is one short word.
 #            The group "name" replaces {name}, {Name} or {NAME} in the message.
+# needs:     texts of which every match contains one. They only spare common statements the slower expression.
 # part:      what match and allow see; see StatementPart. Default: the whole statement.
 # allow:     makes the entry an allow list. It refuses a part that starts with none of these expressions,
 #            unless another entry covers that part. Turning off the more specific rule is then enough.
@@ -183,12 +184,14 @@ rules:
     message: function pg_notify not supported
     text: own
     match: '^select .*pg_notify \( '
+    needs: [pg_notify]
     source: recordings
   - id: advisory-locks
     sqlstate: "0A000"
     message: function {name} not supported
     text: own
     match: ' (?<name>pg_(try_)?advisory_(xact_)?lock(_shared)?) \('
+    needs: [advisory]
     source: floci
   - id: lock-table
     sqlstate: "0A000"
@@ -262,18 +265,21 @@ rules:
     sqlstate: "42704"
     message: text search configuration "english" does not exist
     match: '_ts(vector|query) \( ''english'' '
+    needs: [english]
     source: recordings
   - id: geometry
     sqlstate: "0A000"
     message: datatype {name} not supported
-    match: '^select (.*[,(] |.* (?=: : ))?(: : |(?=\w+ \( ))(?<name>box|circle|line|lseg|path|polygon) (?!\( [^()]*\) as \()'
+    match: '^select.*?(?<=select|[,(:]) (?<name>box|circle|line|lseg|path|polygon) ((?<=: : \w{3,7} )|(?=\( ))(?!\( [^()]*\) as \()'
+    needs: [box, circle, line, lseg, path, polygon]
     source: recordings
   # dsqlsim 0.1.0 documented this call, so it only causes a warning by default.
   - id: select-wait-for-job
     sqlstate: "42809"
     message: sys.wait_for_job(text) is a procedure
     strict: true
-    match: '^select .*\bsys \. wait_for_job \('
+    match: '^select.* sys \. wait_for_job \('
+    needs: [wait_for_job]
     source: recordings
   # ---- PL/pgSQL
   - id: plpgsql
@@ -333,6 +339,7 @@ rules:
     sqlstate: "0A000"
     message: TEMPORARY or TEMP table not supported for CREATE TABLE
     match: &temporary '^(create( or replace)?( global| local)? (temp|temporary)|create .* pg_temp \.|select .* into (temp|temporary)) '
+    needs: [temp]
     source: recordings
   - id: unlogged-tables
     sqlstate: "0A000"
@@ -409,6 +416,7 @@ rules:
     sqlstate: "0A000"
     message: 'unsupported statement: CreateTableAs'
     match: '^(create table (if not exists )?\S+( \. \S+)?( \( [^()]*\))? as|select (.* )?(?<! as | \. )into) '
+    needs: [create, into]
     source: recordings
   - id: databases
     sqlstate: "0A000"
@@ -798,6 +806,7 @@ rules:
     sqlstate: "0A000"
     message: dsqlsim cannot simulate temporary tables
     match: *temporary
+    needs: [temp]
     source: dsqlsim
   - id: one-database
     sqlstate: "0A000"

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record RuleEntry(
         SqlRule rule,
         StatementPart part,
+        List<String> needs,
         @Nullable Pattern allowed,
         @Nullable String offenders,
         boolean strict,
@@ -42,6 +43,9 @@ record RuleEntry(
                 entry.get("part") instanceof String part
                         ? StatementPart.valueOf(part.toUpperCase(Locale.ROOT))
                         : StatementPart.STATEMENT,
+                entry.get("needs") instanceof List<?> needs
+                        ? needs.stream().map(String::valueOf).toList()
+                        : List.of(),
                 entry.get("allow") instanceof List<?> allowed
                         ? Pattern.compile(String.join(
                                 "|", allowed.stream().map(String::valueOf).toList()))
@@ -59,6 +63,9 @@ record RuleEntry(
     /** Returns the rule, with its message filled in, if a part of a statement breaks it. */
     @Nullable
     SqlRule brokenBy(String text) {
+        if (!needs.isEmpty() && needs.stream().noneMatch(text::contains)) {
+            return null;
+        }
         Matcher match = rule.pattern().matcher(text);
         if (!match.find() || allowed != null && allowed.matcher(text).lookingAt()) {
             return null;
