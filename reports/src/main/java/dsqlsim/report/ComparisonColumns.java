@@ -180,6 +180,10 @@ final class ComparisonColumns {
             notes.add("Simulated beyond the scenario's duration to complete the restore: " + Story.listed(extended)
                     + ".");
         }
+        if (ran.stream().anyMatch(each -> DataLoss.of(each).exposure() != null)) {
+            notes.add(
+                    "At risk: the commits that the fault can cost at a worse moment. The RPO objective must cover them.");
+        }
         if (ran.stream().anyMatch(each -> each.overwritten() > 0)) {
             notes.add("Overwritten: acknowledged writes that conflict resolution discarded.");
         }
@@ -256,6 +260,7 @@ final class ComparisonColumns {
         if (comparison.isSpared(design)) {
             return "not affected";
         }
+        RpoExposure exposure = DataLoss.of(design).exposure();
         List<String> parts = new ArrayList<>();
         if (design.lost() > 0) {
             String commits = design.lost() < MILLION
@@ -264,7 +269,8 @@ final class ComparisonColumns {
             boolean undercounted = design.detail() != null
                     && design.detail().loadReducedAt() != null
                     && comparison.hardest(design).faults().stream().anyMatch(each -> each.mistake() != null);
-            parts.add((undercounted ? "over " : "") + commits + " (" + Figures.duration(design.rpo()) + ")");
+            String span = exposure == null ? " (" + Figures.duration(design.rpo()) + ")" : "";
+            parts.add((undercounted ? "over " : "") + commits + span);
         }
         if (design.leavesDamage()) {
             parts.add("not restored");
@@ -277,11 +283,8 @@ final class ComparisonColumns {
         } else if (design.unavailable() > 0) {
             parts.add(Figures.count(design.unavailable()) + " unavailable");
         }
-        RpoExposure exposure = DataLoss.of(design).exposure();
-        if (exposure != null) {
-            parts.add(exposure.label());
-        }
-        return parts.isEmpty() ? "none" : String.join(", ", parts);
+        String atRisk = exposure == null ? "" : "; " + Figures.duration(exposure.seconds()) + " at risk";
+        return (parts.isEmpty() ? "none" : String.join(", ", parts)) + atRisk;
     }
 
     private Double availability(WorstCase design) {

@@ -23,6 +23,17 @@ public record FaultDetail(
     /** The detail of a fault without findings. */
     public static final FaultDetail NONE = new FaultDetail(null, null, null);
 
+    /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */
+    public String whyUnverified() {
+        return notCompleted != null || failingLoad == null ? notCompleted : failingLoad.clause();
+    }
+
+    /** Returns {@link #whyUnverified} without the explanation after its colon, which the headline of a report already gives. */
+    public String whyUnverifiedBriefly() {
+        String clause = whyUnverified();
+        return clause == null || !clause.contains(": ") ? clause : clause.substring(0, clause.indexOf(": "));
+    }
+
     /**
      * A load that misses the required share of served requests in normal operation.
      *

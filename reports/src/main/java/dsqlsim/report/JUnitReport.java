@@ -74,7 +74,7 @@ public final class JUnitReport {
             return List.of();
         }
         List<JUnitCase> cases = new ArrayList<>();
-        String unverified = Judge.whyUnverified(fault);
+        String unverified = fault.findings().whyUnverified();
         String story = (unverified == null ? "" : "Not verified: " + unverified + ". ") + Story.loss(fault) + " "
                 + String.join(" ", Story.recovery(result, fault));
         if (objective.rto() != null) {

@@ -170,14 +170,6 @@ public final class Judge {
                 Figures.value(expectation.value(), expectation.unit()) + ", but " + reason);
     }
 
-    /** Returns the reason why a fault's RTO verifies nothing, as a clause; null if there is none. */
-    public static String whyUnverified(FaultResult fault) {
-        FaultDetail detail = fault.findings();
-        return detail.notCompleted() != null || detail.failingLoad() == null
-                ? detail.notCompleted()
-                : detail.failingLoad().clause();
-    }
-
     /** Combines one half of the objectives of some faults, such as {@link #rtoVerdict}. */
     public static Verdict worst(List<FaultResult> faults, Function<ObjectiveResult, Verdict> half) {
         Verdict verdict = null;

@@ -40,7 +40,7 @@ final class MissCauses {
         RunResult result = comparison.hardest(design);
         List<String> sentences = new ArrayList<>();
         result.faults().stream()
-                .map(Judge::whyUnverified)
+                .map(each -> each.findings().whyUnverified())
                 .filter(Objects::nonNull)
                 .findFirst()
                 .ifPresent(each -> sentences.add(Story.capitalized(each) + "."));

@@ -97,7 +97,7 @@ final class RunFigures {
         }
         boolean missed = figure.status() == PassStatus.FAIL;
         String unverified = faults.stream()
-                .map(Judge::whyUnverified)
+                .map(each -> each.findings().whyUnverifiedBriefly())
                 .filter(each -> each != null && !figure.value().equals("unknown"))
                 .findFirst()
                 .map(each -> ", but " + each)

@@ -137,7 +137,7 @@ final class QualifiedVerdicts {
                     && !failureIntended
                     && (downtime || LOSS_METRICS.contains(expectation.metric()));
             if (covered && !response && (failed || (downtime && detail.failingLoad() != null))) {
-                return Judge.whyUnverified(fault);
+                return detail.whyUnverifiedBriefly();
             }
         }
         return null;
