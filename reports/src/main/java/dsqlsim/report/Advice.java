@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.Degradation.DegradationCause;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.AssumptionUse;
 import java.util.ArrayList;
@@ -140,8 +141,9 @@ final class Advice {
             String name = part.getKey();
             String label = label(name, time);
             String length = Figures.duration(part.getValue());
-            String remedy =
-                    isOperatorPhase(name, time.parts()) ? MISTAKE_REMEDIES.get(name) : remedy(result, name, time);
+            String remedy = isOperatorPhase(name, time.parts())
+                    ? MISTAKE_REMEDIES.get(name)
+                    : remedy(result, name, subject(name, time), time);
             if (name.equals(UNEXPLAINED)) {
                 sentences.add("No recorded event explains " + length + " of the " + outage + ".");
             } else if (remedy == null && PROVIDER.contains(name)) {
@@ -185,15 +187,31 @@ final class Advice {
         return evidence == null ? null : evidence.subjects().get(name);
     }
 
+    /** Returns the remedy for an outage or degradation that did not end, and therefore has no phases; empty without one. */
+    static Optional<String> onUnended(RunResult result, RecoveryTime time) {
+        DegradationCause cause =
+                Story.isStillDegraded(time) && ServiceReturn.of(time).degradation() != null
+                        ? ServiceReturn.of(time).degradation().cause()
+                        : null;
+        if (time.downtime() == null
+                || time.downtime().evidence() == null
+                || (cause != null && !PHASES.containsKey(cause.kind()))) {
+            return Optional.empty();
+        }
+        return cause == null
+                ? Optional.ofNullable(remedy(result, "fault", null, time)).map(each -> "To recover, " + each + ".")
+                : Optional.ofNullable(remedy(result, cause.kind(), cause.subject(), time))
+                        .map(each -> "To end the degradation, " + each + ".");
+    }
+
     /** The remedy for a phase; null if the scenario already follows it, or if it cannot help. */
-    private static String remedy(RunResult result, String name, RecoveryTime time) {
+    private static String remedy(RunResult result, String name, String subject, RecoveryTime time) {
         OutageEvidence evidence =
                 time.downtime() == null ? null : time.downtime().evidence();
         if (evidence == null) {
             return byTimer(result, PHASES.get(name), timers(time).get(name));
         }
         List<String> left = evidence.remedies();
-        String subject = subject(name, time);
         boolean retries = !left.contains(OutageEvidence.RETRY);
         return switch (name) {
             case "fault", "readmit" -> otherRegion(left, time);

@@ -20,6 +20,7 @@ final class ComparisonColumns {
     private static final String UNKNOWN = "unknown";
 
     private static final double MILLION = 1e6;
+    private static final double MINUTES_MIN = 0.1;
 
     private final Comparison comparison;
     private final List<WorstCase> ran;
@@ -74,17 +75,16 @@ final class ComparisonColumns {
         }
         if (isAboutRecovery()) {
             columns.add(new SummaryColumn("RTO", this::outage, each -> missed(each, "RTO", !each.recovered())));
+            columns.add(new SummaryColumn(
+                    "Data loss",
+                    this::loss,
+                    each -> missed(each, "RPO", !DataLoss.of(each).isNone())));
             if (ran.stream().anyMatch(WorstCase::isDegraded)) {
-                columns.add(new SummaryColumn("Back after", this::backAfter));
                 columns.add(new SummaryColumn(
                         "Degradation",
                         ComparisonColumns::degradation,
                         each -> each.isDegraded() ? Tone.UNSURE : Tone.PLAIN));
             }
-            columns.add(new SummaryColumn(
-                    "Data loss",
-                    this::loss,
-                    each -> missed(each, "RPO", !DataLoss.of(each).isNone())));
         }
         columns.add(new SummaryColumn("Availability by time", each -> Figures.share(availability(each))));
         if (!isAboutRecovery()) {
@@ -108,7 +108,7 @@ final class ComparisonColumns {
         if (ran.stream().anyMatch(each -> each.minutesAway() != null)) {
             columns.add(new SummaryColumn(
                     "Expected annual downtime",
-                    each -> each.minutesAway() == null ? UNKNOWN : RiskReport.time(each.minutesAway())));
+                    each -> each.minutesAway() == null ? UNKNOWN : minutes(each.minutesAway())));
         }
         if (isAboutRecovery()) {
             columns.addAll(errors());
@@ -180,7 +180,7 @@ final class ComparisonColumns {
             notes.add("Simulated beyond the scenario's duration to complete the restore: " + Story.listed(extended)
                     + ".");
         }
-        if (ran.stream().anyMatch(each -> DataLoss.of(each).exposure() != null)) {
+        if (ran.stream().anyMatch(each -> shownExposure(each) != null)) {
             notes.add(
                     "At risk: the commits that the fault can cost at a worse moment. The RPO objective must cover them.");
         }
@@ -218,6 +218,9 @@ final class ComparisonColumns {
         if (comparison.isSpared(design)) {
             return "not affected";
         }
+        if (design.isDegraded()) {
+            return Figures.duration(design.service().after()) + ", then degraded";
+        }
         if (!design.recovered()) {
             return design.allUnavailable() ? "down*" : unrecovered(design);
         }
@@ -248,19 +251,28 @@ final class ComparisonColumns {
         return design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN ? UNKNOWN : "not recovered";
     }
 
-    private String backAfter(WorstCase design) {
-        return design.isDegraded() ? Figures.duration(design.service().after()) : outage(design);
+    /** One unit for the whole column makes its cells comparable. */
+    private static String minutes(double minutes) {
+        if (minutes > 0 && minutes < MINUTES_MIN) {
+            return "< " + Figures.digits(MINUTES_MIN) + " min";
+        }
+        return Figures.digits(Figures.rounded(BigDecimal.valueOf(minutes), 2).doubleValue()) + " min";
     }
 
     private static String degradation(WorstCase design) {
-        return design.isDegraded() ? DegradationLabel.of(design.service().degradation()) : "none";
+        if (!design.isDegraded()) {
+            return Figures.NONE;
+        }
+        Degradation degradation = design.service().degradation();
+        return DegradationLabel.of(degradation)
+                + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
     private String loss(WorstCase design) {
         if (comparison.isSpared(design)) {
             return "not affected";
         }
-        RpoExposure exposure = DataLoss.of(design).exposure();
+        RpoExposure exposure = shownExposure(design);
         List<String> parts = new ArrayList<>();
         if (design.lost() > 0) {
             String commits = design.lost() < MILLION
@@ -285,6 +297,15 @@ final class ComparisonColumns {
         }
         String atRisk = exposure == null ? "" : "; " + Figures.duration(exposure.seconds()) + " at risk";
         return (parts.isEmpty() ? "none" : String.join(", ", parts)) + atRisk;
+    }
+
+    /** Returns the exposure if the measured loss alone would mislead: there is none, or it meets an objective that the exposure misses. */
+    private RpoExposure shownExposure(WorstCase design) {
+        DataLoss loss = DataLoss.of(design);
+        boolean decisive = design.failedObjectives().contains("RPO")
+                && comparison.objectives().stream()
+                        .anyMatch(each -> each.rpo() != null && loss.seconds() <= each.rpo());
+        return loss.isNone() || decisive ? loss.exposure() : null;
     }
 
     private Double availability(WorstCase design) {

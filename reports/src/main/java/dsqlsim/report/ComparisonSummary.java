@@ -164,8 +164,8 @@ public final class ComparisonSummary {
                         .allMatch(limit -> limit.rto() == null || each.service().after() <= limit.rto()))
                 .findFirst()
                 .map(each -> " " + each.architecture() + " is back after "
-                        + Figures.duration(each.service().after()) + ", but "
-                        + DegradationLabel.of(each.service().degradation()) + " is then not served ("
+                        + Figures.duration(each.service().after()) + ", but then fails to serve "
+                        + DegradationLabel.of(each.service().degradation()) + " ("
                         + DegradationLabel.cause(each.service().degradation()) + ").")
                 .orElse("");
     }

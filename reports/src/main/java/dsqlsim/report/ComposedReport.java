@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 public record ComposedReport(ReportHead head, List<Section> sections) {
     private static final int FAILURES_SHOWN = 5;
     /** The characters in two lines of a page's heading. */
-    private static final int TITLE_LENGTH = 130;
+    private static final int TITLE_LENGTH = 115;
 
     public ComposedReport {
         sections = List.copyOf(sections);
@@ -107,6 +107,11 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                 title = title.isEmpty() ? sentence : title + " " + sentence;
             }
             return title;
+        }
+
+        /** True if the first sentence alone is too long for a heading of the usual size. */
+        public boolean hasLongTitle() {
+            return title().length() > TITLE_LENGTH;
         }
 
         /** Returns the sentences of the answer after the {@link #title}; empty if there are none. */

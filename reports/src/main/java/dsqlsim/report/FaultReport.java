@@ -61,19 +61,20 @@ final class FaultReport {
                                 "Tolerated partial failure" + FigureOverRuns.firstRun(result) + ": " + each.sentence()))
                         .toList(),
                 REASONS_MAX));
-        if (WorstOutage.of(result, List.of(fault))
+        boolean outage = WorstOutage.of(result, List.of(fault))
                 .filter(each -> each.seconds() > 0)
-                .isPresent()) {
+                .isPresent();
+        if (outage) {
             blocks.add(regions(fault));
         } else if (!only && !WorstOutage.isUnknown(fault)) {
-            blocks.add(new ReportText("RTO: 0 s (no outage)").only(BRIEF));
+            blocks.add(new ReportText("RTO: 0 s (no outage)"));
         }
         blocks.add(recovery(
                         "RTO by client region",
                         "clients in",
                         fault.rto(),
                         each -> FigureOverRuns.of(result, fault, each))
-                .only(DETAIL));
+                .only(only || outage ? DETAIL : FULL));
         if (!only) {
             Story.range(result, fault).ifPresent(range -> blocks.add(new ReportText(range)));
         }

@@ -148,6 +148,7 @@ public final class Gist {
                 ofFault(result, each) + each.sentence() + each.writes()));
         if (sentences.isEmpty()) {
             String none = OutageWithoutFault.worst(result).isPresent()
+                            || !failingBefore(result).isEmpty()
                     ? "No fault caused a further outage"
                     : "There was no outage";
             return degraded(result)
@@ -158,7 +159,8 @@ public final class Gist {
                     + schemaConflicts(result);
         }
         slowest(result)
-                .filter(time -> time.slower().since() >= SLOW_SECONDS)
+                .filter(time -> time.slower().since() >= SLOW_SECONDS
+                        && worst.flatMap(WorstOutage::degraded).isEmpty())
                 .ifPresent(time -> sentences.add("Outside the outage, " + slowdown(result, time)));
         return String.join(" ", sentences);
     }

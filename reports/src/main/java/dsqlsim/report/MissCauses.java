@@ -88,7 +88,7 @@ final class MissCauses {
                     .ifPresent(each -> sentences.add("The RTO is unknown: " + WorstOutage.reason(each) + "."));
             worst.ifPresent(each -> sentences.add(each.sentence()));
         }
-        worst.flatMap(each -> Story.why(result, each.fault())).ifPresent(sentences::add);
+        worst.flatMap(WorstOutage::advice).ifPresent(sentences::add);
         return sentences;
     }
 

@@ -94,10 +94,9 @@ final class RtoBars {
     }
 
     private String value(WorstCase design) {
-        if (design.isDegraded()) {
-            return Figures.duration(design.service().after()) + ", then degraded";
-        }
-        String rto = design.recovered() ? columns.outage(design) : ComparisonColumns.unrecovered(design);
+        String rto = design.recovered() || design.isDegraded()
+                ? columns.outage(design)
+                : ComparisonColumns.unrecovered(design);
         return design.failedObjectives().equals(List.of("RPO")) ? rto + ", but misses the RPO" : rto;
     }
 }

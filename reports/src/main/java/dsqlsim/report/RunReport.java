@@ -102,6 +102,10 @@ public final class RunReport {
         WorstOutage.of(result, result.faults())
                 .filter(WorstOutage::hasPhases)
                 .ifPresent(worst -> blocks.add(breakdown(worst)));
+        WorstOutage.of(result, result.faults())
+                .filter(each -> each.time().seconds() == null)
+                .flatMap(WorstOutage::advice)
+                .ifPresent(advice -> blocks.add(new ReportText(advice)));
         MistakeStory.of(result).stream().limit(FAULTS_NAMED).forEach(each -> blocks.add(new ReportText(each)));
         Story.certainty(result).ifPresent(assumed -> blocks.add(new ReportText(assumed)));
         for (Requirement each : requirements) {

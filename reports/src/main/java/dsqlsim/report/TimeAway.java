@@ -32,10 +32,15 @@ record TimeAway(double from, double to, String label) {
     private static TimeAway down(FaultResult fault, RecoveryTime time, double begun, double end) {
         ServiceReturn service = ServiceReturn.of(time);
         Degradation degradation = service.degradation();
-        // A degradation can also precede the time without service.
-        double from = degradation != null && degradation.ended() && degradation.from() <= begun
-                ? degradation.from() + degradation.seconds()
-                : begun;
+        double from = begun;
+        if (degradation != null) {
+            // The longest period may be a mere degradation. Service stopped in the first one, or else after the
+            // degradation.
+            double first = time.downtime().first();
+            from = degradation.ended() && degradation.from() <= first
+                    ? degradation.from() + degradation.seconds()
+                    : first;
+        }
         if (service.after() == null) {
             return new TimeAway(
                     from, Math.max(from, end), WorstOutage.isUnknown(fault) ? "RTO unknown" : "not recovered");

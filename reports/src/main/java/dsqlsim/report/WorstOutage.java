@@ -101,6 +101,14 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         return Optional.of(all.after() == null ? own : all);
     }
 
+    /** Returns the main causes of the outage with their remedies; empty if nothing is known. */
+    Optional<String> advice() {
+        if (time.seconds() == null) {
+            return isUnknown(fault) ? Optional.empty() : Advice.onUnended(result, time);
+        }
+        return hasPhases() ? Advice.on(result, time, "outage" + (isOfWorstRun() ? "" : run())) : Optional.empty();
+    }
+
     /** True if the outage ended and its phases are known. */
     boolean hasPhases() {
         return time.seconds() != null && time.seconds() > 0 && !time.parts().isEmpty();

@@ -116,7 +116,7 @@
       fault.windows.forEach(function (w, repetition) {
         areas.push([
           {xAxis: w[0], itemStyle: {color: ink('--fault'), opacity: 0.5}, name: fault.id,
-           label: {show: repetition === 0, position: 'insideBottomLeft', distance: 3, offset: [0, -15 * (i % 3)], color: ink('--soft'), fontSize: 11}},
+           label: {show: repetition === 0, position: 'insideBottom', distance: 3, offset: [0, -15 * (i % 3)], color: ink('--soft'), fontSize: 11}},
           {xAxis: Math.max(w[1], w[0] + data.bucket)}]);
       });
     });
@@ -132,7 +132,7 @@
         areas.push([
           {xAxis: fault.outage[0], name: fault.label,
            itemStyle: {color: ink('--outage'), opacity: 0.6},
-           label: {show: hasRoom(fault), position: 'top', distance: 6, color: ink('--bad'), fontSize: 11}},
+           label: {show: hasRoom(fault), position: 'top', distance: 8, color: ink('--bad'), fontSize: 11}},
           {xAxis: fault.outage[1]}]);
       }
     });

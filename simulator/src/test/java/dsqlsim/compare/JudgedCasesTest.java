@@ -10,6 +10,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
+import dsqlsim.report.HtmlReport;
 import dsqlsim.report.Judge;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications.Interval;
@@ -18,6 +19,7 @@ import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
+import dsqlsim.risk.LostRegions;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
@@ -49,6 +51,15 @@ class JudgedCasesTest {
             workload:
               - {name: orders, arrivals: 5/s, timeout: 2s, transactions: {reads: 1, writes: 1}}
             """;
+
+    private static final String COUNTER = """
+        dsqlsim: 1
+        duration: 60s
+        warmup: 2s
+        settings: {adjudicator.promise-interval: 20ms}
+        tables: {counter: {key: [1..1]}}
+        workload:
+        """;
 
     private static RunResult run(String text, String... overrides) throws InterruptedException {
         Scenario scenario = Tiny.read(text, overrides);
@@ -183,6 +194,58 @@ class JudgedCasesTest {
 
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
         assertThat(Gist.of(result)).startsWith("Switchover at 17 s was rejected: the region is already the primary.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'rto: 60s, served: 99%', UNKNOWN", "'rto: 60s, served: 40%', PASS", "'rto: 60s', UNKNOWN"})
+    void aLoadThatAlreadyFailsVerifiesNoRto(String objective, PassStatus status) throws Exception {
+        RunResult result = run(
+                COUNTER
+                        + "  - {name: orders, arrivals: 40/s, client: hikaricp, transactions: [{name: order, steps: [{update: counter(1)}]}]}\n"
+                        + "faults: [{at: 20s, zone-outage: us-east-2b}]\nobjectives: {zone: {" + objective
+                        + "}}\nexpect: [rto < 60s]",
+                "duration=35s");
+
+        assertThat(PassStatus.of(result)).isEqualTo(status);
+        assertThat(result.expectations().get(0).verdict())
+                .isEqualTo(result.faults().get(0).objective().verdict());
+        assertThat(Gist.of(result).contains("already failing before the fault"))
+                .isEqualTo(status == PassStatus.UNKNOWN);
+    }
+
+    @Test
+    void aPartialFailureIsNotShownOrWeightedLikeADeadDatabase() throws Exception {
+        Scenario scenario = Tiny.read(COUNTER + """
+          - name: shop
+            region: us-east-2
+            arrivals: 10/s
+            client: dsql-jdbc
+            routing: {failover: [us-east-1]}
+            timeout: 2s
+            transactions: [{name: redeem, steps: [{update: counter(1)}]}]
+        faults: [{at: 30s, region-outage: us-east-1}]
+        objectives: {region: {rto: 30s, rpo: 0s}}
+        """, "duration=100s");
+
+        Comparison comparison = LostRegions.costing(
+                Tiny.designs(scenario, 1, "dsql-multi-region", "aurora-multi-az")
+                        .run(1, null),
+                scenario);
+
+        WorstCase dsql = comparison.worst().get(0);
+        assertThat(dsql.recovered()).isFalse();
+        assertThat(dsql.service().after()).isBetween(1.0, 20.0);
+        assertThat(dsql.minutesAway()).isLessThan(comparison.worst().get(1).minutesAway());
+        ComparisonSummary summary = new ComparisonSummary(comparison, false);
+        assertThat(summary.rows().get(1).cells())
+                .satisfiesExactly(
+                        cell -> assertThat(cell).endsWith(", then degraded"),
+                        cell -> assertThat(cell).isEqualTo("down*"));
+        assertThat(summary.causes().get(0)).contains("Back after", "counter(1)", "over more rows");
+        RunResult run = comparison.hardest(dsql);
+        assertThat(Gist.of(run)).startsWith("Back after").contains("counter(1)").doesNotContain("did not recover");
+        assertThat(Headline.of(run)).extracting(Headline::label).contains("Service back after", "Degradation");
+        assertThat(HtmlReport.render(run)).contains("\"degraded\":{").doesNotContain("not recovered");
     }
 
     @Test
