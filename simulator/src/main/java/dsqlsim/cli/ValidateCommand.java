@@ -46,7 +46,7 @@ public final class ValidateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CASE", arity = "0..*", description = "Case ids. Default: all cases.")
+    @Parameters(paramLabel = "CASE", arity = "0..*", description = "Case ids, or field for all field measurements. Default: all cases.")
     private List<String> ids = List.of();
 
     @Option(names = "--full", description = "Run at full size, with the published tolerances.")
@@ -141,7 +141,7 @@ public final class ValidateCommand implements Callable<Integer> {
         }
         List<Case> all = Case.all();
         for (String id : ids) {
-            if (all.stream().noneMatch(each -> each.id().equalsIgnoreCase(id))) {
+            if (all.stream().noneMatch(each -> each.isNamed(id))) {
                 throw new ParameterException(
                         spec.commandLine(),
                         "unknown case '" + id + "'"
@@ -149,7 +149,7 @@ public final class ValidateCommand implements Callable<Integer> {
             }
         }
         return all.stream()
-                .filter(each -> ids.isEmpty() || ids.stream().anyMatch(each.id()::equalsIgnoreCase))
+                .filter(each -> ids.isEmpty() || ids.stream().anyMatch(each::isNamed))
                 .toList();
     }
 

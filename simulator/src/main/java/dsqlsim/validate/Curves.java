@@ -270,6 +270,8 @@ final class Curves {
             return switch (outcome.of().kind()) {
                 case CALIBRATION -> "Aurora DSQL, calibrated";
                 case PREDICTION -> "Aurora DSQL, predicted";
+                case FIELD -> "field measurements, predicted";
+                case FIELD_FITTED -> "field measurements, fitted";
                 case THEORY, PUBLICATION ->
                     NAMES.getOrDefault(outcome.of().id().charAt(0), outcome.of().title());
             };
