@@ -46,7 +46,10 @@ public final class ValidateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CASE", arity = "0..*", description = "Case ids, or field for all field measurements. Default: all cases.")
+    @Parameters(
+            paramLabel = "CASE",
+            arity = "0..*",
+            description = "Case ids, or field for all field measurements. Default: all cases.")
     private List<String> ids = List.of();
 
     @Option(names = "--full", description = "Run at full size, with the published tolerances.")

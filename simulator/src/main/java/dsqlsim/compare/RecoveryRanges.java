@@ -174,6 +174,10 @@ public final class RecoveryRanges {
 
     /** Each design has constants of its own. */
     private static boolean concerns(Assumption constant, Scenario scenario) {
+        boolean dsql = scenario.topology().design().family() == Architecture.Family.DSQL;
+        if (constant.id().equals("backup.dsql-restore-time") || constant.id().equals("backup.restore-time")) {
+            return dsql == constant.id().equals("backup.dsql-restore-time");
+        }
         String group = constant.id().substring(0, constant.id().indexOf('.'));
         return group.equals("backup") || scenario.topology().design().settings().contains(group);
     }

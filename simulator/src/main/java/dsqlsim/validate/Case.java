@@ -52,9 +52,12 @@ public record Case(
     }
 
     /** True if a name selects this case: its id in any letter case, or {@code field} for all field measurements. */
-public boolean isNamed(String name) { boolean ofField = kind == NumberOrigin.FIELD || kind == NumberOrigin.FIELD_FITTED; return id.equalsIgnoreCase(name) || (ofField && name.equalsIgnoreCase("field")); }
+    public boolean isNamed(String name) {
+        boolean ofField = kind == NumberOrigin.FIELD || kind == NumberOrigin.FIELD_FITTED;
+        return id.equalsIgnoreCase(name) || (ofField && name.equalsIgnoreCase("field"));
+    }
 
-/** The origins of expected numbers, which the model may have seen before. */
+    /** The origins of expected numbers, which the model may have seen before. */
     public enum NumberOrigin {
         /** Mathematics. */
         @JsonProperty("theory")
@@ -68,10 +71,12 @@ public boolean isNamed(String name) { boolean ofField = kind == NumberOrigin.FIE
         /** Published numbers of Aurora DSQL that nothing was fitted to. */
         @JsonProperty("prediction")
         PREDICTION,
-/** A user's measurement of a real service that nothing was fitted to. */
-@JsonProperty("field") FIELD,
-/** A user's measurement that a default was fitted to. Agreement proves nothing. */
-@JsonProperty("field-fitted") FIELD_FITTED;
+        /** A user's measurement of a real service that nothing was fitted to. */
+        @JsonProperty("field")
+        FIELD,
+        /** A user's measurement that a default was fitted to. Agreement proves nothing. */
+        @JsonProperty("field-fitted")
+        FIELD_FITTED;
 
         String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 public final class ValidationMarkdown {
     private static final String NONE = "-";
 
-/** The deviation from a field measurement up to which the model counts as unbiased. */
-private static final double NEUTRAL_SHARE = 0.1;
-
+    /** The deviation from a field measurement up to which the model counts as unbiased. */
+    private static final double NEUTRAL_SHARE = 0.1;
 
     private static final String INTRODUCTION = """
             # Validation
@@ -75,7 +74,8 @@ private static final double NEUTRAL_SHARE = 0.1;
                 .append("\n\n## What is not validated\n\n");
         Remains.ALL.forEach(each -> page.append("- ").append(each).append('\n'));
         field();
-calibrated(); results();
+        calibrated();
+        results();
         cost(rows);
         return page.toString();
     }
@@ -136,20 +136,40 @@ calibrated(); results();
 
     // ---- field measurements
 
-/** Shows in which direction the model errs for each architecture. A case's title begins with its architecture. */
-private void field() {
-page.append("\n## Field measurements\n\nMost are one or two runs by one user. The model is optimistic if its figure is over 10 % better, and pessimistic if it is over 10 % worse. `dsqlsim validate field` runs them.\n\n");
-line(List.of("Setup", "Measurement", "Reported", "Fitted", "Model", "Bias"), "Verdict");
-for (SortedMap<Long, ValidationRow> found : of.measured()) { ValidationRow row = representative(found);
-if (row.kind().startsWith("field")) { row(List.of(row.title(), row.what(), row.expected(), row.kind().equals("field") ? "no" : "yes", row.measured(), bias(row)), row.holds() ? "ok" : "**out**"); } } }
+    /** Shows in which direction the model errs for each architecture. A case's title begins with its architecture. */
+    private void field() {
+        page.append(
+                "\n## Field measurements\n\nMost are one or two runs by one user. The model is optimistic if its figure is over 10 % better, and pessimistic if it is over 10 % worse. `dsqlsim validate field` runs them.\n\n");
+        line(List.of("Setup", "Measurement", "Reported", "Fitted", "Model", "Bias"), "Verdict");
+        for (SortedMap<Long, ValidationRow> found : of.measured()) {
+            ValidationRow row = representative(found);
+            if (row.kind().startsWith("field")) {
+                row(
+                        List.of(
+                                row.title(),
+                                row.what(),
+                                row.expected(),
+                                row.kind().equals("field") ? "no" : "yes",
+                                row.measured(),
+                                bias(row)),
+                        row.holds() ? "ok" : "**out**");
+            }
+        }
+    }
 
-/** More is better for a rate, and less for everything else. */
-static String bias(ValidationRow row) { if (row.value() == null) { return NONE; }
-double reported = Double.parseDouble(row.expected().replaceFirst(" .*", ""));
-if (Math.abs(row.value() - reported) <= NEUTRAL_SHARE * reported) { return "within 10 %"; }
-return (row.value() > reported) == row.expected().endsWith("1/s") ? "optimistic" : "pessimistic"; }
+    /** More is better for a rate, and less for everything else. */
+    static String bias(ValidationRow row) {
+        if (row.value() == null) {
+            return NONE;
+        }
+        double reported = Double.parseDouble(row.expected().replaceFirst(" .*", ""));
+        if (Math.abs(row.value() - reported) <= NEUTRAL_SHARE * reported) {
+            return "within 10 %";
+        }
+        return (row.value() > reported) == row.expected().endsWith("1/s") ? "optimistic" : "pessimistic";
+    }
 
-// ---- what was fitted
+    // ---- what was fitted
 
     private void calibrated() {
         page.append("\n## Calibrated parameters\n\n");

@@ -13,7 +13,11 @@ import org.junit.jupiter.api.TestFactory;
 class FieldMeasurementsTest {
     @TestFactory
     Stream<DynamicTest> theModelIsNearEachReport() {
-        return Case.all().stream().filter(each -> each.isNamed("field")).map(each -> DynamicTest.dynamicTest(each.title(),
-                () -> assertThat(new Campaign(false, 101, 1).run(each).found()).allMatch(CaseOutcome.MeasuredNumber::holds)));
+        return Case.all().stream()
+                .filter(each -> each.isNamed("field"))
+                .map(each -> DynamicTest.dynamicTest(
+                        each.title(),
+                        () -> assertThat(new Campaign(false, 101, 1).run(each).found())
+                                .allMatch(CaseOutcome.MeasuredNumber::holds)));
     }
 }
