@@ -17,8 +17,12 @@
   <dependencies>
     <dependency>
       <groupId>io.dsqlsim</groupId><artifactId>dsqlsim-serve</artifactId><version>${project.version}</version>
-      <!-- Only reports need it, and it clashes with Spring's own copy. -->
-      <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
+      <!-- Only HTML and PDF reports need these. -->
+      <exclusions>
+        <exclusion><groupId>gg.jte</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.pdfbox</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.mvnpm</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.13</version></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.18.15</version></dependency>
@@ -34,6 +38,9 @@
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.retry</groupId><artifactId>spring-retry</artifactId><version>2.0.12</version><scope>test</scope></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>16.7.0</version><scope>test</scope></dependency>
+    <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-jdbc-template</artifactId><version>6.9.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>3.49.5</version><scope>test</scope></dependency>
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId><version>3.19.24</version><scope>test</scope></dependency>
     <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>6.6.18.Final</version><scope>test</scope></dependency>

@@ -1,16 +1,28 @@
 package example;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dsqlsim.apptest.AppInstance;
+import dsqlsim.apptest.InstanceCrashedException;
 import dsqlsim.apptest.SimulatedApp;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
 
-/** Three small cases, each with a bug and its fix. It is outside the package dsqlsim, whose clocks stay real. */
+/** Small cases, most with a bug and its fix. This class is outside the package dsqlsim, whose clocks stay real. */
 final class Bank {
     static final String SCHEMA = """
             create table account (id int primary key, balance int not null);
@@ -87,6 +99,57 @@ final class Bank {
             transact(30, each -> sql(each, insert, fixed ? key : UUID.randomUUID()), east1, east2);
         });
         app.never("paid twice", "select invoice from payment group by invoice having count(*) > 1");
+        app.run();
+    }
+
+    static HikariDataSource pool(SimulatedApp app, int size) {
+        HikariConfig config = new HikariConfig();
+        config.setJdbcUrl(app.jdbcUrl("us-east-1"));
+        config.setMaximumPoolSize(size);
+        return new HikariDataSource(config);
+    }
+
+    /** A service with four threads and two connections. It pays invoices in parallel, and may crash. */
+    private record PaymentService(HikariDataSource pool, ExecutorService executor) implements AutoCloseable {
+        void payAll() throws Exception {
+            List<Callable<Void>> payments = new ArrayList<>();
+            for (String invoice : List.of("a", "b", "c", "d")) {
+                UUID key = UUID.nameUUIDFromBytes(invoice.getBytes(UTF_8));
+                payments.add(() -> {
+                    transact(
+                            30,
+                            each -> sql(each, "insert into payment values (?, ?) on conflict do nothing", key, invoice),
+                            pool);
+                    return null;
+                });
+            }
+            for (Future<Void> each : executor.invokeAll(payments)) {
+                each.get();
+            }
+        }
+
+        @Override
+        public void close() {
+            executor.shutdown();
+            pool.close();
+        }
+    }
+
+    static void pooledPayments(SimulatedApp app) {
+        app.schema(SCHEMA);
+        AppInstance<PaymentService> service =
+                app.instance("bank", () -> new PaymentService(pool(app, 2), Executors.newFixedThreadPool(4)));
+        app.actor("client", () -> {
+            while (true) {
+                try {
+                    service.run(PaymentService::payAll);
+                    return;
+                } catch (InstanceCrashedException e) {
+                    Thread.sleep(100);
+                }
+            }
+        });
+        app.eventually("all are paid", "select count(*) = 4 from payment");
         app.run();
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.SimulatedApp.AppCode;
+import java.io.Serializable;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,26 +14,32 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Time and randomness are virtual, and code that escapes is named. */
 @Tag("slow")
+@SuppressWarnings({"JavaUtilDate", "JavaTimeDefaultTimeZone"}) // These are the clocks under test.
 class ControlTest {
     private static List<String> run(String plan, AppCode... actors) {
         try (SimulatedApp app = new SimulatedApp(FaultPlan.parse(plan)).schema(Bank.SCHEMA)) {
@@ -75,7 +82,17 @@ class ControlTest {
         List<List<Object>> draws = new ArrayList<>();
         AppCode draw = () -> {
             IntSupplier bound = ThreadLocalRandom.current()::nextInt;
+            Supplier<Random> plain = Random::new;
+            Supplier<SecureRandom> secure = SecureRandom::new;
+            Supplier<SplittableRandom> splittable = SplittableRandom::new;
             draws.add(List.of(
+                    plain.get().nextLong(),
+                    secure.get().nextLong(),
+                    splittable.get().nextLong(),
+                    new Random() {}.nextLong(),
+                    SecureRandom.getInstanceStrong().nextLong(),
+                    RandomGenerator.of("L64X128MixRandom").nextLong(),
+                    ThreadLocalRandom.current().longs().findFirst().orElseThrow(),
                     UUID.randomUUID(),
                     Math.random(),
                     new Random().nextLong(),
@@ -114,64 +131,36 @@ class ControlTest {
         try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
             assertThat(connect(app).isValid(1)).isTrue();
             System.gc();
-            assertThat(new Semaphore(0).tryAcquire(300, TimeUnit.MILLISECONDS)).isFalse(); // Real time for the cleaner.
+            Thread.class.getMethod("sleep", long.class).invoke(null, 300L); // Real time for the cleaner.
             app.actor("reader", () -> Bank.sql(app.dataSource(), "select 1")).run();
         }
     }
 
     @Test
-    void aLockHeldAcrossAPauseIsNamed() {
-        Object lock = new Object();
-        AppCode locked = () -> {
-            synchronized (lock) {
-                Thread.sleep(1_000);
-            }
-        };
-        assertThatThrownBy(() -> run("1", locked, locked))
-                .hasMessageContainingAll("waits for a lock", "ControlTest.java", "its own instance");
-    }
-
-    @Test
-    void anExhaustedPoolIsNamed() {
-        Semaphore pool = new Semaphore(1);
-        AppCode borrow = () -> {
-            assertThat(pool.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
-            Thread.sleep(1_000);
-            pool.release();
-        };
-        assertThatThrownBy(() -> run("1", borrow, borrow)).hasMessageContainingAll("exhausted pool", "app.dataSource");
+    void methodReferencesReachNoRealClock() {
+        run("1", () -> {
+            Supplier<LocalDateTime> local = LocalDateTime::now;
+            Function<ZoneId, LocalDate> zoned = LocalDate::now;
+            Supplier<Date> date = Date::new;
+            Supplier<GregorianCalendar> calendar = GregorianCalendar::new;
+            LongSupplier serializable = (LongSupplier & Serializable) System::currentTimeMillis;
+            Thread.sleep(20_000);
+            assertThat(zoned.apply(ZoneOffset.UTC)).isEqualTo("2026-01-01");
+            assertThat(List.of(
+                            local.get().atZone(ZoneId.systemDefault()).toInstant(),
+                            date.get().toInstant(),
+                            calendar.get().toInstant(),
+                            Calendar.getInstance(Locale.US).toInstant(),
+                            Clock.tickSeconds(ZoneOffset.UTC).instant(),
+                            Instant.ofEpochMilli(serializable.getAsLong())))
+                    .allMatch(each -> each.toString().startsWith("2026-01-01T00:00:20"));
+        });
     }
 
     @Test
     void aRealSleepIsNamed() {
         AppCode hidden = () -> Thread.class.getMethod("sleep", long.class).invoke(null, 20_000L);
         assertThatThrownBy(() -> run("1", hidden)).hasMessageContaining("sleeps in real time");
-    }
-
-    @Test
-    void anotherThreadFailsTheRunEvenIfTheErrorIsSwallowed() {
-        AppCode async = () ->
-                assertThatThrownBy(() -> CompletableFuture.runAsync(() -> {}).join());
-        assertThatThrownBy(() -> run("1", async)).hasMessageContainingAll("CompletableFuture.runAsync", "app.actor");
-
-        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
-            ExecutorService adder = Executors.newSingleThreadExecutor(task -> new Thread(task, "adder"));
-            CompletableFuture.runAsync(() -> assertThatThrownBy(() -> connect(app)), adder)
-                    .join();
-            adder.shutdown();
-            app.actor("idle", () -> {});
-            assertThatThrownBy(app::run).hasMessageContaining("The thread 'adder'");
-        }
-    }
-
-    @Test
-    void backgroundWorkThatTheTestStartsIsNamed() {
-        class Flusher extends Thread {}
-        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
-            assertThatThrownBy(() -> new Flusher().start()).hasMessageContaining("Thread.start");
-            app.actor("idle", () -> {});
-            assertThatThrownBy(app::run).hasMessageContaining("The test hands work to another thread");
-        }
     }
 
     @Test

@@ -136,6 +136,43 @@ class FaultEffectsTest {
     }
 
     @Test
+    void aConflictNamesItsRowAndItsWinner() {
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
+            for (String name : List.of("ann", "bob")) {
+                app.actor(name, () -> {
+                    try (Connection connection = app.dataSource().getConnection()) {
+                        connection.setAutoCommit(false);
+                        Bank.sql(connection, "update account set balance = 0 where id = 2");
+                        Thread.sleep(name.equals("ann") ? 1_000 : 2_000);
+                        connection.commit();
+                    }
+                });
+            }
+            assertThatThrownBy(app::run)
+                    .hasMessageFindingMatch(
+                            "aborts bob: it conflicts on account \\(?2\\)? with the commit that ann sent at 1\\.");
+        }
+    }
+
+    @Test
+    void aRefusalNamesItsStatementAndItsRule() {
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
+            app.actor("locker", () -> Bank.sql(app.dataSource(), "select pg_advisory_lock(1)"));
+            assertThatThrownBy(app::run)
+                    .hasMessageContainingAll(
+                            "app.allow(\"advisory-locks\")",
+                            "locker     select pg_advisory_lock(1)",
+                            "(rule 'advisory-locks')");
+        }
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
+            assertThatThrownBy(() -> app.allow("no-such-rule")).hasMessageContaining("there is no rule");
+            app.allow("advisory-locks");
+            app.actor("locker", () -> Bank.sql(app.dataSource(), "select pg_advisory_lock(1)"))
+                    .run();
+        }
+    }
+
+    @Test
     void badInputIsExplained() {
         assertThatThrownBy(() -> FaultPlan.parse("1,explode@1")).hasMessageContaining("lose-reply");
         assertThatThrownBy(() -> FaultPlan.parse("conflict@1")).hasMessageContaining("seed");

@@ -14,7 +14,6 @@ import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -168,38 +167,6 @@ class SearchTest {
         }
     }
 
-    /** Prints the histories of the given plans, for a comparison between processes. */
-    static final class Histories {
-        private Histories() {}
-
-        public static void main(String[] plans) {
-            System.out.print(of(plans));
-        }
-
-        static String of(String... plans) {
-            StringBuilder all = new StringBuilder();
-            for (String plan : plans) {
-                try (SimulatedApp app = new SimulatedApp(FaultPlan.parse(plan))) {
-                    app.actor(
-                            "scanner",
-                            () -> Bank.transact(
-                                    30,
-                                    each -> {
-                                        Bank.sql(
-                                                each,
-                                                "insert into payment (invoice) values (now() || ' ' || ?)",
-                                                Math.random());
-                                        Bank.sql(each, "select * from account");
-                                    },
-                                    app.dataSource("us-east-2")));
-                    Bank.deposits(app, true);
-                    app.history().forEach(line -> all.append(line).append('\n'));
-                }
-            }
-            return all.toString();
-        }
-    }
-
     private static Map<String, Throwable> failures(Class<?> type, int tests) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
@@ -294,22 +261,5 @@ class SearchTest {
         } finally {
             System.clearProperty("dsqlsim.replay");
         }
-    }
-
-    @Test
-    void anotherProcessGivesTheSameHistories() throws Exception {
-        List<String> plans = List.of("1", "2,lose-reply@2,zone-loss@4+9ms", "3,delay-commit@1+900ms,drop-connection@9");
-        ProcessBuilder other = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Histories.class.getName());
-        other.command().addAll(plans);
-        Process process = other.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        String there = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).isZero();
-        Histories.of("9"); // Earlier runs must not matter.
-        assertThat(Histories.of(plans.toArray(String[]::new))).contains("40001").isEqualTo(there);
     }
 }

@@ -3,10 +3,10 @@ package dsqlsim.apptest;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * A fault that strikes one commit of a run.
+ * A fault that strikes one commit or statement of a run.
  *
- * @param target the number of the commit among those that write, counted from 1 over all actors
- * @param millis the delay of a delayed COMMIT, or the time from the COMMIT to the loss of a zone or region
+ * @param target the number of the commit among those that write, or of the statement, counted from 1 over all actors
+ * @param millis the length of a delay, a pause or a downtime, or the time from the COMMIT to the loss of a zone or region
  */
 public record AimedFault(FaultType type, int target, int millis) {
     public AimedFault {

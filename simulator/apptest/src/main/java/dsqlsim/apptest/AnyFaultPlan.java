@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -37,9 +39,15 @@ public final class AnyFaultPlan {
 
     private AnyFaultPlan() {}
 
-    /** Generates plans with up to three faults of any type. */
+    /** Generates plans with up to three faults of the types that {@link DsqlTest} injects by default. */
     public static Arbitrary<FaultPlan> all() {
-        return of(FaultType.values());
+        return generated(FAULTS_MAX, () -> {
+            RunSeries series = RunSeries.current();
+            boolean instances = series != null && series.hadInstance();
+            return Stream.of(FaultType.values())
+                    .filter(type -> type != FaultType.SCHEMA_CONFLICT && (instances || !type.needsInstance()))
+                    .toArray(FaultType[]::new);
+        });
     }
 
     /** Generates plans with up to three faults of the given types. Without types, only the timing varies. */
@@ -50,10 +58,13 @@ public final class AnyFaultPlan {
     /** Generates plans with up to {@code maxFaults} faults of the given types. */
     public static Arbitrary<FaultPlan> of(int maxFaults, FaultType... types) {
         checkArgument(maxFaults >= 0, "maxFaults must not be negative, but it is %s", maxFaults);
-        // Each plan takes exactly one random number, also in a replay, so that the property's other inputs stay the
-        // same.
-        return Arbitraries.fromGenerator(
-                random -> plans(maxFaults, types).generator(GENERATOR_SIZE).next(new Random(random.nextLong())));
+        return generated(maxFaults, () -> types);
+    }
+
+    /** Each plan takes exactly one random number, also in a replay, so that the property's other inputs stay the same. */
+    private static Arbitrary<FaultPlan> generated(int maxFaults, Supplier<FaultType[]> types) {
+        return Arbitraries.fromGenerator(random ->
+                plans(maxFaults, types.get()).generator(GENERATOR_SIZE).next(new Random(random.nextLong())));
     }
 
     private static Arbitrary<FaultPlan> plans(int maxFaults, FaultType... types) {

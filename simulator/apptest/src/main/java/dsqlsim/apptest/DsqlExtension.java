@@ -3,6 +3,7 @@ package dsqlsim.apptest;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dsqlsim.apptest.control.VirtualAgent;
+import dsqlsim.apptest.internal.RunSetup;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -43,6 +44,7 @@ final class DsqlExtension implements ParameterResolver, InvocationInterceptor {
         SearchRunner runner = new SearchRunner(series, app -> {
             Object[] arguments = call.getArguments().toArray();
             arguments[appIndex] = app;
+            RunSetup.of(context).prepare(app, arguments);
             ReflectionSupport.invokeMethod(method, call.getTarget().orElseThrow(), arguments);
         });
         series.bindToThisThread();

@@ -25,7 +25,7 @@ public @interface DsqlTest {
     /** The number of runs. The system property {@code dsqlsim.runs} overrides it. */
     int runs() default AUTOMATIC;
 
-    /** The faults to inject. With an empty list, only the timing varies. */
+    /** The faults to inject. Default: all but {@link FaultType#SCHEMA_CONFLICT}. With an empty list, only the timing varies. */
     FaultType[] faults() default {
         FaultType.CONFLICT,
         FaultType.LOSE_REQUEST,
@@ -34,7 +34,10 @@ public @interface DsqlTest {
         FaultType.DELAY_COMMIT,
         FaultType.DROP_CONNECTION,
         FaultType.ZONE_LOSS,
-        FaultType.REGION_LOSS
+        FaultType.REGION_LOSS,
+        FaultType.CRASH,
+        FaultType.CRASH_AT_COMMIT,
+        FaultType.PAUSE
     };
 
     /** The most faults in one run. */

@@ -76,6 +76,7 @@ public record FaultPlan(long seed, List<AimedFault> faults) {
                 simpler.add(replacing(i, new AimedFault(fault.type(), fault.target() - 1, fault.millis())));
             }
             if (fault.millis() > 0) {
+                simpler.add(replacing(i, new AimedFault(fault.type(), fault.target(), 0)));
                 simpler.add(replacing(i, new AimedFault(fault.type(), fault.target(), fault.millis() / 2)));
             }
         }

@@ -21,6 +21,8 @@ final class FaultSearch {
     private static final int OTHER_RUNS = 100;
     /** The most single faults, if the test sets no number of runs. */
     private static final int SINGLE_FAULTS_MAX = 2_000;
+    /** A background thread may poll without end, so single faults strike only the first executions of its statements, and the last. */
+    private static final int POLLS_STRUCK = 3;
 
     /** The faults of one run: those at known positions, and those whose positions the run must find. */
     record SearchStep(FaultPlan plan, List<FaultAim> aims) {}
@@ -38,8 +40,11 @@ final class FaultSearch {
     /** The most executions of each site in one run without faults, or 0 for a site that only faults have led to. */
     private final Map<FaultSite, Integer> known = new LinkedHashMap<>();
 
+    /** The number of steps. A step that is repeated with the first seed has two runs. */
+    private int steps;
+
     private int runs;
-    private int runLimit = 1;
+    private int stepLimit = 1;
     private int singleLimit;
     private int singlesTotal;
     private int singlesStruck;
@@ -67,16 +72,17 @@ final class FaultSearch {
     }
 
     boolean isFinished() {
-        return runs >= runLimit && !repeating;
+        return steps >= stepLimit && !repeating;
     }
 
     /** Returns the next run. After the search is finished, it returns further combinations. */
     SearchStep next() {
-        FaultPlan calm = new FaultPlan(repeating ? firstSeed : firstSeed + runs, List.of());
+        FaultPlan calm = new FaultPlan(repeating ? firstSeed : firstSeed + steps, List.of());
         if (!repeating) {
             single = singlesStruck < singleLimit ? singles.poll() : null;
-            runs++;
+            steps++;
         }
+        runs++;
         if (single != null) {
             return new SearchStep(calm, List.of(single));
         }
@@ -100,7 +106,7 @@ final class FaultSearch {
         repeating = single != null && calm && !repeating;
         if (single != null && !calm) {
             singlesStruck++;
-        } else if (calm && !repeating) {
+        } else if (calm) {
             calmRuns++;
         }
     }
@@ -110,7 +116,9 @@ final class FaultSearch {
         List<SiteExecution> targets = new ArrayList<>();
         run.executions.forEach((site, count) -> {
             for (int number = 1; number <= count; number++) {
-                targets.add(new SiteExecution(site, number, number == count));
+                if (!site.background() || site.commit() || number <= POLLS_STRUCK || number == count) {
+                    targets.add(new SiteExecution(site, number, number == count));
+                }
             }
         });
         Collections.shuffle(targets, random);
@@ -128,10 +136,10 @@ final class FaultSearch {
         singlesTotal = singles.size();
         if (requestedRuns == DsqlTest.AUTOMATIC) {
             singleLimit = Math.min(singlesTotal, SINGLE_FAULTS_MAX);
-            runLimit = singleLimit + OTHER_RUNS;
+            stepLimit = singleLimit + OTHER_RUNS;
         } else {
             singleLimit = singlesTotal < requestedRuns || maxFaults == 1 ? singlesTotal : requestedRuns * 3 / 4;
-            runLimit = requestedRuns;
+            stepLimit = requestedRuns;
         }
     }
 

@@ -2,6 +2,7 @@ package dsqlsim.apptest;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import dsqlsim.apptest.control.Actor;
 import java.util.regex.Pattern;
 
 /**
@@ -9,11 +10,20 @@ import java.util.regex.Pattern;
  *
  * @param sender the actor, or the name that the threads of one pool share
  * @param sql the statement without its literals; for a commit, the last write before it
+ * @param inInstance true if the sender belongs to a running {@link AppInstance}
+ * @param background true if application code has started the sender
  */
-record FaultSite(String sender, String sql, boolean commit) {
+record FaultSite(String sender, String sql, boolean commit, boolean inInstance, boolean background) {
     private static final int SQL_CHARACTERS = 120;
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'|(?<![\\w$])\\d[\\d.]*+");
     private static final Pattern LIST = Pattern.compile("\\?[?, ]*\\?");
+    private static final Pattern USES_TABLES =
+            Pattern.compile("(?i)(/\\*.*?\\*/ ?)?(select|insert|update|delete|with)\\b");
+
+    static FaultSite of(Actor sender, String sql, boolean commit) {
+        return new FaultSite(
+                sender.role(), sql, commit, sender.instance() != null && !sender.hasCrashed(), sender.isAdopted());
+    }
 
     /** Removes the literals from a statement, because they can differ between runs. */
     static String template(String sql) {
@@ -23,7 +33,10 @@ record FaultSite(String sender, String sql, boolean commit) {
 
     /** Returns true if a fault of this type has an effect here. */
     boolean admits(FaultType type) {
-        return type.strikesCommits() == commit;
+        return type.strikesCommits() == commit
+                && (inInstance || !type.needsInstance())
+                && (type != FaultType.SCHEMA_CONFLICT
+                        || USES_TABLES.matcher(sql).lookingAt());
     }
 
     @Override

@@ -34,8 +34,8 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
     final int region;
     /** Null until the first bytes are written. */
     WireSession session;
-    /** The name of the actor that last wrote. */
-    String user;
+    /** The actor that last wrote. */
+    Actor user;
     /** The template of the last statement that may have written. It identifies the next commit. */
     String lastWrite = "";
     /** Nothing that the client sends, including its disconnection, arrives before this time. */
@@ -61,8 +61,8 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
         Actor actor = Actor.current();
         if (actor == null) {
             String message = "The thread '" + Thread.currentThread().getName()
-                    + "' uses the simulated database, but it is not an actor of a running SimulatedApp. Run concurrent work"
-                    + " with app.actor(...), and use app.dataSource(...) instead of a connection pool or a login time-out.";
+                    + "' uses the simulated database, but it was started outside the run. Create threads, executors and"
+                    + " connection pools inside the test method, and not in static fields or before the test.";
             ActorScheduler.escapedAnywhere(message);
             throw new SocketException(message);
         }
@@ -91,7 +91,7 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
                                 frames.anyMatch(each -> each.getClassName().equals(CLEANER)))) {
             return; // The time of a garbage collection must not affect a run.
         }
-        user = owner().name();
+        user = owner();
         ByteBuffer packet = ByteBuffer.wrap(bytes);
         if (session == null && bytes.length == CANCEL_REQUEST_BYTES && packet.getInt(4) == StartupCodes.CANCEL) {
             monitor.cancel(packet.getInt(8));
@@ -139,12 +139,14 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
             return count;
         }
         if (ended || closed) {
+            actor.noteError();
             if (session != null) {
                 monitor.note(actor.name(), Situation.CONNECTION_BROKEN, "-> connection broken");
             }
             return -1;
         }
         if (timeoutMillis > 1) { // pgjdbc polls with a time-out of one millisecond.
+            actor.noteError();
             monitor.note(actor.name(), Situation.TIMED_OUT, "-> no reply within " + timeoutMillis + " ms");
         }
         throw new SocketTimeoutException("Read timed out");
@@ -153,7 +155,7 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
     @Override
     public void send(byte[] bytes) {
         if (!closed && bytes.length > 0) {
-            replies.add(bytes, line -> monitor.log(user, line));
+            replies.add(bytes, line -> monitor.history.add(user.name(), line));
             arrived.add(new ByteArrayInputStream(bytes));
             wakeReader();
         }
@@ -179,6 +181,14 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
             return;
         }
         actor.requireLive();
+        hangUp();
+    }
+
+    /** Closes the client's end. Bytes that it has sent still arrive. */
+    void hangUp() {
+        if (closed) {
+            return;
+        }
         closed = true;
         wakeReader();
         if (session != null) {

@@ -15,8 +15,7 @@ public final class MemorySocketFactory extends SocketFactory {
 
     @Override
     public Socket createSocket() throws IOException {
-        MemorySocket.caller();
-        return new MemorySocket(SimulatedApp.monitorOfCaller(), region);
+        return new MemorySocket(RunMonitor.of(MemorySocket.caller()), region);
     }
 
     @Override

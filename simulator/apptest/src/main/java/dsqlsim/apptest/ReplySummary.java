@@ -5,14 +5,32 @@ import dsqlsim.serve.protocol.PgMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the replies on one connection into lines of the history. */
 final class ReplySummary {
     private static final int ROWS_SHOWN = 3;
+    private static final Pattern RULE = Pattern.compile("dsqlsim\\.allow\\('([\\w-]+)'\\)");
+    private static final Pattern COMMIT = Pattern.compile("(?i)\\s*(commit|end)\\b");
 
     private final MessageFramer framer = new MessageFramer(Integer.MAX_VALUE);
     private final List<List<String>> rows = new ArrayList<>();
+
+    private boolean committing;
+
+    /** Returns the name of the rule that the hint of an error cites, or null. */
+    static @Nullable String ruleIn(String hint) {
+        Matcher rule = RULE.matcher(hint);
+        return rule.find() ? rule.group(1) : null;
+    }
+
+    /** Notes the statement that the next reply answers. */
+    void executing(String sql) {
+        committing = COMMIT.matcher(sql).lookingAt();
+    }
 
     void add(byte[] bytes, Consumer<String> history) {
         framer.add(bytes, bytes.length);
@@ -20,11 +38,15 @@ final class ReplySummary {
             if (reply.type() == 'D' && rows.size() <= ROWS_SHOWN) {
                 rows.add(reply.columns());
             } else if (reply.type() == 'E') {
-                history.accept("-> ERROR " + reply.field('C') + " " + reply.field('M'));
+                String rule = ruleIn(reply.field('H'));
+                history.accept("-> ERROR " + reply.field('C') + " " + reply.field('M')
+                        + (rule == null ? "" : " (rule '" + rule + "')"));
                 rows.clear();
             } else if (reply.type() == 'C') {
                 String tag = reply.reader().text();
-                if (!tag.equals("BEGIN") && !tag.equals("ROLLBACK")) {
+                if (tag.equals("ROLLBACK") && committing) {
+                    history.accept("-> ROLLBACK, because the transaction had failed");
+                } else if (!tag.equals("BEGIN") && !tag.equals("ROLLBACK")) {
                     history.accept("-> " + tag + (rows.isEmpty() ? "" : ": " + describe(rows)));
                 }
                 rows.clear();

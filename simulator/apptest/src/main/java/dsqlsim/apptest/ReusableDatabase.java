@@ -7,10 +7,6 @@ import dsqlsim.apptest.control.VirtualTime;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.serve.engine.InitScript;
 import dsqlsim.serve.engine.SqlBackend;
-import dsqlsim.serve.postgres.EmbeddedServer;
-import dsqlsim.serve.postgres.PostgresAddress;
-import dsqlsim.serve.postgres.PostgresConnection;
-import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.postgres.ScratchDatabase;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
@@ -19,43 +15,43 @@ import dsqlsim.serve.session.ServedCluster;
 import dsqlsim.serve.sql.SqlRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** A scratch database with a schema, which one run after another borrows. All of them share one PostgreSQL server per JVM. */
+/** A database with an initial state, which one run after another borrows. */
 final class ReusableDatabase implements SqlBackend.BackendSource {
     static final SqlRules RULES = SqlRules.bundled();
 
-    private static final int IDLE_MAX = 4;
+    /** Each database has a server of its own, so only a few are kept. */
+    private static final int IDLE_MAX = 2;
+
     private static final int RUNS_PER_VACUUM = 100;
     private static final List<ReusableDatabase> IDLE = new ArrayList<>();
 
-    @SuppressWarnings("UnusedVariable") // Its lock must be held as long as the server runs.
-    private static RunDirectory directory;
-
-    private static EmbeddedServer server;
-
-    private final String schema;
-    private final ScratchDatabase scratch;
-    private final SqlBackend admin;
+    private final List<Object> identity;
+    private final PrivateServer server = PrivateServer.take();
+    private final ScratchDatabase scratch = ScratchDatabase.adopt(server.superuser());
+    private final SqlBackend admin = scratch.openAs(
+            server.superuser(),
+            Map.of("session_replication_role", "replica", "synchronous_commit", "off", "jit", "off"));
     private final List<KeptBackend> sessions = new ArrayList<>();
     private int runs;
 
-    private ReusableDatabase(String schema) {
-        this.schema = schema;
-        PostgresAddress superuser = superuser();
-        scratch = ScratchDatabase.create(superuser);
-        admin = scratch.openAs(
-                superuser, Map.of("session_replication_role", "replica", "synchronous_commit", "off", "jit", "off"));
+    private ReusableDatabase(InitialState state) {
+        identity = state.identity();
         try {
             admin.script(resource("dsqlsim/apptest/repeatable.sql"));
             Map<String, String> clock = Map.of("dsqlsim.now", String.valueOf(VirtualTime.START.toEpochMilli() * 1000));
-            InitScript.run(settings -> scratch.open(clock), "schema", schema, RULES, System.err::println);
+            InitScript.run(settings -> scratch.open(clock), "schema", state.script(), RULES, System.err::println);
+            if (!state.migrations.isEmpty()) {
+                MigrationRun.apply(this, state.migrations);
+                closeSessions();
+            }
             admin.script("select dsqlsim.save()");
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             drop();
             throw e;
         }
@@ -70,33 +66,43 @@ final class ReusableDatabase implements SqlBackend.BackendSource {
         }
     }
 
-    private static synchronized PostgresAddress superuser() {
-        if (server == null) {
-            try {
-                directory = new RunDirectory(Path.of(System.getProperty("java.io.tmpdir")));
-                server = new EmbeddedServer(directory);
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot start the embedded PostgreSQL: " + e.getMessage(), e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while PostgreSQL was starting", e);
+    /** Returns an idle database with this initial state, or builds one. */
+    static ReusableDatabase borrow(InitialState state) {
+        List<Object> wanted = state.identity();
+        synchronized (IDLE) {
+            for (int i = IDLE.size() - 1; i >= 0; i--) {
+                if (IDLE.get(i).identity.equals(wanted)) {
+                    return IDLE.remove(i);
+                }
             }
-            // Autovacuum would change plans and the order of rows at arbitrary times.
-            try (SqlBackend session = new PostgresConnection(server.address(), Map.of(), pid -> {})) {
-                session.script("alter system set autovacuum = off");
-                session.script("select pg_reload_conf()");
+            while (IDLE.size() >= IDLE_MAX) {
+                IDLE.remove(0).drop();
             }
         }
-        return server.address();
+        return new ReusableDatabase(state);
     }
 
-    static synchronized ReusableDatabase borrow(String schema) {
-        for (int i = IDLE.size() - 1; i >= 0; i--) {
-            if (IDLE.get(i).schema.equals(schema)) {
-                return IDLE.remove(i);
-            }
-        }
-        return new ReusableDatabase(schema);
+    /** The qualified names of the application's tables. */
+    List<String> tables() {
+        return query("select format('%s.%I', relnamespace::regnamespace, relname) from pg_class where oid >= 16384"
+                        + " and relkind = 'r' and relnamespace not in ('dsqlsim'::regnamespace, 'information_schema'::regnamespace)"
+                        + " order by oid")
+                .stream()
+                .map(row -> row.get(0))
+                .toList();
+    }
+
+    /** Reads the stored tables directly. */
+    List<List<String>> query(String sql) {
+        return admin.query(sql);
+    }
+
+    /** Deploys a cluster on a database whose initial state is still being built. */
+    ServedCluster deployForMigrations(Scenario scenario, ServeOptions options) {
+        ServedCluster cluster = new ServedCluster(scenario, this, options);
+        // Rows that the migrations stamp with now() must not lie in the future of a run.
+        cluster.setEpochMicros(VirtualTime.START.minus(Duration.ofHours(1)).toEpochMilli() * 1000);
+        return cluster;
     }
 
     /** Restores the initial data and deploys a cluster on it. */
@@ -118,18 +124,21 @@ final class ReusableDatabase implements SqlBackend.BackendSource {
             return;
         }
         admin.script("commit");
-        synchronized (ReusableDatabase.class) {
+        synchronized (IDLE) {
             IDLE.add(this);
-            if (IDLE.size() > IDLE_MAX) {
-                IDLE.remove(0).drop();
-            }
         }
     }
 
-    private void drop() {
+    private void closeSessions() {
         sessions.forEach(each -> each.session.close());
+        sessions.clear();
+    }
+
+    private void drop() {
+        closeSessions();
         admin.close();
         scratch.close();
+        server.giveBack();
     }
 
     @Override

@@ -1,8 +1,6 @@
 package dsqlsim.apptest;
 
-import com.google.common.base.Ascii;
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Strings;
+import dsqlsim.apptest.control.Actor;
 import dsqlsim.apptest.control.ActorScheduler;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.session.ClusterListener;
@@ -10,56 +8,70 @@ import dsqlsim.serve.session.CommitFault;
 import dsqlsim.serve.session.CommitFault.CommitEffect;
 import dsqlsim.serve.session.ServedCluster;
 import dsqlsim.serve.session.WireSession;
+import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.summary.UnknownCommit;
 import dsqlsim.serve.summary.UnknownCommit.TrueOutcome;
 import dsqlsim.world.Geography;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Follows one run: it applies the plan's faults, varies the timing, and records the history and the situations. */
 final class RunMonitor implements ClusterListener {
-    static final String CLUSTER = "cluster";
     static final String FIRST_REGION = "first";
     static final long MILLI = 1_000_000;
     static final int STATEMENTS_MAX = 20_000;
 
-    private static final int LINE_CHARACTERS = 240;
-    private static final int NAME_COLUMNS = 10;
     private static final Pattern READ = Pattern.compile("(?i)(select|show|commit|end)\\b");
-    private static final CharMatcher BLANKS = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
-    /** Each run draws one of these as the longest pause of a client, so that actors overlap closely in some runs and loosely in others. */
+    /** Each run takes one of these as the longest pause of a client, so that actors overlap closely in some runs and loosely in others. */
     private static final long[] PAUSE_NANOS = {MILLI, 10 * MILLI, 50 * MILLI, 150 * MILLI};
+
+    private static final Map<ActorScheduler, RunMonitor> OPEN = new ConcurrentHashMap<>(); // Looked up, never iterated.
 
     final ActorScheduler scheduler;
     final FaultTargets targets;
+    final RunHistory history;
+    final CommitOutcomes outcomes;
     final Set<Situation> situations = EnumSet.noneOf(Situation.class);
-    final List<String> history = new ArrayList<>();
+    final Map<String, AppInstance<?>> instances = new LinkedHashMap<>();
+    /** Facts about a passing run that its author should know. */
+    final Set<String> remarks = new LinkedHashSet<>();
+    /** The rules that statements broke while the rules were turned off. */
+    final Map<SqlRule, String> waivedRules = new LinkedHashMap<>();
 
-    private final Runnable afterCommit;
+    /** Runs for each new committed state while faults are active. */
+    Runnable afterCommit = () -> {};
+
     private final SplittableRandom timing;
     private final long pauseNanos;
-    private final Map<Integer, MemorySocket> sockets = new HashMap<>(); // Looked up, never iterated.
-    private final Map<Integer, String> pendingWrites = new HashMap<>(); // Looked up, never iterated.
+    private final Map<Integer, MemorySocket> sockets = new LinkedHashMap<>();
     private boolean active;
     private boolean over;
     private int injectedConflict;
     private long heldUntil;
     private int lostRegion = -1;
 
-    /** {@code afterCommit} runs for each new committed state while the actors run. */
-    RunMonitor(FaultPlan plan, List<FaultAim> aims, ActorScheduler scheduler, Runnable afterCommit) {
-        targets = new FaultTargets(plan, aims);
+    RunMonitor(FaultPlan plan, List<FaultAim> aims, ActorScheduler scheduler) {
         this.scheduler = scheduler;
-        this.afterCommit = afterCommit;
+        targets = new FaultTargets(plan, aims);
+        history = new RunHistory(scheduler::now);
+        outcomes = new CommitOutcomes(history);
         timing = new SplittableRandom(plan.seed());
         pauseNanos = PAUSE_NANOS[timing.nextInt(PAUSE_NANOS.length)];
+        OPEN.put(scheduler, this);
+    }
+
+    /** The monitor of an actor's run. */
+    static RunMonitor of(Actor actor) {
+        return OPEN.get(actor.scheduler());
     }
 
     /** Starts to count commits and to inject faults. */
@@ -70,6 +82,14 @@ final class RunMonitor implements ClusterListener {
     void end() {
         active = false;
         over = true;
+    }
+
+    void close() {
+        OPEN.remove(scheduler);
+    }
+
+    boolean isExhausted() {
+        return targets.statements() > STATEMENTS_MAX;
     }
 
     /** The time at which the last delayed COMMIT arrives. */
@@ -83,6 +103,13 @@ final class RunMonitor implements ClusterListener {
 
     long nextPause() {
         return active && timing.nextInt(4) == 0 ? timing.nextLong(pauseNanos) : 0;
+    }
+
+    void note(String subject, Situation situation, String text) {
+        history.add(subject, text);
+        if (active) {
+            situations.add(situation);
+        }
     }
 
     // ---- connections
@@ -106,39 +133,30 @@ final class RunMonitor implements ClusterListener {
     WireSession open(MemorySocket socket) {
         WireSession session = scheduler.cluster().open(socket.region, socket.region, socket);
         sockets.put(session.id(), socket);
-        log(socket.user, "connects to " + places().regionName(socket.region));
+        history.add(socket.user.name(), "connects to " + places().regionName(socket.region));
         return session;
     }
 
     void cancel(int processId) {
         MemorySocket socket = sockets.get(WireSession.idOf(processId));
-        log(socket.user, "cancels its statement");
+        history.add(socket.user.name(), "cancels its statement");
         scheduler.after(0, socket.session::cancel);
     }
 
-    // ---- history
-
-    void log(String who, String text) {
-        long millis = scheduler.now() / MILLI;
-        String time = millis / 1000 + "." + Strings.padStart(String.valueOf(millis % 1000), 3, '0');
-        history.add(Strings.padStart(time, 8, ' ') + "  " + Strings.padEnd(who, NAME_COLUMNS, ' ') + " "
-                + Ascii.truncate(BLANKS.trimAndCollapseFrom(text, ' '), LINE_CHARACTERS, "..."));
+    /** Closes the connections of crashed threads, as the operating system would. */
+    void closeCrashedConnections() {
+        sockets.values().stream().filter(each -> each.user.hasCrashed()).forEach(MemorySocket::hangUp);
     }
 
-    void note(String who, Situation situation, String text) {
-        log(who, text);
-        if (active) {
-            situations.add(situation);
-        }
-    }
-
-    // ---- events of the cluster
+    // ---- statements
 
     @Override
     public void statement(int session, String sql, Supplier<List<String>> parameters) {
         MemorySocket socket = sockets.get(session);
         List<String> values = parameters.get();
-        log(socket.user, sql.isBlank() ? "(empty statement)" : sql + (values.isEmpty() ? "" : " " + values));
+        history.add(
+                socket.user.name(), sql.isBlank() ? "(empty statement)" : sql + (values.isEmpty() ? "" : " " + values));
+        socket.replies.executing(sql);
         String template = FaultSite.template(sql);
         if (socket.lastWrite.isEmpty() || !READ.matcher(template).lookingAt()) {
             socket.lastWrite = template;
@@ -146,39 +164,90 @@ final class RunMonitor implements ClusterListener {
         if (!active) {
             return;
         }
-        List<AimedFault> faults = targets.execute(new FaultSite(socket.user, template, false));
-        if (targets.statements() > STATEMENTS_MAX) {
+        List<AimedFault> faults = targets.execute(FaultSite.of(socket.user, template, false));
+        if (isExhausted()) {
             scheduler.interrupt();
         }
-        if (!faults.isEmpty()) {
-            log("FAULT", "the connection of " + socket.user + " is dropped");
-            scheduler.after(0, socket.session::disconnect);
+        faults.forEach(each -> strikeStatement(each, socket));
+    }
+
+    private void strikeStatement(AimedFault fault, MemorySocket socket) {
+        String user = socket.user.name();
+        switch (fault.type()) {
+            case DROP_CONNECTION -> {
+                history.add(RunHistory.FAULT, "the connection of " + user + " is dropped");
+                scheduler.after(0, socket.session::disconnect);
+            }
+            case SCHEMA_CONFLICT -> {
+                history.add(RunHistory.FAULT, "schema-conflict at the statement of " + user);
+                injectedConflict = socket.session.id();
+                throw new SqlError("40001", "schema has been updated by another transaction (OC001)");
+            }
+            case PAUSE -> instances.get(socket.user.instance()).freeze(fault.millis() * MILLI);
+            default -> instances.get(socket.user.instance()).kill(fault.millis() * MILLI);
         }
     }
 
     @Override
-    public CommitFault committing(int session, Supplier<String> writes) {
+    public void refused(int session, String sql) {
+        history.add(sockets.get(session).user.name(), sql);
+    }
+
+    @Override
+    public void ruleBroken(SqlRule rule, String message, boolean refused) {
+        if (!refused) {
+            waivedRules.put(rule, message);
+        }
+    }
+
+    @Override
+    public void failed(int session, SqlError error) {
+        sockets.get(session).user.noteError();
+        if (error.state().equals("40001")) {
+            outcomes.shown(session);
+            if (active) {
+                situations.add(Situation.ABORTED);
+                if (session != injectedConflict) {
+                    situations.add(Situation.REAL_CONFLICT);
+                }
+            }
+        }
+        injectedConflict = 0;
+    }
+
+    // ---- commits
+
+    @Override
+    public void sending(int session, long attempt) {
+        outcomes.sent(attempt, sockets.get(session).user.name(), scheduler.now());
+    }
+
+    @Override
+    public @Nullable CommitFault committing(int session, Supplier<String> writes) {
         MemorySocket socket = sockets.get(session);
-        pendingWrites.put(session, socket.user + ": " + writes.get());
+        outcomes.writing(session, socket.user.name(), writes.get());
+        socket.user.noteCommit();
         if (!active) {
             return null;
         }
-        return targets.execute(new FaultSite(socket.user, socket.lastWrite, true)).stream()
-                .findFirst()
-                .map(each -> strike(each, socket))
-                .orElse(null);
+        List<AimedFault> faults = targets.execute(FaultSite.of(socket.user, socket.lastWrite, true));
+        return faults.isEmpty() ? null : strikeCommit(faults.get(0), socket);
     }
 
-    private CommitFault strike(AimedFault fault, MemorySocket socket) {
+    private @Nullable CommitFault strikeCommit(AimedFault fault, MemorySocket socket) {
         FaultType type = fault.type();
         if (type.isOutage()) {
             startOutage(fault, socket);
             return null;
         }
-        log(
-                "FAULT",
+        if (type == FaultType.CRASH_AT_COMMIT) {
+            instances.get(socket.user.instance()).kill(fault.millis() * MILLI);
+            return null;
+        }
+        history.add(
+                RunHistory.FAULT,
                 type.label() + (fault.millis() > 0 ? " by " + fault.millis() + " ms" : "") + " at the commit of "
-                        + socket.user);
+                        + socket.user.name());
         switch (type) {
             case CONFLICT -> injectedConflict = socket.session.id();
             case DELAY_COMMIT -> {
@@ -201,30 +270,20 @@ final class RunMonitor implements ClusterListener {
         ServedCluster cluster = scheduler.cluster();
         cluster.after(fault.millis() * MILLI, () -> {
             if (active) {
-                note("FAULT", Situation.OUTAGE, effect + " for 10 s");
+                note(RunHistory.FAULT, Situation.OUTAGE, effect + " for 10 s");
                 cluster.inject(cluster.parseFault("{for: 10s, " + effect + "}"));
             }
         });
     }
 
     @Override
-    public void failed(int session, SqlError error) {
-        if (active && error.state().equals("40001")) {
-            pendingWrites.remove(session);
-            situations.add(Situation.ABORTED);
-            if (session != injectedConflict) {
-                situations.add(Situation.REAL_CONFLICT);
-            }
-        }
-        injectedConflict = 0;
+    public void conflicted(int session, @Nullable String row, long winner) {
+        outcomes.conflict(sockets.get(session).user.name(), row, winner);
     }
 
     @Override
     public void durable(int session, long timestamp) {
-        String writes = pendingWrites.remove(session);
-        if (writes != null) {
-            log(CLUSTER, "committed for " + writes);
-        }
+        outcomes.durable(session, timestamp, scheduler.now());
         if (active) {
             afterCommit.run();
         }
@@ -233,6 +292,12 @@ final class RunMonitor implements ClusterListener {
     @Override
     public void resolved(UnknownCommit commit) {
         boolean committed = commit.outcome() == TrueOutcome.COMMITTED;
-        note(CLUSTER, committed ? Situation.UNKNOWN_COMMITTED : Situation.UNKNOWN_NOT_COMMITTED, commit.toString());
+        if (!committed) {
+            outcomes.lost(commit.toString());
+        }
+        note(
+                RunHistory.CLUSTER,
+                committed ? Situation.UNKNOWN_COMMITTED : Situation.UNKNOWN_NOT_COMMITTED,
+                commit.toString());
     }
 }

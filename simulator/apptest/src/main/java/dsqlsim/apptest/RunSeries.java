@@ -31,7 +31,11 @@ final class RunSeries {
     private final Map<Situation, Integer> covered = new EnumMap<>(Situation.class);
     private final Map<FaultSite, SiteCoverage> sites = new LinkedHashMap<>();
     private final Set<FaultType> plannedTypes = EnumSet.noneOf(FaultType.class);
+    /** The number of runs with each remark. */
+    private final Map<String, Integer> remarks = new LinkedHashMap<>();
+
     private @Nullable SimulatedApp latest;
+    private boolean hadInstance;
     private boolean hadCalmRun;
     private int runs;
     private int mostCommits;
@@ -63,6 +67,8 @@ final class RunSeries {
     void count(RunMonitor run) {
         FaultTargets targets = run.targets;
         runs++;
+        hadInstance |= !run.instances.isEmpty();
+        run.remarks.forEach(each -> remarks.merge(each, 1, Integer::sum));
         mostCommits = Math.max(mostCommits, targets.commits());
         mostStatements = Math.max(mostStatements, targets.statements());
         run.situations.forEach(each -> covered.merge(each, 1, Integer::sum));
@@ -77,6 +83,10 @@ final class RunSeries {
 
     int runs() {
         return runs;
+    }
+
+    boolean hadInstance() {
+        return hadInstance;
     }
 
     /** The highest position that a fault of this type could have struck in any run so far. */
@@ -137,6 +147,9 @@ final class RunSeries {
         if (missed.size() > SITES_SHOWN) {
             text.append("\n  and " + (missed.size() - SITES_SHOWN) + " more");
         }
+        remarks.keySet().stream()
+                .limit(SITES_SHOWN)
+                .forEach(each -> text.append("\nIn " + remarks.get(each) + " of " + runs + " runs, " + each + "."));
         return text.toString();
     }
 

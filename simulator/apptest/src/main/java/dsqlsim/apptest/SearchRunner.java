@@ -30,6 +30,13 @@ final class SearchRunner {
             step(search);
         }
         series.verifyCoverage();
+        if (!search.types().isEmpty()
+                && search.types().stream().allMatch(FaultType::needsInstance)
+                && !series.hadInstance()) {
+            throw new AssertionError(
+                    "The faults " + search.types() + " strike only instances, but the test has none. Start the"
+                            + " application with app.instance(...) or app.restartable(...).");
+        }
         System.out.println("dsqlsim: " + series.test + " passed " + search.runs() + " runs: " + search.summary() + "\n"
                 + series.coverage(search.types()));
     }
@@ -41,13 +48,16 @@ final class SearchRunner {
         if (failure != null) {
             throw failure.isEscape() ? failure : shrink(failure, search.runs());
         }
-        search.learn(app.targets());
+        search.learn(app.monitor().targets);
     }
 
+    /** Libraries may start threads only once per JVM, which shifts the first run. A plan with threads therefore runs twice. */
     void replay(FaultPlan plan) {
-        AppFailure failure = attempt(new SimulatedApp(plan));
-        if (failure != null) {
-            throw failure;
+        SimulatedApp app = new SimulatedApp(plan);
+        AppFailure first = attempt(app);
+        AppFailure second = app.monitor().scheduler.hasAdoptedThreads() ? attempt(new SimulatedApp(plan)) : null;
+        if (first != null || second != null) {
+            throw second == null || first != null && first.isEscape() ? first : second;
         }
     }
 
@@ -75,6 +85,13 @@ final class SearchRunner {
         String note = "Found in run " + run
                 + (best.plan().equals(first.plan()) ? "." : ", and shrunk from " + first.plan() + ".");
         AppFailure again = attempt(new SimulatedApp(best.plan()));
+        if (run == 1
+                && again != null
+                && again.kind.equals(best.kind)
+                && !again.history().equals(best.history())) {
+            best = again; // One-time initialization may have shifted the first run.
+            again = attempt(new SimulatedApp(best.plan()));
+        }
         if (again == null || !again.history().equals(best.history())) {
             note += "\nWarning: this plan gave another history when it ran again, so the replay may differ. Look for"
                     + " state that outlives a run, such as fields of the test, static counters and caches.";

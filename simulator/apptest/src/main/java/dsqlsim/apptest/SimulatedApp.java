@@ -3,7 +3,7 @@ package dsqlsim.apptest;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
-import com.google.common.base.Throwables;
+import dsqlsim.apptest.RunChecks.FirstProblem;
 import dsqlsim.apptest.control.Actor;
 import dsqlsim.apptest.control.ActorScheduler;
 import dsqlsim.apptest.control.VirtualAgent;
@@ -13,18 +13,18 @@ import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.session.ServeOptions;
 import dsqlsim.serve.session.ServeScenario;
 import dsqlsim.serve.session.ServedCluster;
+import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.serve.sql.SqlStatement;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -42,10 +42,8 @@ import org.postgresql.ds.PGSimpleDataSource;
  * app. Elsewhere, use try-with-resources.
  */
 public final class SimulatedApp implements AutoCloseable {
-    private static final long SECOND = 1_000_000_000L;
-    private static final long SETTLE_NANOS = 180 * SECOND;
     /** The real time that PostgreSQL may spend on one statement. */
-    private static final long STATEMENT_LIMIT_NANOS = 60 * SECOND;
+    private static final long STATEMENT_LIMIT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final ThreadLocal<SimulatedApp> CURRENT = new ThreadLocal<>();
 
@@ -55,23 +53,27 @@ public final class SimulatedApp implements AutoCloseable {
         void run() throws Exception;
     }
 
-    private record SqlInvariant(String name, String sql, boolean mustBeTrue) {}
+    /** Code that builds the initial state through a data source, such as a call of Flyway or Liquibase. */
+    @FunctionalInterface
+    public interface Migration {
+        void run(DataSource source) throws Exception;
+    }
 
-    private record FirstProblem(String kind, String text, Throwable cause) {}
-
-    private final FaultPlan plan;
-    private final RunSeries series = RunSeries.current();
+    private final @Nullable RunSeries series = RunSeries.current();
     private final ActorScheduler scheduler;
     private final RunMonitor monitor;
+    private final RunChecks checks;
+    private final InitialState initial = new InitialState();
     private final List<String> overrides = new ArrayList<>();
     private final Map<String, AppCode> actors = new LinkedHashMap<>();
-    private final List<SqlInvariant> invariants = new ArrayList<>();
-    private final List<String> toleratedStates = new ArrayList<>();
-    private final StringBuilder schema = new StringBuilder();
+    /** The database whose initial state this run builds, or null for an ordinary run. */
+    private final @Nullable ReusableDatabase migrated;
+
+    private SqlRules rules = ReusableDatabase.RULES;
     private Duration timeLimit = Duration.ofMinutes(10);
     private ReusableDatabase database;
     private ServedCluster cluster;
-    private FirstProblem problem;
+    private @Nullable RuntimeException deployFailure;
     private boolean started;
     private boolean ended;
     private boolean reported;
@@ -79,38 +81,47 @@ public final class SimulatedApp implements AutoCloseable {
 
     /** Prepares a run on the calling thread, and closes that thread's previous one. */
     public SimulatedApp(FaultPlan plan) {
-        this(plan, List.of());
+        this(plan, List.of(), null);
     }
 
     SimulatedApp(FaultPlan plan, List<FaultAim> aims) {
+        this(plan, aims, null);
+    }
+
+    SimulatedApp(ReusableDatabase migrated) {
+        this(new FaultPlan(0, List.of()), List.of(), migrated);
+    }
+
+    private SimulatedApp(FaultPlan plan, List<FaultAim> aims, @Nullable ReusableDatabase migrated) {
         VirtualAgent.attach();
         checkState(Actor.current() == null || Actor.current().isTest(), "an actor cannot create a SimulatedApp");
         if (CURRENT.get() != null) {
             CURRENT.get().close();
         }
-        this.plan = plan;
+        this.migrated = migrated;
         scheduler = new ActorScheduler(plan.seed(), this::deploy);
-        monitor = new RunMonitor(plan, aims, scheduler, this::checkInvariants);
+        monitor = new RunMonitor(plan, aims, scheduler);
+        checks = new RunChecks(monitor);
         CURRENT.set(this);
         if (series != null) {
             series.began(this);
         }
     }
 
-    FaultTargets targets() {
-        return monitor.targets;
-    }
-
-    static RunMonitor monitorOfCaller() {
-        return CURRENT.get().monitor;
+    RunMonitor monitor() {
+        return monitor;
     }
 
     // ---- the cluster
 
+    private void requireUndeployed(String method) {
+        checkState(cluster == null, "call %s(...) before the first connection or wait", method);
+    }
+
     /** Adds SQL that creates tables and initial rows. Every run starts from this state. */
     public SimulatedApp schema(String sql) {
-        checkState(cluster == null, "call schema(...) before the first connection");
-        schema.append(sql).append("\n;");
+        requireUndeployed("schema");
+        initial.addSql(sql);
         return this;
     }
 
@@ -119,28 +130,62 @@ public final class SimulatedApp implements AutoCloseable {
         return schema(ReusableDatabase.resource(name));
     }
 
+    /**
+     * Adds code that builds the initial state, in order with {@link #schema}. It runs once, without faults and without DSQL's rules, and
+     * later runs reuse its result. The name must change whenever the same code would build another state.
+     */
+    public SimulatedApp migrate(String name, Migration code) {
+        requireUndeployed("migrate");
+        checkArgument(initial.addMigration(name, code), "there is already a migration named '%s'", name);
+        return this;
+    }
+
+    /** Accepts statements that the named rules of DSQL refuse, such as {@code advisory-locks}. {@code all} names every rule. */
+    public SimulatedApp allow(String... ruleNames) {
+        requireUndeployed("allow");
+        rules = rules.without(List.of(ruleNames));
+        return this;
+    }
+
     /** Overrides a scenario value or a model parameter, as {@code --set path=value} does. */
     public SimulatedApp set(String path, String value) {
-        checkState(cluster == null, "call set(...) before the first connection");
+        requireUndeployed("set");
         overrides.add(path + "=" + value);
         return this;
     }
 
+    /** A pool swallows the failure of a connection and tries again, so a failure is recorded and not repeated. */
     private ServedCluster deploy() {
         checkState(!closed, "this SimulatedApp is closed");
-        Scenario scenario;
+        if (deployFailure != null) {
+            throw deployFailure;
+        }
         try {
-            scenario = ServeScenario.read(
+            Scenario scenario = scenario();
+            ServeOptions options = new ServeOptions(rules, STATEMENT_LIMIT_NANOS, 0, monitor);
+            if (migrated != null) {
+                cluster = migrated.deployForMigrations(scenario, options);
+            } else {
+                database = ReusableDatabase.borrow(initial);
+                cluster = database.deploy(scenario, options);
+            }
+            return cluster;
+        } catch (RuntimeException e) {
+            deployFailure = e;
+            checks.fail(AppFailure.ESCAPE, "The cluster could not be prepared: " + e.getMessage(), e);
+            throw e;
+        }
+    }
+
+    private Scenario scenario() {
+        String seed = "seed=" + monitor.targets.plan().seed();
+        try {
+            return ServeScenario.read(
                     ServeScenario.DEFAULT,
-                    Stream.concat(overrides.stream(), Stream.of("seed=" + plan.seed()))
-                            .toList());
+                    Stream.concat(overrides.stream(), Stream.of(seed)).toList());
         } catch (InvalidScenario e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        database = ReusableDatabase.borrow(schema.toString());
-        cluster =
-                database.deploy(scenario, new ServeOptions(ReusableDatabase.RULES, STATEMENT_LIMIT_NANOS, 0, monitor));
-        return cluster;
     }
 
     /** Returns a data source for the first region, by default us-east-1. */
@@ -164,11 +209,16 @@ public final class SimulatedApp implements AutoCloseable {
         return source;
     }
 
-    /** Returns a region's URL for {@code DriverManager}. Append more of pgjdbc's parameters with {@code &}. */
+    /** Returns the URL of the first region, by default us-east-1. */
+    public String jdbcUrl() {
+        return jdbcUrl(RunMonitor.FIRST_REGION);
+    }
+
+    /** Returns a region's URL for a connection pool or {@code DriverManager}. Append more of pgjdbc's parameters with {@code &}. */
     public String jdbcUrl(String region) {
         checkArgument(region.matches("[\\w-]+"), "'%s' is not the name of a region", region);
         return "jdbc:postgresql://127.0.0.1/postgres?user=admin&password=none&sslmode=disable&gssEncMode=disable"
-                + "&assumeMinServerVersion=15&binaryTransfer=false&hostRecheckSeconds=0&socketFactory="
+                + "&assumeMinServerVersion=15&binaryTransfer=false&loginTimeout=0&hostRecheckSeconds=0&socketFactory="
                 + MemorySocketFactory.class.getName() + "&socketFactoryArg=" + region;
     }
 
@@ -184,9 +234,41 @@ public final class SimulatedApp implements AutoCloseable {
         return this;
     }
 
-    /** Lets actors end with an {@link SQLException} whose SQLSTATE starts with one of these, such as {@code 08}, even as a cause. */
+    /**
+     * Adds a process of the application, which faults can crash and pause. {@code start} creates its pools, threads and service. It runs
+     * before the actors, and again after each crash. A result that is {@link AutoCloseable} is closed after the test.
+     */
+    public <T> AppInstance<T> instance(String name, Callable<T> start) {
+        return addInstance(name, start, false);
+    }
+
+    /** Adds an actor that is a process of its own, which faults can crash and pause. After a crash, its code starts again. */
+    public SimulatedApp restartable(String name, AppCode code) {
+        addInstance(name, callable(code), true);
+        return this;
+    }
+
+    private <T> AppInstance<T> addInstance(String name, Callable<T> start, boolean job) {
+        checkState(!ended, "the run has ended; add instances before run()");
+        AppInstance<T> instance = new AppInstance<>(name, start, job, monitor, checks);
+        checkArgument(
+                monitor.instances.putIfAbsent(name, instance) == null, "there is already an instance named '%s'", name);
+        if (started) {
+            instance.launchOnce(0);
+        }
+        return instance;
+    }
+
+    private static Callable<Void> callable(AppCode code) {
+        return () -> {
+            code.run();
+            return null;
+        };
+    }
+
+    /** Lets actors end with an {@link java.sql.SQLException} whose SQLSTATE starts with one of these, such as {@code 08}, even as a cause. */
     public SimulatedApp tolerate(String... sqlStates) {
-        toleratedStates.addAll(List.of(sqlStates));
+        checks.toleratedStates.addAll(List.of(sqlStates));
         return this;
     }
 
@@ -202,7 +284,19 @@ public final class SimulatedApp implements AutoCloseable {
 
     private SimulatedApp invariant(String name, String query, boolean mustBeTrue) {
         checkState(!started, "add invariants before run()");
-        invariants.add(new SqlInvariant(name, single(query), mustBeTrue));
+        checks.addInvariant(name, single(query), mustBeTrue);
+        return this;
+    }
+
+    /** Keeps the run going after the actors have finished, until a query returns only true. The time limit then fails the run. */
+    public SimulatedApp eventually(String name, String query) {
+        return eventually(name, checks.sqlCondition(name, single(query)));
+    }
+
+    /** Keeps the run going until a condition is true, as the other form does. The condition may call {@link #query}, but must not wait. */
+    public SimulatedApp eventually(String name, BooleanSupplier condition) {
+        checkState(!started, "add conditions before run()");
+        checkArgument(checks.addCondition(name, condition), "there is already a condition named '%s'", name);
         return this;
     }
 
@@ -223,7 +317,7 @@ public final class SimulatedApp implements AutoCloseable {
     public List<List<String>> query(String sql) {
         checkState(!closed, "this SimulatedApp is closed");
         try {
-            return scheduler.cluster().queryCommitted(single(sql));
+            return Actor.inRealTime(() -> scheduler.cluster().queryCommitted(single(sql)));
         } catch (SqlError e) {
             throw new IllegalArgumentException(e.getMessage() + " (SQLSTATE " + e.state() + ") in: " + sql, e);
         }
@@ -242,7 +336,7 @@ public final class SimulatedApp implements AutoCloseable {
 
     /** The statements, faults and true outcomes so far, one per line. */
     public List<String> history() {
-        return List.copyOf(monitor.history);
+        return monitor.history.lines();
     }
 
     /** Returns true if a situation has occurred in this run. */
@@ -252,148 +346,41 @@ public final class SimulatedApp implements AutoCloseable {
 
     // ---- the run
 
-    /** Runs the actors until all have finished and the true outcome of every commit is known. A failure throws {@link AppFailure}. */
+    /**
+     * Runs until all actors have finished, the application's threads are at rest, and the true outcome of every commit is known. A failure
+     * throws {@link AppFailure}.
+     */
     public void run() {
         checkState(!started && !closed, "run() can be called only once");
-        checkState(!actors.isEmpty(), "add at least one actor before run()");
-        scheduler.cluster();
+        checkState(!actors.isEmpty() || !monitor.instances.isEmpty(), "add at least one actor before run()");
+        RunPhases phases = new RunPhases(monitor, checks, timeLimit);
+        phases.startInstances();
         started = true;
         monitor.begin();
-        checkInvariants();
+        checks.checkInvariants();
         actors.forEach(this::start);
-        advance(() -> scheduler.hasUnfinished() && !isExhausted(), cluster.now() + timeLimit.toNanos());
-        if (isSound() && scheduler.hasUnfinished()) {
-            String limit = isExhausted()
-                    ? RunMonitor.STATEMENTS_MAX + " statements"
-                    : timeLimit.toSeconds() + " simulated seconds";
-            fail(
-                    "unfinished",
-                    "Actors did not finish within " + limit + ": " + String.join("; ", scheduler.unfinished()),
-                    null);
-        }
+        monitor.instances.values().stream()
+                .filter(AppInstance::isJob)
+                .forEach(job -> job.launchOnce(monitor.nextStart()));
+        phases.awaitActors();
+        phases.drainThreads();
         scheduler.stopActors();
         ended = true;
-        settle();
+        scheduler.suspend(true);
+        phases.settle();
         monitor.end();
-        if (isSound() && targets().hadOutage()) {
-            awaitService();
-        }
-        AppFailure failure = failure();
-        if (failure != null) {
+        phases.awaitService(this::dataSource);
+        scheduler.suspend(false);
+        if (failure() != null) {
+            monitor.outcomes.abandon();
+            monitor.history.mute(); // The test may still close its pools.
             reported = true;
-            throw failure;
+            throw failure();
         }
-    }
-
-    private boolean isExhausted() {
-        return targets().statements() > RunMonitor.STATEMENTS_MAX;
-    }
-
-    private boolean isSound() {
-        return problem == null && scheduler.escape() == null;
-    }
-
-    private void advance(BooleanSupplier condition, long deadline) {
-        scheduler.advanceWhile(() -> isSound() && condition.getAsBoolean(), deadline);
     }
 
     private void start(String name, AppCode code) {
-        scheduler.start(
-                name,
-                monitor.nextStart(),
-                () -> {
-                    CURRENT.set(this);
-                    code.run();
-                    return null;
-                },
-                thrown -> finished(name, thrown));
-    }
-
-    private void finished(String name, Throwable thrown) {
-        monitor.log(name, thrown == null ? "finishes" : "throws " + thrown);
-        List<String> states = thrown == null
-                ? List.of()
-                : Throwables.getCausalChain(thrown).stream()
-                        .filter(each -> each instanceof SQLException error && error.getSQLState() != null)
-                        .map(each -> ((SQLException) each).getSQLState())
-                        .toList();
-        if (thrown != null
-                && states.stream().noneMatch(state -> toleratedStates.stream().anyMatch(state::startsWith))) {
-            String hint = states.isEmpty()
-                    ? ""
-                    : "\nThe SQLSTATE is " + states.get(0)
-                            + ". If the application may give up on it, call app.tolerate(\"" + states.get(0)
-                            + "\") or inject fewer fault types.";
-            fail(thrown.getClass().getName() + states, "Actor '" + name + "' threw " + thrown + hint, thrown);
-        }
-    }
-
-    /** Lets delayed and undecided commits reach their outcome. */
-    private void settle() {
-        cluster.run().keepAwake(); // The test's later statements are not announced by events.
-        advance(() -> true, Math.max(cluster.now(), monitor.heldUntil()) + 1);
-        long deadline = cluster.now() + SETTLE_NANOS;
-        while (isSound() && !cluster.isSettled() && cluster.now() < deadline) {
-            advance(() -> true, cluster.now() + SECOND / 20);
-        }
-        if (isSound() && !cluster.isSettled()) {
-            fail(
-                    "undecided",
-                    "A commit is still undecided three simulated minutes after the last actor finished.",
-                    null);
-        }
-    }
-
-    /** Waits until the test's own statements work again. */
-    private void awaitService() {
-        cluster.run().healAll();
-        int lines = monitor.history.size();
-        long deadline = cluster.now() + SETTLE_NANOS;
-        for (String region : cluster.run().world().geography().fullRegionNames()) {
-            while (isSound() && !serves(region) && cluster.now() < deadline) {
-                advance(() -> true, cluster.now() + SECOND);
-            }
-        }
-        monitor.history.subList(lines, monitor.history.size()).clear();
-    }
-
-    private boolean serves(String region) {
-        try (Connection connection = dataSource(region).getConnection();
-                Statement statement = connection.createStatement()) {
-            return statement.execute("select 1");
-        } catch (SQLException e) {
-            return false;
-        }
-    }
-
-    private void checkInvariants() {
-        for (SqlInvariant each : problem == null ? invariants : List.<SqlInvariant>of()) {
-            try {
-                List<List<String>> rows = cluster.queryCommitted(each.sql);
-                boolean holds = each.mustBeTrue
-                        ? !rows.isEmpty() && rows.stream().allMatch(List.of("t")::equals)
-                        : rows.isEmpty();
-                if (!holds) {
-                    monitor.log(RunMonitor.CLUSTER, "violates '" + each.name + "'");
-                    fail(
-                            each.name,
-                            "The invariant '" + each.name + "' is violated. Its query returned "
-                                    + (rows.isEmpty() ? "no rows" : ReplySummary.describe(rows)) + ".",
-                            null);
-                }
-            } catch (SqlError e) {
-                fail(each.name, "The query of the invariant '" + each.name + "' failed: " + e.getMessage(), null);
-            }
-        }
-    }
-
-    private void fail(String kind, String text, Throwable cause) {
-        if (problem == null) {
-            problem = new FirstProblem(kind, text, cause);
-        }
-        if (cluster != null) {
-            scheduler.interrupt();
-        }
+        scheduler.start(name, monitor.nextStart(), callable(code), thrown -> checks.actorEnded(name, thrown));
     }
 
     private AppFailure failure() {
@@ -402,14 +389,14 @@ public final class SimulatedApp implements AutoCloseable {
             escape =
                     "This is a bug in dsqlsim: " + cluster.recording().defects().get(0);
         }
-        FirstProblem first = escape == null ? problem : new FirstProblem(AppFailure.ESCAPE, escape, null);
+        FirstProblem first = escape == null ? checks.problem() : new FirstProblem(AppFailure.ESCAPE, escape, null);
         return first == null
                 ? null
                 : new AppFailure(
-                        first.kind,
-                        first.text,
-                        first.cause,
-                        targets().plan(),
+                        first.kind(),
+                        first.text(),
+                        first.cause(),
+                        monitor.targets.plan(),
                         history(),
                         series == null ? null : "mvn test -Dtest='" + series.test + "'");
     }
@@ -421,12 +408,13 @@ public final class SimulatedApp implements AutoCloseable {
             return null;
         }
         if (thrown != null) {
-            fail(
+            checks.fail(
                     thrown.getClass().getName(),
-                    "The test failed " + (started ? "after" : "before") + " run(): " + thrown,
+                    "The test failed " + (started ? "after" : "before") + " run(): " + thrown
+                            + RunChecks.advice(thrown),
                     thrown);
         } else if (!started) {
-            fail(AppFailure.ESCAPE, "The test did not call app.run(), so no actor ran.", null);
+            checks.fail(AppFailure.ESCAPE, "The test did not call app.run(), so no actor ran.", null);
         }
         AppFailure failure = failure();
         close();
@@ -439,18 +427,32 @@ public final class SimulatedApp implements AutoCloseable {
         if (closed) {
             return;
         }
-        closed = true;
-        scheduler.close();
-        CURRENT.remove();
         monitor.end();
+        monitor.history.mute();
         if (series != null && started) {
             series.count(monitor);
         }
+        try {
+            if (scheduler.escape() == null
+                    && Actor.current() != null
+                    && Actor.current().isTest()) {
+                monitor.instances.values().forEach(AppInstance::shutDown);
+            }
+        } finally {
+            release();
+        }
+    }
+
+    private void release() {
+        closed = true;
+        scheduler.close();
+        monitor.close();
+        CURRENT.remove();
         if (cluster != null) {
-            int lines = monitor.history.size();
             cluster.close();
-            monitor.history.subList(lines, monitor.history.size()).clear();
-            database.giveBack(!cluster.hasChangedSchema());
+        }
+        if (database != null) {
+            database.giveBack(cluster != null && !cluster.hasChangedSchema());
         }
     }
 }

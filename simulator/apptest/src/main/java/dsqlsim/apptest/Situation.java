@@ -15,5 +15,9 @@ public enum Situation {
     /** An actor found its connection broken. */
     CONNECTION_BROKEN,
     /** A zone or region went down. */
-    OUTAGE
+    OUTAGE,
+    /** An {@link AppInstance} crashed. */
+    CRASHED,
+    /** An {@link AppInstance} paused. */
+    PAUSED
 }

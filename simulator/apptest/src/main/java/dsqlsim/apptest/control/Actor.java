@@ -1,12 +1,17 @@
 package dsqlsim.apptest.control;
 
 import dsqlsim.kernel.Event;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A thread that runs only when the simulation gives it a turn. The test's own thread is an actor too: while it waits, it advances the
@@ -16,8 +21,13 @@ public final class Actor {
     /** The length of a pause that only {@link #wakeAfter} ends. */
     public static final long FOREVER = -1;
 
+    private static final long PAUSE_NANOS_MAX = Duration.ofDays(30).toNanos();
     /** A loop that only reads the clock loses a millisecond after this many reads, so that it ends. */
     private static final int CLOCK_READS_PER_TURN = 1_000;
+    /** The limit for the test is higher, because its first pause starts the cluster and so ends the configuration. */
+    private static final int CLOCK_READS_PER_TEST_TURN = 1_000_000;
+    /** The same limit for a loop that calls {@code Thread.onSpinWait}. */
+    private static final int SPINS_PER_TURN = 10_000;
     /** Code that swallows the end of its run this often is parked for good. */
     private static final int STOPS_MAX = 1_000;
 
@@ -32,32 +42,87 @@ public final class Actor {
         }
     }
 
+    /** The ways in which a thread becomes an actor. */
+    enum ActorOrigin {
+        TEST,
+        /** The run waits for it to finish. */
+        DECLARED,
+        /** Application code has started it. */
+        ADOPTED
+    }
+
     final ActorScheduler scheduler;
-    final Semaphore turn = new Semaphore(0);
-    Thread thread;
+    final ActorGroup group;
+    final ActorOrigin origin;
+    final Thread thread;
+    final BackgroundWork.ThreadActivity activity = new BackgroundWork.ThreadActivity();
+    /** The monitors that it has entered. Some may have been released since its last wait. */
+    final List<Object> monitors = new ArrayList<>();
+
     /** True while its thread executes application code. */
     volatile boolean running;
+    /** True while its thread executes the simulator, whose waits and clocks are real. */
+    volatile boolean simulating;
+    /** True once it must unwind. */
+    volatile boolean stopped;
+    /** The permit of {@link LockSupport}. */
+    volatile boolean permit;
+    /** The reason for its current wait, or null during its turn. */
+    volatile @Nullable WaitKind waiting;
+    /** The monitor through which it gets its next turn, because its thread must not hold that monitor meanwhile; else null. */
+    volatile @Nullable Object turnMonitor;
 
+    /** The monitor or the blocker of its current wait, or null. */
+    @Nullable
+    Object subject;
+    /** The simulated time of its next turn, or {@link #FOREVER}. */
+    long wakesAt = FOREVER;
+
+    boolean entered;
     boolean finished;
 
     private final String name;
-    private final boolean test;
+    private final String role;
+    private final Semaphore turn = new Semaphore(0);
     private final Map<String, Random> randoms = new HashMap<>(); // Looked up, never iterated.
-    private Event wakeUp;
-    private boolean paused;
+    private @Nullable Event wakeUp;
     private int clockReads;
+    private int spins;
     private int stops;
 
-    Actor(ActorScheduler scheduler, String name, boolean test) {
+    Actor(ActorScheduler scheduler, ActorGroup group, ActorOrigin origin, Thread thread, String name, String role) {
         this.scheduler = scheduler;
+        this.group = group;
+        this.origin = origin;
+        this.thread = thread;
         this.name = name;
-        this.test = test;
+        this.role = role;
     }
 
     /** The actor of the calling thread, or null. */
     public static Actor current() {
         Actor actor = CURRENT.get();
-        return actor != null && actor.test && actor.scheduler.closed ? null : actor;
+        return actor != null && actor.isTest() && actor.scheduler.closed ? null : actor;
+    }
+
+    /** The actor of the calling thread while it executes application code, or null. */
+    static @Nullable Actor controlled() {
+        Actor actor = current();
+        return actor == null || actor.simulating ? null : actor;
+    }
+
+    /** Runs code of the simulator on the calling thread. Its threads, waits and clocks are real. */
+    public static <T> T inRealTime(Supplier<T> code) {
+        Actor actor = controlled();
+        if (actor == null) {
+            return code.get();
+        }
+        actor.simulating = true;
+        try {
+            return code.get();
+        } finally {
+            actor.simulating = false;
+        }
     }
 
     void bindToThisThread() {
@@ -68,54 +133,140 @@ public final class Actor {
         return name;
     }
 
+    /** The name without its ordinal, which the threads of one pool share. */
+    public String role() {
+        return role;
+    }
+
+    /** The name of the application instance that it belongs to, or null. */
+    public @Nullable String instance() {
+        return group.instance;
+    }
+
     public ActorScheduler scheduler() {
         return scheduler;
     }
 
     /** Returns true for the test's own thread. */
     public boolean isTest() {
-        return test;
+        return origin == ActorOrigin.TEST;
+    }
+
+    /** Returns true for a thread that application code has started. */
+    public boolean isAdopted() {
+        return origin == ActorOrigin.ADOPTED;
+    }
+
+    /** Returns true once its instance has crashed. It then gets no more turns. */
+    public boolean hasCrashed() {
+        return group.crashed;
+    }
+
+    /** Records that it has sent a commit, and so does more than poll. */
+    public void noteCommit() {
+        activity.committed();
+    }
+
+    /** Records that it has received an error, and so may be about to retry. */
+    public void noteError() {
+        activity.failed();
     }
 
     /** Lets simulated time pass, until the given time is over or {@link #wakeAfter} ends the pause. */
     public void pause(long nanos) {
+        await(WaitKind.REPLY, nanos, null);
+    }
+
+    /** Ends the turn, and returns in the next one. */
+    void await(WaitKind kind, long nanos, @Nullable Object awaited) {
         requireLive();
-        clockReads = 0;
-        paused = true;
-        if (nanos != FOREVER) {
-            wakeAfter(nanos);
-        }
-        if (test) {
-            scheduler.advanceForTest(() -> paused, Math.max(0, nanos));
-        } else {
-            running = false;
-            scheduler.turnEnded.release();
-            awaitTurn();
+        boolean wasSimulating = simulating;
+        simulating = true;
+        try {
+            clockReads = 0;
+            spins = 0;
+            waiting = kind;
+            subject = awaited;
+            turnMonitor = kind == WaitKind.NOTIFICATION ? awaited : null;
+            if (nanos != FOREVER) {
+                wakeAfter(Math.min(nanos, PAUSE_NANOS_MAX));
+            }
+            if (isTest()) {
+                scheduler.waitAsTest();
+            } else {
+                scheduler.endTurn(this);
+                awaitTurn();
+            }
+            activity.waited(kind, nanos);
+        } finally {
+            simulating = wasSimulating;
         }
     }
 
+    /** Blocks the thread until {@link #grantTurn}. It keeps the interrupt status. */
     void awaitTurn() {
-        turn.acquireUninterruptibly();
+        Object monitor = turnMonitor;
+        if (monitor == null) {
+            turn.acquireUninterruptibly();
+        } else {
+            awaitTurnReleasing(monitor);
+        }
         running = true;
         requireLive();
     }
 
+    private void awaitTurnReleasing(Object monitor) {
+        boolean interrupted = false;
+        while (!turn.tryAcquire()) {
+            try {
+                monitor.wait();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        turnMonitor = null;
+        if (interrupted) {
+            thread.interrupt();
+        }
+    }
+
+    /** Lets the thread continue. No other actor may hold its {@link #turnMonitor}. */
+    void grantTurn() {
+        Object monitor = turnMonitor;
+        if (monitor == null) {
+            turn.release();
+            return;
+        }
+        synchronized (monitor) {
+            turn.release();
+            monitor.notifyAll();
+        }
+    }
+
     /** Schedules the end of the current pause. It replaces an earlier schedule. */
     public void wakeAfter(long nanos) {
-        if (wakeUp != null) {
-            scheduler.simulation().cancel(wakeUp);
-        }
+        cancelWakeUp();
         wakeUp = scheduler.after(nanos, () -> {
             wakeUp = null;
-            paused = false;
+            wakesAt = FOREVER;
             scheduler.giveTurn(this);
         });
+        wakesAt = scheduler.now() + nanos;
+    }
+
+    void cancelWakeUp() {
+        if (wakeUp != null) {
+            scheduler.simulation().cancel(wakeUp);
+            wakeUp = null;
+            wakesAt = FOREVER;
+        }
     }
 
     /** Keeps an actor from touching a simulation that has moved on without it. */
     public void requireLive() {
-        if (!test && scheduler.stopped) {
+        if (!isTest() && (stopped || scheduler.stopped)) {
             while (++stops > STOPS_MAX) {
+                simulating = true;
                 Thread.interrupted();
                 LockSupport.park();
             }
@@ -124,10 +275,17 @@ public final class Actor {
     }
 
     long readClock() {
-        if (!test && ++clockReads > CLOCK_READS_PER_TURN) {
-            pause(1_000_000);
+        if (++clockReads > (isTest() ? CLOCK_READS_PER_TEST_TURN : CLOCK_READS_PER_TURN)) {
+            await(WaitKind.READY, 1_000_000, null);
         }
         return scheduler.now();
+    }
+
+    /** Counts an iteration of a busy loop, and ends the turn if the loop may be waiting for another actor. */
+    void spin() {
+        if (++spins > SPINS_PER_TURN) {
+            await(WaitKind.READY, 1_000_000, null);
+        }
     }
 
     /** The random numbers of one class. Each class has its own, so that a library's one-time initialization shifts no others. */

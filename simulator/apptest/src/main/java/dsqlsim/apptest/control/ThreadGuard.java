@@ -1,37 +1,123 @@
 package dsqlsim.apptest.control;
 
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
-/** Fails a run whose code hands work to a thread that the simulation cannot schedule. Rewritten classes call it. */
+/** The entry points through which rewritten application classes use monitors, threads and delays. */
 public final class ThreadGuard {
-    /** These start threads for their own housekeeping while the test sets them up. */
-    private static final Pattern HOUSEKEEPING = Pattern.compile("at org\\.(hibernate|springframework\\.boot)\\..*");
+    private static final long YIELD_NANOS = 20_000;
 
     private ThreadGuard() {}
 
-    /** Runs before each call of a method {@code start()}. */
-    public static void beforeStart(Object receiver) {
-        if (receiver instanceof Thread) {
-            beforeHandOver("Thread.start");
+    /**
+     * Does nothing.
+     *
+     * @deprecated Threads become actors when they start.
+     */
+    @Deprecated
+    public static void beforeStart(Object receiver) {}
+
+    /**
+     * Does nothing.
+     *
+     * @deprecated Executors run on actors.
+     */
+    @Deprecated
+    public static void beforeHandOver(String call) {}
+
+    /** Runs at the beginning of each method {@code run()} that may belong to a subclass of {@link Thread}. */
+    public static void entering(Object receiver) {
+        AdoptedThreads.entering(receiver);
+    }
+
+    /** Runs before each synchronized block. */
+    public static void beforeBlock(@Nullable Object lock) {
+        MonitorWaits.beforeBlock(lock);
+    }
+
+    /** Runs at the beginning of each synchronized method. */
+    public static void insideMethod(Object lock) {
+        MonitorWaits.insideMethod(lock);
+    }
+
+    @Replaces(Object.class)
+    public static void wait(Object lock) throws InterruptedException {
+        MonitorWaits.await(Actor.controlled(), lock, 0);
+    }
+
+    @Replaces(Object.class)
+    public static void wait(Object lock, long millis) throws InterruptedException {
+        MonitorWaits.await(Actor.controlled(), lock, millis);
+    }
+
+    @Replaces(Object.class)
+    public static void wait(Object lock, long millis, int nanos) throws InterruptedException {
+        if (millis < 0 || nanos < 0 || nanos > 999_999) {
+            throw new IllegalArgumentException("timeout value out of range");
+        }
+        MonitorWaits.await(Actor.controlled(), lock, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+    }
+
+    @Replaces(Object.class)
+    public static void notify(Object lock) {
+        MonitorWaits.notify(Actor.controlled(), lock, false);
+    }
+
+    @Replaces(Object.class)
+    public static void notifyAll(Object lock) {
+        MonitorWaits.notify(Actor.controlled(), lock, true);
+    }
+
+    /** Ends the turn, because code that yields in a loop waits for another thread. */
+    @Replaces(Thread.class)
+    @SuppressWarnings({"ThreadPriorityCheck", "NamedLikeContextualKeyword"})
+    public static void yield() {
+        Actor actor = Actor.controlled();
+        if (actor == null || actor.scheduler.actors.size() == 1) {
+            Thread.yield();
+        } else {
+            actor.await(WaitKind.READY, YIELD_NANOS, null);
         }
     }
 
-    /** Runs before each call that hands work to another thread. The test itself may do that, except for background work. */
-    public static void beforeHandOver(String call) {
-        Actor actor = Actor.current();
+    @Replaces(Thread.class)
+    public static void onSpinWait() {
+        Actor actor = Actor.controlled();
         if (actor == null) {
-            return;
+            Thread.onSpinWait();
+        } else {
+            actor.spin();
         }
-        String place = TurnWatchdog.place(new Throwable().getStackTrace());
-        boolean background = call.startsWith("Thread") && call.endsWith(".start") || call.contains(".schedule");
-        if (actor.isTest() && (!background || HOUSEKEEPING.matcher(place).matches())) {
-            return;
-        }
-        String message = (actor.isTest() ? "The test" : "Actor '" + actor.name() + "'")
-                + " hands work to another thread with " + call + " " + place
-                + ". The simulation cannot schedule that thread. Run the work with app.actor(...), and use"
-                + " app.dataSource(...) instead of a connection pool.";
-        actor.scheduler.escaped(message);
-        throw new IllegalStateException(message);
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static Executor delayedExecutor(long delay, TimeUnit unit) {
+        return SharedPools.delayed(delay, unit, new CompletableFuture<>().defaultExecutor());
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static Executor delayedExecutor(long delay, TimeUnit unit, Executor executor) {
+        return SharedPools.delayed(delay, unit, executor);
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, long timeout, TimeUnit unit) {
+        Actor actor = Actor.controlled();
+        return actor == null
+                ? future.orTimeout(timeout, unit)
+                : SharedPools.onTimeout(
+                        actor, future, timeout, unit, () -> future.completeExceptionally(new TimeoutException()));
+    }
+
+    @Replaces(CompletableFuture.class)
+    public static <T> CompletableFuture<T> completeOnTimeout(
+            CompletableFuture<T> future, T value, long timeout, TimeUnit unit) {
+        Actor actor = Actor.controlled();
+        return actor == null
+                ? future.completeOnTimeout(value, timeout, unit)
+                : SharedPools.onTimeout(actor, future, timeout, unit, () -> future.complete(value));
     }
 }

@@ -4,40 +4,53 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Waits for an actor's turn to end, and explains a turn that waits for something outside the simulation. */
 final class TurnWatchdog {
     private static final Duration SAMPLE = Duration.ofMillis(25);
+    /** The interval while a waiting actor holds a monitor, because only sampling ends a turn that blocks on it. */
+    private static final Duration MONITOR_SAMPLE = Duration.ofNanos(250_000);
+
     private static final int TIMED_WAIT_SAMPLES = 3;
     /** A library may wait for a thread of its own while it initializes. */
     private static final int WAIT_SAMPLES = 120;
 
     private static final String TURN_LIMIT = "dsqlsim.turn-seconds";
-    private static final String OWN_CODE = "(java|javax|jdk|sun|dsqlsim|org\\.postgresql)\\..*";
 
-    private TurnWatchdog() {}
+    private final Actor actor;
+    private final ActorScheduler scheduler;
+    private long samples;
+    private int waits;
+    private int timedWaits;
+    private long cpuNanos = -1;
+    private int samplesWithoutCpu;
+
+    private TurnWatchdog(Actor actor) {
+        this.actor = actor;
+        scheduler = actor.scheduler;
+    }
 
     /** Returns null when the turn has ended, or else the cause and the remedy. */
-    static String await(Actor actor, Semaphore turnEnded, List<Actor> all) throws InterruptedException {
-        int waits = 0;
-        int timedWaits = 0;
-        for (long samples = 1; !turnEnded.tryAcquire(SAMPLE.toMillis(), TimeUnit.MILLISECONDS); samples++) {
-            Thread.State state = actor.running ? actor.thread.getState() : Thread.State.RUNNABLE;
-            waits = state == Thread.State.RUNNABLE ? 0 : waits + 1;
-            timedWaits += state == Thread.State.TIMED_WAITING ? 1 : 0;
-            String problem =
-                    waits == 0 ? null : blocked(actor, all, waits >= WAIT_SAMPLES || timedWaits >= TIMED_WAIT_SAMPLES);
-            long limit = Long.getLong(TURN_LIMIT, 60);
-            if (problem == null && samples * SAMPLE.toMillis() > limit * 1000) {
-                problem = "ran for " + limit + " real seconds without a database call or a sleep, "
-                        + place(actor.thread.getStackTrace())
-                        + ". Add a sleep to a loop that waits for another actor, replace network calls with fakes, or raise -D"
-                        + TURN_LIMIT + ".";
+    static @Nullable String await(Actor actor) {
+        TurnWatchdog watchdog = new TurnWatchdog(actor);
+        while (true) {
+            try {
+                return watchdog.watch();
+            } catch (InterruptedException e) {
+                if (!actor.scheduler.testInterrupted) {
+                    Thread.currentThread().interrupt();
+                    return "The test was interrupted during a turn of actor '" + actor.name() + "'.";
+                }
             }
+        }
+    }
+
+    private @Nullable String watch() throws InterruptedException {
+        while (!endsWithinSample()) {
+            samples++;
+            String problem = actor.running && !actor.simulating ? problem() : null;
             if (problem != null && actor.running) {
                 return "Actor '" + actor.name() + "' " + problem;
             }
@@ -45,40 +58,93 @@ final class TurnWatchdog {
         return null;
     }
 
-    private static String blocked(Actor actor, List<Actor> all, boolean tooLong) {
+    private boolean endsWithinSample() throws InterruptedException {
+        long interval = (scheduler.monitors.isAnyHeld() ? MONITOR_SAMPLE : SAMPLE).toNanos();
+        for (long waited = 0; waited < SAMPLE.toNanos(); waited += interval) {
+            if (scheduler.turnEnded.tryAcquire(interval, TimeUnit.NANOSECONDS)
+                    || actor.running && scheduler.monitors.suspendIfBlocked(actor)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private @Nullable String problem() {
+        Thread.State state = actor.thread.getState();
+        waits = state == Thread.State.RUNNABLE ? 0 : waits + 1;
+        timedWaits += state == Thread.State.TIMED_WAITING ? 1 : 0;
+        String problem = waits == 0 ? awaitedInitializer() : blocked();
+        long limit = Long.getLong(TURN_LIMIT, 60);
+        if (problem == null && samples * SAMPLE.toMillis() > limit * 1000) {
+            return "ran for " + limit + " real seconds without a database call or a wait, "
+                    + WaitReport.place(actor.thread.getStackTrace())
+                    + ". Add a sleep to a loop that waits for another actor, replace network calls with fakes, or raise -D"
+                    + TURN_LIMIT + ".";
+        }
+        return problem;
+    }
+
+    /** A thread that waits for a class initializer counts as runnable, but uses no CPU time. */
+    private @Nullable String awaitedInitializer() {
+        long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(actor.thread.getId());
+        samplesWithoutCpu = used == cpuNanos ? samplesWithoutCpu + 1 : 0;
+        cpuNanos = used;
+        if (samplesWithoutCpu != WAIT_SAMPLES) {
+            return null;
+        }
+        for (Actor other : scheduler.actors.toArray(Actor[]::new)) {
+            StackTraceElement initializer = Arrays.stream(other.thread.getStackTrace())
+                    .filter(frame -> frame.getMethodName().equals("<clinit>"))
+                    .findFirst()
+                    .orElse(null);
+            if (initializer != null && !other.equals(actor)) {
+                return "needs a class " + WaitReport.place(actor.thread.getStackTrace()) + ", but '" + other.name()
+                        + "' waits inside the initializer of " + initializer.getClassName()
+                        + ". Move database calls and waits out of static initializers.";
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String blocked() {
         ThreadInfo thread = ManagementFactory.getThreadMXBean().getThreadInfo(actor.thread.getId(), 64);
         if (thread == null || thread.getStackTrace().length == 0) {
             return null;
         }
-        String place = place(thread.getStackTrace());
-        for (Actor other : all) {
-            if (other.thread.getId() == thread.getLockOwnerId()) {
-                return "waits for a lock (" + thread.getLockInfo().getClassName() + ") " + place + ". Actor '"
-                        + other.name()
-                        + "' holds it during a database call or a sleep, and only one actor runs at a time."
-                        + " Give each actor its own instance of the class, as separate servers would have, or release the lock first.";
-            }
+        StackTraceElement top = thread.getStackTrace()[0];
+        String place = WaitReport.place(thread.getStackTrace());
+        Actor holder = holder(thread);
+        if (holder != null && !VirtualAgent.rewrites(top.getClassName())) {
+            return "waits for a lock inside " + top.getClassName() + "." + top.getMethodName() + " " + place
+                    + ". Actor '" + holder.name() + "' holds it during a database call or a wait. The simulation cannot"
+                    + " control the locks of that class. Move the call out of the callback, such as the function of"
+                    + " computeIfAbsent, or give each actor its own instance.";
         }
-        if (!tooLong) {
+        if (waits < WAIT_SAMPLES && timedWaits < TIMED_WAIT_SAMPLES) {
             return null;
         }
-        if (thread.getStackTrace()[0].getMethodName().startsWith("sleep")) {
+        if (top.getMethodName().startsWith("sleep")) {
             return "sleeps in real time " + place
                     + ". Call Thread.sleep or TimeUnit.sleep directly, which are virtual.";
         }
-        return "blocks in real time " + place + ", for example on an exhausted pool, a queue, a latch or a future."
-                + " Only one actor runs at a time, so no other actor can release it. Use app.dataSource(...) instead of a"
-                + " connection pool, and wait for other actors in a loop with Thread.sleep.";
+        if (holder != null) {
+            return "waits for a monitor " + place + ". Actor '" + holder.name() + "' entered it in code that the"
+                    + " simulation cannot control, and waits there. Release the monitor before a database call or a wait.";
+        }
+        return "blocks in real time " + place + ", for example on a network call or a thread outside the run."
+                + " Replace network clients with fakes, and start threads inside the test method.";
     }
 
-    /** Names the innermost frames of application code. */
-    static String place(StackTraceElement[] stack) {
-        String frames = Arrays.stream(stack)
-                .filter(each -> !each.getClassName().matches(OWN_CODE))
-                .limit(2)
-                .map(each -> each.getClassName() + "." + each.getMethodName() + "(" + each.getFileName() + ":"
-                        + each.getLineNumber() + ")")
-                .collect(Collectors.joining(", called from "));
-        return frames.isEmpty() ? "outside application code" : "at " + frames;
+    /** The waiting actor that holds the lock on which a thread is blocked, or null. A turn monitor is held only for a moment. */
+    private @Nullable Actor holder(ThreadInfo thread) {
+        for (Actor other : scheduler.actors.toArray(Actor[]::new)) {
+            if (other != null && other.thread.getId() == thread.getLockOwnerId()) {
+                int lock = thread.getLockInfo().getIdentityHashCode();
+                boolean passing = lock == System.identityHashCode(other.turnMonitor)
+                        || lock == System.identityHashCode(actor.thread);
+                return passing || other.waiting == null && !other.isTest() ? null : other;
+            }
+        }
+        return null;
     }
 }

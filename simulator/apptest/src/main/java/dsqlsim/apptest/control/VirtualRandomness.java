@@ -1,13 +1,16 @@
 package dsqlsim.apptest.control;
 
 import java.nio.ByteBuffer;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
 import java.util.stream.IntStream;
 
 /** Replacements for the JDK's sources of randomness. Actors get numbers from the run's seed, and other threads get real ones. */
@@ -37,14 +40,14 @@ public final class VirtualRandomness {
 
         @Override
         protected int next(int bits) {
-            return seeded || Actor.current() == null
+            return seeded || Actor.controlled() == null
                     ? super.next(bits)
                     : ofCaller().nextInt() >>> (32 - bits);
         }
 
         @Override
         public synchronized double nextGaussian() {
-            return seeded || Actor.current() == null
+            return seeded || Actor.controlled() == null
                     ? super.nextGaussian()
                     : ofCaller().nextGaussian();
         }
@@ -62,7 +65,7 @@ public final class VirtualRandomness {
 
         @Override
         public void nextBytes(byte[] bytes) {
-            if (Actor.current() == null) {
+            if (Actor.controlled() == null) {
                 super.nextBytes(bytes);
             } else {
                 ofCaller().nextBytes(bytes);
@@ -73,21 +76,51 @@ public final class VirtualRandomness {
     private VirtualRandomness() {}
 
     private static Random ofCaller() {
-        return Actor.current()
-                .random(STACK.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                        .filter(name ->
-                                !name.startsWith("java.") && !name.startsWith("jdk.") && !name.startsWith("dsqlsim."))
-                        .findFirst()
-                        .orElse("")));
+        return Actor.controlled().random(callerName());
+    }
+
+    private static String callerName() {
+        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .filter(name -> !name.startsWith("java.") && !name.startsWith("jdk.") && !name.startsWith("dsqlsim."))
+                .findFirst()
+                .orElse(""));
+    }
+
+    /** Random bits for a generator inside the JDK. Each purpose has its own sequence, so that it shifts no other random numbers. */
+    static long jdkBits(String purpose) {
+        return Actor.controlled().random(callerName() + " " + purpose).nextLong();
     }
 
     private static RandomGenerator controlled(RandomGenerator source) {
-        return source instanceof ThreadLocalRandom && Actor.current() != null ? ofCaller() : source;
+        return source instanceof ThreadLocalRandom && Actor.controlled() != null ? ofCaller() : source;
     }
 
     /** The argument that is added to {@code new SplittableRandom()}. */
     public static long seed() {
         return nextLong(ThreadLocalRandom.current());
+    }
+
+    /** The target of the method reference {@code SplittableRandom::new}. */
+    public static SplittableRandom newSplittable() {
+        return new SplittableRandom(seed());
+    }
+
+    @Replaces(RandomGenerator.class)
+    public static RandomGenerator of(String algorithm) {
+        return create(RandomGeneratorFactory.of(algorithm));
+    }
+
+    @Replaces(RandomGeneratorFactory.class)
+    public static RandomGenerator create(RandomGeneratorFactory<?> factory) {
+        if (Actor.controlled() == null) {
+            return factory.create();
+        }
+        return factory.isStochastic() ? new ActorSecureRandom() : factory.create(seed());
+    }
+
+    @Replaces(SecureRandom.class)
+    public static SecureRandom getInstanceStrong() throws NoSuchAlgorithmException {
+        return Actor.controlled() == null ? SecureRandom.getInstanceStrong() : new ActorSecureRandom();
     }
 
     @Replaces({Math.class, StrictMath.class})
@@ -107,7 +140,7 @@ public final class VirtualRandomness {
 
     @Replaces(UUID.class)
     public static UUID randomUUID() {
-        if (Actor.current() == null) {
+        if (Actor.controlled() == null) {
             return UUID.randomUUID();
         }
         byte[] bytes = new byte[16];

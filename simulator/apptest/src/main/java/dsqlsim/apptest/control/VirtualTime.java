@@ -63,7 +63,7 @@ public final class VirtualTime {
 
     @Replaces(Thread.class)
     public static void sleep(long millis, int nanos) throws InterruptedException {
-        if (Actor.current() == null || millis < 0 || nanos < 0 || nanos > 999_999) {
+        if (Actor.controlled() == null || millis < 0 || nanos < 0 || nanos > 999_999) {
             Thread.sleep(millis, nanos);
         } else {
             pause(Math.min(SLEEP_NANOS_MAX, TimeUnit.MILLISECONDS.toNanos(millis)) + nanos);
@@ -78,7 +78,7 @@ public final class VirtualTime {
 
     @Replaces(TimeUnit.class)
     public static void sleep(TimeUnit unit, long count) throws InterruptedException {
-        if (Actor.current() == null) {
+        if (Actor.controlled() == null) {
             unit.sleep(count);
         } else if (count > 0) {
             pause(unit.toNanos(count));
@@ -86,36 +86,35 @@ public final class VirtualTime {
     }
 
     private static void pause(long nanos) throws InterruptedException {
-        Actor.current().requireLive();
+        Actor actor = Actor.controlled();
+        actor.requireLive();
+        if (!actor.thread.isInterrupted()) {
+            actor.await(WaitKind.SLEEP, nanos, null);
+        }
         if (Thread.interrupted()) {
             throw new InterruptedException("sleep interrupted");
         }
-        Actor.current().pause(Math.min(SLEEP_NANOS_MAX, nanos));
     }
 
-    @Replaces(LockSupport.class)
+    /** Parks the calling thread. {@link LockSupport} itself is virtual for actors. */
     public static void parkNanos(long nanos) {
-        if (Actor.current() == null) {
-            LockSupport.parkNanos(nanos);
-        } else if (nanos > 0) {
-            Actor.current().pause(Math.min(SLEEP_NANOS_MAX, nanos));
-        }
+        LockSupport.parkNanos(nanos);
     }
 
     @Replaces(System.class)
     public static long nanoTime() {
-        Actor actor = Actor.current();
+        Actor actor = Actor.controlled();
         return actor == null ? System.nanoTime() : actor.readClock();
     }
 
     @Replaces(System.class)
     public static long currentTimeMillis() {
-        return Actor.current() == null ? System.currentTimeMillis() : now().toEpochMilli();
+        return Actor.controlled() == null ? System.currentTimeMillis() : now().toEpochMilli();
     }
 
     @Replaces(Instant.class)
     public static Instant now() {
-        Actor actor = Actor.current();
+        Actor actor = Actor.controlled();
         return actor == null ? Instant.now() : START.plusNanos(actor.readClock() / 1000 * 1000);
     }
 
@@ -155,7 +154,7 @@ public final class VirtualTime {
         return SYSTEM_CLOCK.isInstance(source) || source.equals(InstantSource.system());
     }
 
-    /** Replaces a system clock that was created before the agent was attached. */
+    /** Returns the virtual form of a system clock, and any other clock unchanged. */
     public static Clock controlled(Clock clock) {
         return SYSTEM_CLOCK.isInstance(clock) ? system(clock.getZone()) : clock;
     }
@@ -163,7 +162,7 @@ public final class VirtualTime {
     /** Makes pgjdbc's query time-out an event. The task does nothing if its statement has ended. */
     @Replaces({BaseConnection.class, PgConnection.class})
     public static void addTimerTask(BaseConnection connection, TimerTask task, long millis) {
-        Actor actor = Actor.current();
+        Actor actor = Actor.controlled();
         if (actor == null) {
             connection.addTimerTask(task, millis);
         } else {

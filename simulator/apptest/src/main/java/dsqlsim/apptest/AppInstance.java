@@ -1,0 +1,248 @@
+package dsqlsim.apptest;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.base.Throwables;
+import dsqlsim.apptest.control.Actor;
+import dsqlsim.apptest.control.ActorScheduler;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One process of the application, which can crash, restart and pause. It owns every thread that its code starts. A crash stops those
+ * threads without running their {@code finally} blocks, and closes their connections. {@link SimulatedApp#instance} creates it.
+ *
+ * @param <T> the object that the start code returns, such as a service
+ */
+public final class AppInstance<T> {
+    /** The wait before another attempt, if a restart fails with an SQL error. */
+    private static final long RESTART_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long SHUTDOWN_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** A request that returns a result. */
+    @FunctionalInterface
+    public interface InstanceCall<T, R> {
+        R apply(T service) throws Exception;
+    }
+
+    /** A request without a result. */
+    @FunctionalInterface
+    public interface InstanceTask<T> {
+        void accept(T service) throws Exception;
+    }
+
+    private enum InstanceState {
+        NEW,
+        STARTING,
+        UP,
+        FAILED
+    }
+
+    /** The result of one request. */
+    private static final class RequestResult<R> {
+        boolean done;
+
+        @Nullable
+        R value;
+
+        @Nullable
+        Throwable thrown;
+    }
+
+    private final String name;
+    private final Callable<T> start;
+    /** True if the start code is the whole work, which runs under faults like an actor. */
+    private final boolean job;
+
+    private final RunMonitor monitor;
+    private final RunChecks checks;
+    private final ActorScheduler scheduler;
+    private final List<Actor> waiters = new ArrayList<>();
+    private InstanceState state = InstanceState.NEW;
+    private @Nullable T service;
+    private int crashes;
+
+    AppInstance(String name, Callable<T> start, boolean job, RunMonitor monitor, RunChecks checks) {
+        this.name = name;
+        this.start = start;
+        this.job = job;
+        this.monitor = monitor;
+        this.checks = checks;
+        scheduler = monitor.scheduler;
+    }
+
+    /**
+     * Waits until the instance is up, and returns the result of its latest start. Code that uses this object directly runs on the
+     * caller's thread, which no crash stops, so actors should use {@link #call} or {@link #run}.
+     */
+    public T get() {
+        launchOnce(0);
+        awaitUntil(() -> state != InstanceState.STARTING);
+        checkState(state == InstanceState.UP, "the instance '%s' failed to start", name);
+        return service;
+    }
+
+    /**
+     * Runs a request on a thread of the instance, and returns its result or throws its exception. It first waits until the instance is up.
+     *
+     * @throws InstanceCrashedException if the instance crashes before the request has ended
+     */
+    public <R> R call(InstanceCall<? super T, R> request) throws Exception {
+        T target = get();
+        int crashesBefore = crashes;
+        RequestResult<R> result = new RequestResult<>();
+        scheduler.startIn(name, name + "/" + caller().role(), 0, () -> result.value = request.apply(target), thrown -> {
+            result.done = true;
+            result.thrown = thrown;
+            wakeWaiters();
+        });
+        awaitUntil(() -> result.done || crashes != crashesBefore);
+        if (!result.done) {
+            throw new InstanceCrashedException(name);
+        }
+        if (result.thrown != null) {
+            Throwables.throwIfInstanceOf(result.thrown, Exception.class);
+            Throwables.throwIfUnchecked(result.thrown);
+            throw new IllegalStateException(result.thrown);
+        }
+        return result.value;
+    }
+
+    /** Runs a request without a result, as {@link #call} does. */
+    public void run(InstanceTask<? super T> request) throws Exception {
+        call(target -> {
+            request.accept(target);
+            return null;
+        });
+    }
+
+    /** Crashes the instance now, and restarts it after a downtime. If the caller belongs to the instance, this never returns. */
+    public void crash(Duration downtime) {
+        Actor caller = caller();
+        checkState(state != InstanceState.NEW, "the instance '%s' has not started", name);
+        kill(nanos(downtime));
+        while (caller.hasCrashed()) {
+            caller.pause(Actor.FOREVER);
+        }
+    }
+
+    /** Stops all threads of the instance for a time, as a long garbage collection would. Its connections stay open. */
+    public void pause(Duration length) {
+        Actor caller = caller();
+        checkState(state != InstanceState.NEW, "the instance '%s' has not started", name);
+        freeze(nanos(length));
+        if (name.equals(caller.instance())) {
+            caller.pause(0);
+        }
+    }
+
+    /** The number of crashes in this run so far. */
+    public int crashes() {
+        return crashes;
+    }
+
+    private static long nanos(Duration duration) {
+        checkArgument(!duration.isNegative() && duration.toDays() <= 30, "expected 0 to 30 days, not %s", duration);
+        return duration.toNanos();
+    }
+
+    private Actor caller() {
+        Actor actor = Actor.current();
+        checkState(
+                actor != null && actor.scheduler().equals(scheduler),
+                "the instance '%s' belongs to another run; create it inside the test method",
+                name);
+        actor.requireLive();
+        return actor;
+    }
+
+    private void awaitUntil(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            waiters.add(caller());
+            caller().pause(Actor.FOREVER);
+        }
+    }
+
+    private void wakeWaiters() {
+        waiters.forEach(each -> each.wakeAfter(0));
+        waiters.clear();
+    }
+
+    // ---- life cycle
+
+    boolean isJob() {
+        return job;
+    }
+
+    void launchOnce(long delayNanos) {
+        if (state == InstanceState.NEW) {
+            launch(delayNanos);
+        }
+    }
+
+    private void launch(long delayNanos) {
+        state = InstanceState.STARTING;
+        Callable<T> body = () -> {
+            monitor.history.add(name, crashes == 0 ? "starts" : "restarts");
+            service = start.call();
+            return service;
+        };
+        scheduler.startIn(name, job ? name : name + "/main", delayNanos, body, this::started);
+    }
+
+    private void started(@Nullable Throwable thrown) {
+        if (job || thrown == null) {
+            state = InstanceState.UP;
+            if (job) {
+                checks.actorEnded(name, thrown);
+            }
+        } else if (crashes > 0 && Throwables.getCausalChain(thrown).stream().anyMatch(SQLException.class::isInstance)) {
+            monitor.history.add(name, "fails to start: " + Throwables.getRootCause(thrown));
+            scheduler.after(0, () -> restart(RESTART_NANOS)); // A supervisor would try again.
+        } else {
+            state = InstanceState.FAILED;
+            checks.fail(
+                    "start of " + name,
+                    "The instance '" + name + "' failed to start: " + thrown + RunChecks.advice(thrown),
+                    thrown);
+        }
+        wakeWaiters();
+    }
+
+    void kill(long downtimeNanos) {
+        crashes++;
+        monitor.note(RunHistory.FAULT, Situation.CRASHED, name + " crashes");
+        restart(downtimeNanos);
+        wakeWaiters();
+    }
+
+    private void restart(long delayNanos) {
+        scheduler.crash(name);
+        monitor.closeCrashedConnections();
+        launch(delayNanos);
+    }
+
+    void freeze(long nanos) {
+        monitor.note(RunHistory.FAULT, Situation.PAUSED, name + " pauses for " + RunHistory.seconds(nanos) + " s");
+        scheduler.pause(name, nanos);
+    }
+
+    /** Closes the service after the test, so that it leaves nothing behind in static state. A failure to close is ignored. */
+    void shutDown() {
+        if (state == InstanceState.UP && service instanceof AutoCloseable resource) {
+            Callable<Void> body = () -> {
+                resource.close();
+                return null;
+            };
+            scheduler.startIn(name, name + "/shutdown", 0, body, thrown -> {});
+            scheduler.advanceWhile(scheduler::hasUnfinished, scheduler.now() + SHUTDOWN_NANOS);
+        }
+    }
+}

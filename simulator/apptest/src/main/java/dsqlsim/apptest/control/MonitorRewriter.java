@@ -1,0 +1,67 @@
+package dsqlsim.apptest.control;
+
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Rewrites a method of the application so that it tells {@link ThreadGuard} when it enters a monitor or starts to run as a thread. */
+final class MonitorRewriter extends MethodVisitor {
+    private static final String GUARD = Type.getInternalName(ThreadGuard.class);
+    private static final int VERSION_OFFSET = 6;
+
+    private final ClassReader type;
+    private final int access;
+    private final boolean mayRunThread;
+    private final Runnable changed;
+
+    MonitorRewriter(MethodVisitor next, ClassReader type, int access, String signature, Runnable changed) {
+        super(Opcodes.ASM9, next);
+        this.type = type;
+        this.access = access;
+        this.changed = changed;
+        mayRunThread = signature.equals("run()V") && !"java/lang/Object".equals(type.getSuperName());
+    }
+
+    @Override
+    public void visitCode() {
+        super.visitCode();
+        boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
+        if (mayRunThread && !isStatic) {
+            super.visitVarInsn(Opcodes.ALOAD, 0);
+            guard("entering");
+        }
+        if ((access & Opcodes.ACC_SYNCHRONIZED) == 0) {
+            return;
+        }
+        if (!isStatic) {
+            super.visitVarInsn(Opcodes.ALOAD, 0);
+        } else if (type.readShort(VERSION_OFFSET) >= Opcodes.V1_5) {
+            super.visitLdcInsn(Type.getObjectType(type.getClassName()));
+        } else { // Older class files have no class constants.
+            super.visitLdcInsn(type.getClassName().replace('/', '.'));
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, "java/lang/Class", "forName", "(Ljava/lang/String;)Ljava/lang/Class;", false);
+        }
+        guard("insideMethod");
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (opcode == Opcodes.MONITORENTER) {
+            super.visitInsn(Opcodes.DUP);
+            guard("beforeBlock");
+        }
+        super.visitInsn(opcode);
+    }
+
+    private void guard(String method) {
+        changed.run();
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, GUARD, method, "(Ljava/lang/Object;)V", false);
+    }
+
+    @Override
+    public void visitMaxs(int maxStack, int maxLocals) {
+        super.visitMaxs(maxStack + 1, maxLocals);
+    }
+}

@@ -1,0 +1,21 @@
+package dsqlsim.apptest.internal;
+
+import dsqlsim.apptest.SimulatedApp;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+
+/** Code of another JUnit extension that prepares each run of a test, before the test method. */
+@FunctionalInterface
+public interface RunSetup {
+    /** Prepares a run. It may replace elements of {@code arguments}, which the test method receives. */
+    void prepare(SimulatedApp app, Object[] arguments);
+
+    static void register(ExtensionContext test, RunSetup setup) {
+        test.getStore(Namespace.GLOBAL).put(RunSetup.class, setup);
+    }
+
+    /** The setup that is registered for a test, or one that does nothing. */
+    static RunSetup of(ExtensionContext test) {
+        return test.getStore(Namespace.GLOBAL).getOrDefault(RunSetup.class, RunSetup.class, (app, arguments) -> {});
+    }
+}
