@@ -7,7 +7,6 @@
   <description>Runs an application's JDBC code against the simulated cluster, from JUnit 5 or jqwik. Built only with -Pserve.</description>
   <properties>
     <api.packages>dsqlsim.apptest.**</api.packages>
-    <skipTests>false</skipTests>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -45,46 +44,4 @@
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId><version>3.19.24</version><scope>test</scope></dependency>
     <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>6.6.18.Final</version><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <!-- Builds simulator/example as a user would, against artifacts that are installed in a repository under target. -->
-      <plugin>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <version>3.9.1</version>
-        <configuration>
-          <skipInstallation>${skipTests}</skipInstallation>
-          <skipInvocation>${skipTests}</skipInvocation>
-          <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-          <projectsDirectory>${project.basedir}/../example</projectsDirectory>
-          <pomIncludes><pomInclude>pom.xml</pomInclude></pomIncludes>
-          <cloneProjectsTo>${project.build.directory}/example</cloneProjectsTo>
-          <cloneClean>true</cloneClean>
-          <settingsFile>src/test/example/settings.xml</settingsFile>
-          <mergeUserSettings>true</mergeUserSettings>
-          <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
-          <goals><goal>test</goal></goals>
-          <properties>
-            <test>*Test,Bugs</test>
-            <dsqlsim.runs>25</dsqlsim.runs>
-            <maven.test.failure.ignore>true</maven.test.failure.ignore>
-            <argLine>-XX:TieredStopAtLevel=1</argLine>
-          </properties>
-          <streamLogsOnFailures>true</streamLogsOnFailures>
-        </configuration>
-        <executions><execution><goals><goal>install</goal><goal>run</goal></goals></execution></executions>
-      </plugin>
-      <!-- The example's bugs fail on purpose, so ExampleCheck reads its reports. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>example</id>
-            <phase>post-integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration><test>ExampleCheck</test></configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

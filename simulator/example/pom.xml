@@ -4,15 +4,24 @@
   <groupId>com.example</groupId>
   <artifactId>shop</artifactId>
   <version>1</version>
-  <description>Three bugs and their fixes. "mvn test" checks the fixes, and "mvn test -Dtest=Bugs" shows the bugs.</description>
+  <description>Bugs and their fixes, in plain JDBC code and in a Spring Boot service. "mvn test" checks the fixes, and "mvn test -Dtest='*Bugs'" shows the bugs.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>3.5.3</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
+    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
+    <!-- Without Spring Boot, use dsqlsim-apptest instead. -->
     <dependency>
       <groupId>io.dsqlsim</groupId>
-      <artifactId>dsqlsim-apptest</artifactId>
+      <artifactId>dsqlsim-spring</artifactId>
       <version>0.2.0</version>
       <scope>test</scope>
     </dependency>

@@ -1,0 +1,136 @@
+package dsqlsim.spring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
+
+/** Starts a Spring Boot application whose data source is the simulated cluster, and which opens no port. */
+final class BootLauncher {
+    /** Its thread only loads classes, and only once per JVM. */
+    private static final String PREINITIALIZER_OFF = "spring.backgroundpreinitializer.ignore";
+
+    /** The migrations have run before, and have built the initial state. */
+    private static final Map<String, String> NO_MIGRATIONS = Map.of(
+            "spring.flyway.enabled", "false",
+            "spring.liquibase.enabled", "false",
+            "spring.sql.init.mode", "never",
+            "spring.jpa.generate-ddl", "false",
+            "spring.jpa.hibernate.ddl-auto", "none",
+            "spring.batch.jdbc.initialize-schema", "never",
+            "spring.integration.jdbc.initialize-schema", "never",
+            "spring.quartz.jdbc.initialize-schema", "never",
+            "spring.session.jdbc.initialize-schema", "never");
+
+    /** If the application sets one of these, it would bypass spring.datasource.url and reach a real database. */
+    private static final List<String> OTHER_URLS = List.of(
+            "spring.datasource.jdbc-url",
+            "spring.datasource.hikari.jdbc-url",
+            "spring.flyway.url",
+            "spring.liquibase.url");
+
+    /** Adds properties before Spring Boot reads the application's files, so that they can also select profiles. */
+    private record PropertyOverrides(Map<String, Object> values) implements SmartApplicationListener {
+        @Override
+        public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+            return type == ApplicationEnvironmentPreparedEvent.class;
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void onApplicationEvent(ApplicationEvent event) {
+            ((ApplicationEnvironmentPreparedEvent) event)
+                    .getEnvironment()
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("dsqlsim", values));
+        }
+    }
+
+    private final List<Class<?>> sources;
+    private final String url;
+    private final Map<String, String> properties;
+
+    BootLauncher(List<Class<?>> sources, String url, Map<String, String> properties) {
+        this.sources = sources;
+        this.url = url;
+        this.properties = properties;
+    }
+
+    /** Runs the application's database initializers, such as Flyway, and creates none of its other beans. */
+    void migrate() {
+        SpringApplication application = application(Map.of());
+        application.setApplicationContextFactory(type -> new MigrationContext());
+        try {
+            application.run();
+        } catch (SpringApplication.AbandonedRunException e) {
+            // The context ends every successful run in this way.
+        }
+    }
+
+    ConfigurableApplicationContext start(List<Consumer<GenericApplicationContext>> beans) {
+        SpringApplication application = application(NO_MIGRATIONS);
+        application.setApplicationContextFactory(BootLauncher::context);
+        ApplicationContextInitializer<GenericApplicationContext> provider =
+                context -> beans.forEach(each -> each.accept(context));
+        application.addInitializers(provider);
+        return application.run();
+    }
+
+    /** A servlet application gets a mock servlet context if spring-test is present. No application gets a web server. */
+    private static ConfigurableApplicationContext context(WebApplicationType type) {
+        boolean mock = type == WebApplicationType.SERVLET
+                && ClassUtils.isPresent("org.springframework.mock.web.MockServletContext", null);
+        return mock ? MockServletContexts.create() : new AnnotationConfigApplicationContext();
+    }
+
+    private SpringApplication application(Map<String, String> phase) {
+        System.getProperties().putIfAbsent(PREINITIALIZER_OFF, "true");
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put("spring.datasource.url", url);
+        values.put("spring.datasource.driver-class-name", "org.postgresql.Driver");
+        values.put("spring.main.banner-mode", "off");
+        values.put("spring.main.log-startup-info", "false");
+        values.put("spring.main.register-shutdown-hook", "false");
+        values.put("spring.main.keep-alive", "false");
+        values.put("spring.jmx.enabled", "false"); // Instances would register the same names.
+        values.put("spring.datasource.hikari.register-mbeans", "false");
+        values.put("spring.docker.compose.enabled", "false");
+        values.put("management.server.port", "-1");
+        values.put("logging.register-shutdown-hook", "false");
+        if (System.getProperty("dsqlsim.replay", "").isEmpty()) {
+            values.put("logging.level.root", "off"); // Hundreds of runs with faults would bury the result.
+        }
+        values.putAll(properties);
+        values.putAll(phase);
+        SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
+        application.addListeners(new PropertyOverrides(values));
+        application.addInitializers(context -> redirectOtherUrls(context.getEnvironment(), values));
+        return application;
+    }
+
+    private void redirectOtherUrls(ConfigurableEnvironment environment, Map<String, Object> values) {
+        Map<String, Object> redirected = new LinkedHashMap<>();
+        for (String key : OTHER_URLS) {
+            if (environment.containsProperty(key) && !values.containsKey(key)) {
+                redirected.put(key, url);
+            }
+        }
+        environment.getPropertySources().addFirst(new MapPropertySource("dsqlsim urls", redirected));
+    }
+}

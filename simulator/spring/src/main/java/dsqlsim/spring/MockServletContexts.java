@@ -1,0 +1,18 @@
+package dsqlsim.spring;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.mock.web.MockServletContext;
+import org.springframework.web.context.WebApplicationContext;
+import org.springframework.web.context.support.GenericWebApplicationContext;
+
+/** Creates web contexts without a server, for MockMvc. It is a class of its own because it needs optional libraries. */
+final class MockServletContexts {
+    private MockServletContexts() {}
+
+    static ConfigurableApplicationContext create() {
+        MockServletContext servlet = new MockServletContext();
+        GenericWebApplicationContext context = new GenericWebApplicationContext(servlet);
+        servlet.setAttribute(WebApplicationContext.ROOT_WEB_APPLICATION_CONTEXT_ATTRIBUTE, context);
+        return context;
+    }
+}

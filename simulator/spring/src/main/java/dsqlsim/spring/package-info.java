@@ -1,0 +1,2 @@
+/** Tests of Spring Boot applications against the simulated cluster. Start with {@link dsqlsim.spring.DsqlSpringBoot}. */
+package dsqlsim.spring;

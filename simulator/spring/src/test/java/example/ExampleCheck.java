@@ -1,0 +1,41 @@
+package example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Reads the reports of the example project. Maven runs this after it has built the example. */
+class ExampleCheck {
+    private static String report(String name) throws IOException {
+        return Files.readString(Path.of("target/example/target/surefire-reports/com.example." + name + ".txt"));
+    }
+
+    @Test
+    void eachBugIsFound() throws IOException {
+        assertThat(report("shop.Bugs"))
+                .contains("Tests run: 3, Failures: 3, Errors: 0")
+                .contains("The SQLSTATE is 40001", "'paid twice' is violated", "'not overdrawn' is violated")
+                .contains("Replay: mvn test -Dtest='Bugs#");
+    }
+
+    @Test
+    void theLostMessageIsFoundAndItsFixPasses() throws IOException {
+        assertThat(report("orders.OutboxBugs"))
+                .contains(
+                        "Tests run: 1, Failures: 1, Errors: 0",
+                        "delivered messages",
+                        "service crashes",
+                        ",crash-at-commit@")
+                .doesNotContain("Warning");
+        assertThat(report("orders.OutboxTest")).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    @Test
+    void eachFixPasses() throws IOException {
+        assertThat(report("shop.FixesTest")).contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(report("shop.PaymentPropertyTest")).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+}

@@ -1,0 +1,2 @@
+create table note (text text primary key);
+insert into note values ('welcome');
