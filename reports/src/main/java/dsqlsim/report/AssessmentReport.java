@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Renders an assessment as a document. The same result gives the same text. */
 public final class AssessmentReport {
-    private static final int FAILURE_WIDTH = 12;
+    private static final int FAILURE_WIDTH = 13;
 
     private AssessmentReport() {}
 

@@ -36,15 +36,17 @@ final class AssessmentWords {
         }
         String problem = missed.isEmpty()
                 ? "The objectives of " + name + " could not be verified for " + listed(unknown)
-                : name + " misses its objectives in " + missed.size() + " of "
-                        + Figures.counted(judged.size(), "judged failure");
+                : name + " misses its objectives in "
+                        + (judged.size() == 1
+                                ? "the judged failure"
+                                : missed.size() + " of " + judged.size() + " judged failures");
         RecommendedChanges remedy = result.recommendation();
         if (remedy == null) {
             return problem + ", and no tested change fixes that.";
         }
         int changes = remedy.changes().size();
-        return problem + (remedy.verdict() == Verdict.MET ? ", and passes them all" : ", and still misses some")
-                + " with " + (changes == 1 ? "one tested change." : changes + " tested changes.");
+        return problem + (remedy.verdict() == Verdict.MET ? ", and meets them" : ", and still misses some") + " with "
+                + (changes == 1 ? "one tested change." : changes + " tested changes.");
     }
 
     private static List<String> failures(List<MatrixCell> cells, Verdict verdict) {
@@ -103,12 +105,14 @@ final class AssessmentWords {
     /** Returns the same as separate phrases. The first one always describes the outage. */
     static List<String> figures(FailureEffect effect) {
         List<String> phrases = new ArrayList<>();
-        if (effect.back() == null) {
+        if (effect.unknown() != null && effect.back() != null && effect.back() == 0 && effect.degradation() == null) {
+            phrases.add(effect.unknown());
+        } else if (effect.back() == null) {
             phrases.add("not back after " + Figures.duration(effect.observed()));
         } else if (effect.back() > 0) {
             phrases.add("back in " + Figures.duration(effect.back()));
         } else if (effect.degradation() == null) {
-            phrases.add(effect.rto() == null ? "downtime unknown" : "no outage");
+            phrases.add("no outage");
         }
         if (effect.degradation() != null && effect.back() != null) {
             phrases.add((phrases.isEmpty() ? "" : "then ") + effect.degradation());

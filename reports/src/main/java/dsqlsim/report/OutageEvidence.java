@@ -12,12 +12,14 @@ import java.util.Map;
  * @param subjects by recovery phase, the contended row or the resource that requests queued for
  * @param remedies the changes that the scenario has not made and that could shorten the outage; see the constants of this class
  * @param without the ids of the faults that were left out of the control run in which the outage was measured; empty for the run itself
+ * @param cause the longest phase of an outage that did not end, and so has no {@code parts}; null for other outages
  */
-@JsonPropertyOrder({"subjects", "remedies", "without"})
+@JsonPropertyOrder({"subjects", "remedies", "without", "cause"})
 public record OutageEvidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> subjects,
         @JsonProperty(required = true) List<String> remedies,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> without) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> without,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String cause) {
 
     /** The clients have no other endpoint, although another region could have served them. */
     public static final String FAILOVER_ROUTING = "failover-routing";

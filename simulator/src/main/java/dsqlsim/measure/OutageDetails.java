@@ -84,7 +84,11 @@ final class OutageDetails {
                 longest.causes().stream().skip(1).map(each -> id(each.fault())).toList(),
                 RecoveryTimers.of(parts, marks, plan.engine()),
                 service,
-                new OutageEvidence(phases.subjects(), remedies(series, longest, phases.parts(), marks), without));
+                new OutageEvidence(
+                        phases.subjects(),
+                        remedies(series, longest, phases.parts(), marks),
+                        without,
+                        outage.ended() ? null : phases.longest()));
         Double seconds = outage.ended() ? (Double) (outage.nanos() / 1e9) : null;
         return time(series, outage.from() / 1e9, seconds, parts, workload, downtime);
     }

@@ -20,6 +20,7 @@ import java.util.Optional;
 public final class Library {
     /** The bundled scenarios by what they are about, in the order of the reference. */
     public static final List<Group> GROUPS = List.of(
+            new Group("A system to assess", List.of("shop")),
             new Group(
                     "Region failures",
                     List.of(

@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.Measurement.NormalOperation;
 import dsqlsim.assess.internal.RemedySearch.RemedyOutcome;
 import dsqlsim.compare.Objectives;
 import dsqlsim.report.AssessmentResult;

@@ -47,6 +47,10 @@ final class AssessmentScope {
             sentences.add("No objective covers " + String.join(", ", unjudged)
                     + ". These failures were measured once, and not judged.");
         }
+        if (own.architecture().selfOperated()) {
+            sentences.add(
+                    "The recovery from a blocked endpoint. The model's operator replaces only a failed machine, so that failure is not judged.");
+        }
         sentences.add("Overlapping failures, and the return of a failed region. The command 'risk' covers both.");
         sentences.add("Slow nodes, packet loss, clock faults and load surges, unless the file lists them as faults.");
         sentences.add("Failures of the application, and of the services that it uses beside the database.");

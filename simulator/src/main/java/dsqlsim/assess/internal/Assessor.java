@@ -30,7 +30,7 @@ public final class Assessor {
      */
     public Assessor(
             AssessmentRequest request,
-            Function<CellRun, Measurement> runner,
+            Function<CellRun, CellMeasurement> runner,
             Tasks tasks,
             AssessmentListener listener) {
         this.request = request;

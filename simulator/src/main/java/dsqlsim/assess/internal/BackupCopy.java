@@ -2,7 +2,6 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
-import dsqlsim.ledger.Ledger;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +16,7 @@ final class BackupCopy implements Remedy {
         boolean hasCopy = selfManaged
                 ? system.regions().size() > 1
                         && system.settings().text("self-managed.backup-place").equals("other-region")
-                : Ledger.find(COPY_TO).isEmpty() || system.settings().overridden(COPY_TO);
+                : !system.settings().text(COPY_TO).equals("none");
         Optional<List<String>> regions = NearbyRegions.withSecond(system);
         if (!symptom.lostOnlyRegion() || hasCopy || regions.isEmpty()) {
             return List.of();

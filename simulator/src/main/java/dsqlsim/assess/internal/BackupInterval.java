@@ -16,8 +16,10 @@ final class BackupInterval implements Remedy {
         SystemFile system = symptom.system();
         boolean selfManaged = system.is(Family.SELF_MANAGED);
         boolean hasLog = system.is(Family.AURORA) || system.settings().on("backup.point-in-time");
-        boolean fromCopy = symptom.lostOnlyRegion() && symptom.effect().rpo() != null;
-        if (!symptom.losesData() || !(selfManaged || fromCopy || symptom.followsMistake() && !hasLog)) {
+        boolean fromBackup = symptom.lostOnlyRegion()
+                ? symptom.effect().rpo() != null
+                : selfManaged || symptom.followsMistake() && !hasLog;
+        if (!symptom.losesData() || !fromBackup) {
             return List.of();
         }
         String id = selfManaged ? "self-managed.backup-every" : "backup.every";

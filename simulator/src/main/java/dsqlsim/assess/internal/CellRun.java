@@ -1,10 +1,14 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
@@ -39,8 +43,14 @@ public record CellRun(String text, RunStyle style) implements Serializable {
     /** The transactions that a run may spend on reaching its RTO objective. Beyond them, the verdict stays unknown. */
     private static final double JUDGING_TRANSACTIONS = 5_000_000;
 
+    /** The heartbeats of an idle DSQL cluster cost as much as this many transactions per second. */
+    private static final double HEARTBEAT_TRANSACTIONS = 200;
+
+    /** Conflicts that leave this share of requests unserved do not pause for long enough to end an outage. */
+    private static final double PERSISTENT_SHARE = 0.15;
+
     /** Simulates the scenario until the failure's outcome is known. */
-    public Measurement simulate() {
+    public CellMeasurement simulate() {
         Scenario scenario = read();
         if (scenario.faults().isEmpty()) {
             TransactionTally tally = new TransactionTally(scenario);
@@ -49,8 +59,8 @@ public record CellRun(String text, RunStyle style) implements Serializable {
             return MeasurementReader.ofBaseline(result, tally.types());
         }
 
-        boolean endsByItself =
-                style == RunStyle.RESTORE || scenario.faults().get(0).action() instanceof MaintenanceAction;
+        Fault failure = scenario.faults().get(0);
+        boolean endsByItself = style == RunStyle.RESTORE || failure.action() instanceof MaintenanceAction;
         long limit = endsByItself ? MAX_NANOS : scenario.durationNanos();
         Shortening shortening = firstShortening(scenario, endsByItself);
         long objectiveEnd = objectiveEndNanos(scenario);
@@ -61,31 +71,53 @@ public record CellRun(String text, RunStyle style) implements Serializable {
                     scenario.seed(),
                     options(scenario),
                     shortening);
-            Measurement measured = MeasurementReader.of(
-                    run.trial().result(), scenario.faults().get(0).id());
+            RunResult result = run.trial().result();
+            double simulated = result.run().simulated();
+            CellMeasurement measured = MeasurementReader.of(result, failure.id(), simulated);
             if (measured.effect() == null || measured.effect().rto() != null || !ShortRun.canExtend(scenario)) {
                 return measured;
             }
-            double rate = run.down() ? 0 : CellScenario.rate(scenario);
-            boolean open = measured.rtoVerdict() == Verdict.UNKNOWN;
-            double budget = open ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS;
-            long longer = run.down() && scenario.around().monitors().isEmpty()
-                    ? MAX_NANOS
-                    : Math.min(MAX_NANOS, GROWTH * limit);
-            boolean reachedLimit = run.trial().result().run().simulated() * 1e9 >= limit - SECOND;
-            if (run.recovering() && reachedLimit && longer > limit && rate * longer / 1e9 <= budget) {
+            boolean open = measured.rtoVerdict() == Verdict.UNKNOWN && simulated * 1e9 < objectiveEnd - SECOND;
+            if (open && failure.lasts() && !run.recovering() && isPermanent(run, measured)) {
+                List<FaultResult> judged =
+                        result.faults().stream().map(Judge::neverRecovers).toList();
+                return MeasurementReader.of(result.with(judged), failure.id(), objectiveEnd / 1e9);
+            }
+
+            double affordableNanos =
+                    (open ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS) / workPerSecond(scenario, run) * 1e9;
+            boolean unlimited = run.down() && scenario.around().monitors().isEmpty();
+            long longer = unlimited ? MAX_NANOS : Math.min(MAX_NANOS, GROWTH * limit);
+            boolean reachedLimit = simulated * 1e9 >= limit - SECOND;
+            if (run.recovering() && reachedLimit && limit < longer && longer <= affordableNanos) {
                 limit = longer;
                 shortening = Shortening.UNTIL_RECOVERED;
             } else if (open
-                    && measured.simulated() * 1e9 < objectiveEnd - SECOND
-                    && rate * objectiveEnd / 1e9 <= budget
+                    && objectiveEnd <= affordableNanos
                     && !(shortening == Shortening.WAITS && limit >= objectiveEnd)) {
-                limit = objectiveEnd;
+                limit = shortening == Shortening.WAITS ? Math.min(objectiveEnd, GROWTH * limit) : objectiveEnd;
                 shortening = Shortening.WAITS;
             } else {
                 return measured;
             }
         }
+    }
+
+    /**
+     * Returns true if an outage with no timer or operation pending cannot end. A queue may still drain, and a small share of conflicts may
+     * pause by chance, so those runs continue to their objective.
+     */
+    private static boolean isPermanent(ShortRun run, CellMeasurement measured) {
+        RunEvidence evidence = measured.evidence();
+        return run.down()
+                || "fault".equals(evidence.cause())
+                || "contention".equals(evidence.cause()) && evidence.unserved() >= PERSISTENT_SHARE;
+    }
+
+    /** Returns the cost of a simulated second, in transactions. A database that is down gets almost no load. */
+    private static double workPerSecond(Scenario scenario, ShortRun run) {
+        boolean heartbeats = scenario.topology().design().family() == Family.DSQL;
+        return run.down() ? 0 : CellScenario.rate(scenario) + (heartbeats ? HEARTBEAT_TRANSACTIONS : 0);
     }
 
     private Scenario read() {
@@ -123,13 +155,13 @@ public record CellRun(String text, RunStyle style) implements Serializable {
                 .orElse(0);
     }
 
-    /** Returns the scenario with the duration that was simulated, so that {@code run} gives the same verdict. */
-    String textOf(Measurement measured, String question) {
+    /** Returns the scenario with the duration at which {@code run} gives the same verdict. */
+    String textOf(CellMeasurement measured, String question) {
         YamlMap file = Document.editable(text);
         if (measured.verdict() == null) {
             file.remove("objectives"); // A failure without an effect would leave them untested.
         }
-        return file.put("duration", (long) Math.ceil(measured.simulated()) + "s")
+        return file.put("duration", (long) Math.ceil(measured.duration()) + "s")
                 .putBefore("duration", "question", question)
                 .toString();
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * One row of the matrix.
  *
  * @param objective null if the scenario states none for the disruption
- * @param applies false if no target can affect the architecture
+ * @param applies false if no target can affect the architecture, or if the model has no recovery from it
  * @param targets at least one
  */
 record FailureRow(

@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.assess.internal.Measurement.RunEvidence;
+import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageParts;
@@ -36,8 +36,7 @@ record FindingCause(String kind, String title) {
         if (symptom.followsMistake()) {
             return new FindingCause("restore-point", "A restore after a mistake loses too much data");
         }
-        boolean hasStandby = !system.settings().text("self-managed.standby").equals("none");
-        if (symptom.lostOnlyRegion() || system.is(Family.SELF_MANAGED) && !hasStandby) {
+        if (symptom.lostOnlyRegion() || lacksStandby(system)) {
             return new FindingCause("backup-age", "The data is only as recent as the last backup");
         }
         return new FindingCause("asynchronous-replication", "Asynchronous replication can lose acknowledged commits");
@@ -46,7 +45,7 @@ record FindingCause(String kind, String title) {
     private static FindingCause ofOutage(Symptom symptom) {
         RunEvidence evidence = symptom.evidence();
         String phase = evidence.cause() == null ? "unexplained" : evidence.cause();
-        if (symptom.isContention() && (phase.equals("contention") || symptom.isUnexplained())) {
+        if (symptom.isContention() && (phase.equals("contention") || evidence.failingByConflicts())) {
             String row = evidence.subject() == null ? evidence.hotTable() : evidence.subject();
             return new FindingCause("contention", "Transactions conflict on the hot row " + row);
         }
@@ -64,9 +63,28 @@ record FindingCause(String kind, String title) {
             return new FindingCause("no-reader", "Aurora has no reader to promote");
         }
         if (symptom.effect().parts().containsKey("decide") && MANUAL_PHASES.contains(phase)) {
+            return ofManualRecovery(symptom);
+        }
+
+        return ofPhase(phase, evidence.subject());
+    }
+
+    private static FindingCause ofManualRecovery(Symptom symptom) {
+        Map<String, Double> parts = symptom.effect().parts();
+        if (3 * (parts.get("decide") + parts.getOrDefault("detect", 0.0)) >= symptom.harm()) {
             return new FindingCause("manual-recovery", "The recovery waits for an operator");
         }
-        return ofPhase(phase, evidence.subject());
+        if (SecondaryInstance.isMissing(symptom)) {
+            return new FindingCause("headless-secondary", "The secondary region has no instance");
+        }
+        return symptom.lostOnlyRegion() || lacksStandby(symptom.system())
+                ? new FindingCause("rebuild", "The database must be rebuilt from a backup")
+                : new FindingCause("failover-time", "The failover takes too long");
+    }
+
+    private static boolean lacksStandby(SystemFile system) {
+        return system.is(Family.SELF_MANAGED)
+                && system.settings().text("self-managed.standby").equals("none");
     }
 
     private static FindingCause ofPhase(String phase, String subject) {
@@ -81,7 +99,7 @@ record FindingCause(String kind, String title) {
                 new FindingCause("client-delay", "Client timeouts and backoff delay the recovery");
             case "dns" -> new FindingCause(phase, "Clients follow stale DNS answers");
             case "upgrade" -> new FindingCause(phase, "An in-place upgrade takes the database offline");
-            case "fault", "readmit", "unexplained" ->
+            case "fault", "readmit", "unexplained", "idle" ->
                 new FindingCause("no-recovery", "Service does not recover by itself");
             default -> new FindingCause(phase, "Too much time goes to " + OutageParts.label(phase));
         };
@@ -101,7 +119,7 @@ record FindingCause(String kind, String title) {
         sentences.add(worst.evidence().outage());
         FailureEffect effect = worst.effect();
         if (effect.rto() != null && effect.parts().size() > 1) {
-            sentences.add("The " + Figures.duration(effect.rto()) + " consist of " + phases(effect) + ".");
+            sentences.add("The time goes to " + phases(effect) + ".");
         }
         if (trial.measured().rtoVerdict() == Verdict.MISSED) {
             sentences.add("The RTO objective is " + Figures.duration(trial.row().rtoSeconds()) + ".");
@@ -123,6 +141,7 @@ record FindingCause(String kind, String title) {
         if (rest > 0) {
             named.add("shorter phases (" + Figures.duration(rest) + ")");
         }
-        return String.join(", ", named);
+        String last = named.remove(named.size() - 1);
+        return named.isEmpty() ? last : String.join(", ", named) + " and " + last;
     }
 }

@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.assess.internal.Measurement.ObjectivePart;
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Assumption;
@@ -143,7 +143,7 @@ final class MarginSearch {
             if (tried.isEmpty()) {
                 break;
             }
-            Measurement measured = tried.get().measured();
+            CellMeasurement measured = tried.get().measured();
             if (measured.passes()) {
                 passed = value;
                 atLimit = tried.get();
@@ -188,7 +188,7 @@ final class MarginSearch {
             return Optional.empty();
         }
         CellRun run = CellScenario.of(trial.system(), trial.row(), trial.target(), trial.replication(), values);
-        Measurement measured = trials.measure(run);
+        CellMeasurement measured = trials.measure(run);
         return Optional.of(new TargetTrial(
                 trial.system(),
                 trial.row(),

@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.Measurement.NormalOperation;
-import dsqlsim.assess.internal.Measurement.RunEvidence;
+import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -22,6 +22,7 @@ import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reduces the result of a run to a {@link Measurement}. It copies the run's verdicts and makes none of its own. */
+/** Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts and makes none of its own. */
 final class MeasurementReader {
     private static final int CURVE_STEPS = 90;
 
@@ -39,21 +40,21 @@ final class MeasurementReader {
 
     private MeasurementReader() {}
 
-    static Measurement ofBaseline(RunResult result, List<TransactionType> types) {
+    static CellMeasurement ofBaseline(RunResult result, List<TransactionType> types) {
         Double cost = result.cost() == null ? null : (Double) result.cost().total();
         NormalOperation normal = new NormalOperation(cost, result.metrics().get("latency.commit.p50"), types);
-        return new Measurement(null, null, null, null, null, result.run().simulated(), normal);
+        return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal);
     }
 
-    /** Reads a run whose first fault is the failure. */
-    static Measurement of(RunResult result, String faultId) {
+    /** Reads the effect of one fault. A full run needs {@code duration} seconds to give the same verdict. */
+    static CellMeasurement of(RunResult result, String faultId, double duration) {
         FaultResult fault = result.faults().stream()
                 .filter(each -> each.id().equals(faultId))
                 .findFirst()
                 .orElseThrow();
         double simulated = result.run().simulated();
         if (fault.noEffect() != null) {
-            return new Measurement(null, null, null, null, null, simulated, null);
+            return new CellMeasurement(null, null, null, null, null, simulated, null);
         }
 
         RecoveryTime longest = fault.rto().stream()
@@ -70,17 +71,24 @@ final class MeasurementReader {
                 simulated - fault.at(),
                 dataAtRisk(fault),
                 longest == null ? Map.of() : longest.parts(),
-                fault.rtoUnknown(),
+                whyUnknown(fault),
                 curve(result, fault));
         ObjectiveResult objective = fault.objective();
-        return new Measurement(
+        return new CellMeasurement(
                 Judge.of(result).verdict(),
                 objective == null ? null : objective.rtoVerdict(),
                 objective == null ? null : objective.rpoVerdict(),
                 effect,
                 evidence(result, fault, longest, service),
-                simulated,
+                duration,
                 null);
+    }
+
+    private static String whyUnknown(FaultResult fault) {
+        if (fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED) {
+            return null;
+        }
+        return fault.rtoUnknown() == null ? fault.findings().whyUnverified() : fault.rtoUnknown();
     }
 
     private static double seconds(RecoveryTime time) {
@@ -120,8 +128,9 @@ final class MeasurementReader {
                 && (!degradation.ended() || degradation.seconds() > service.after());
         String cause = degraded ? degradation.cause().kind() : longestPhase(longest);
         String subject = degraded ? degradation.cause().subject() : null;
-        if (!degraded && cause != null && downtime != null && downtime.evidence() != null) {
-            subject = downtime.evidence().subjects().get(cause);
+        if (!degraded && downtime != null && downtime.evidence() != null) {
+            cause = cause == null ? downtime.evidence().cause() : cause;
+            subject = cause == null ? null : downtime.evidence().subjects().get(cause);
         }
 
         Set<String> errors = new LinkedHashSet<>();
@@ -141,9 +150,24 @@ final class MeasurementReader {
                 tables.isEmpty() || tables.get(0).aborts() == 0
                         ? null
                         : tables.get(0).table(),
+                fault.findings().failingLoad() != null && mostlyConflicts(result),
                 degradation != null || !fault.degraded().isEmpty(),
                 !result.failoverGaps().isEmpty(),
                 usualP99(result));
+    }
+
+    private static boolean mostlyConflicts(RunResult result) {
+        long conflicts = 0;
+        long all = 0;
+        for (WorkloadResult workload : result.workloads()) {
+            for (ErrorCount each : workload.errors()) {
+                all += each.transactions();
+                if (each.cause().equals("occ-data") || each.cause().equals("deadlock")) {
+                    conflicts += each.transactions();
+                }
+            }
+        }
+        return 2 * conflicts > all;
     }
 
     private static String longestPhase(RecoveryTime time) {

@@ -57,7 +57,7 @@ final class Refit {
         return architecture.family() == Family.DSQL
                 && !architecture.span().several()
                 && system.regions().size() > 1
-                && !system.settings().overridden("backup.copy-to");
+                && system.settings().text("backup.copy-to").equals("none");
     }
 
     /** Only a global database can follow these orders. Elsewhere they would be rejected, and leave the objectives unverified. */

@@ -33,7 +33,7 @@ final class RemedyCombination {
     private final List<SystemChange> chosen = new ArrayList<>();
 
     /** Some changes, and the target of a symptom after them. */
-    private record ChangeProbe(List<SystemChange> changes, Measurement measured) {}
+    private record ChangeProbe(List<SystemChange> changes, CellMeasurement measured) {}
 
     RemedyCombination(Trials trials, SystemFile original, List<Symptom> symptoms) {
         this.trials = trials;

@@ -32,26 +32,35 @@ final class RemedySearch {
 
     /** Searches the file's own architecture. If no single change passes, changes are combined, and the topology may change. */
     RemedyOutcome thorough() {
-        List<List<RemedyTrial>> remedies = trials.each(findings, finding -> {
-            List<RemedyTrial> tried = singles(finding, true);
-            if (tried.stream().noneMatch(RemedyTrial::fixes)) {
-                tried.addAll(singles(finding, false));
-            }
-            return tried;
-        });
-        Optional<RemedyTrial> best = remedies.stream()
-                .flatMap(List::stream)
-                .filter(RemedyTrial::passes)
-                .min(RemedyTrial.BEST_FIRST);
-        if (findings.isEmpty() || best.isPresent() && best.get().effort().isLight()) {
+        List<List<RemedyTrial>> remedies = trials.each(findings, finding -> singles(finding, true));
+        Optional<RemedyTrial> best = bestPassing(remedies);
+        if (findings.isEmpty() || best.isPresent()) {
             return outcome(remedies, best.map(RemedyTrial::changes).orElse(List.of()));
         }
 
         List<SystemChange> combined = new RemedyCombination(trials, system, symptoms).search();
-        Optional<RemedyTrial> together = combined.isEmpty() ? Optional.empty() : test(findings.get(0), combined);
-        boolean singleWins = best.isPresent()
-                && (together.isEmpty() || RemedyTrial.BEST_FIRST.compare(best.get(), together.get()) <= 0);
-        return outcome(remedies, singleWins ? best.get().changes() : combined);
+        Optional<RemedyTrial> together = combined.isEmpty()
+                ? Optional.empty()
+                : test(findings.get(0), combined).filter(RemedyTrial::passes);
+        if (together.isPresent() && together.get().effort().isLight()) {
+            return outcome(remedies, combined);
+        }
+
+        for (int i = 0; i < findings.size(); i++) {
+            if (remedies.get(i).stream().noneMatch(RemedyTrial::fixes)) {
+                remedies.get(i).addAll(singles(findings.get(i), false));
+            }
+        }
+        best = bestPassing(remedies)
+                .filter(each -> together.isEmpty() || RemedyTrial.BEST_FIRST.compare(each, together.get()) <= 0);
+        return outcome(remedies, best.map(RemedyTrial::changes).orElse(combined));
+    }
+
+    private static Optional<RemedyTrial> bestPassing(List<List<RemedyTrial>> remedies) {
+        return remedies.stream()
+                .flatMap(List::stream)
+                .filter(RemedyTrial::passes)
+                .min(RemedyTrial.BEST_FIRST);
     }
 
     /** Searches an alternative architecture. It tries each light change alone, and all of them together if none is enough. */

@@ -6,15 +6,18 @@ import java.util.List;
 
 /** Runs an instance in a headless secondary region, so that a failover need not create one. */
 final class SecondaryInstance implements Remedy {
-    @Override
-    public List<SystemChange> propose(Symptom symptom) {
+    static boolean isMissing(Symptom symptom) {
         SystemFile system = symptom.system();
-        boolean applies = !symptom.losesData()
+        return !symptom.losesData()
                 && symptom.isRegional()
                 && system.is(Family.AURORA)
                 && system.architecture().span().several()
                 && system.settings().on("aurora-global.headless");
-        return applies
+    }
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        return isMissing(symptom)
                 ? List.of(SystemChange.ofSetting(
                         "Run an instance in the secondary region",
                         ChangeEffort.CONFIGURATION,

@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /** Makes the measurements of an assessment on a limited number of threads or on workers, and keeps them in a store. */
-public final class SharedRunner implements Function<CellRun, Measurement> {
+public final class SharedRunner implements Function<CellRun, CellMeasurement> {
     /** The threads of one level of the search. Most of them only wait for a permit to simulate. */
     private static final int WAITING_THREADS = 32;
 
@@ -31,7 +31,7 @@ public final class SharedRunner implements Function<CellRun, Measurement> {
     private final Semaphore permits;
 
     /** A batch of the store: one measurement, and the hash of its run. */
-    record StoredMeasurement(String run, Measurement measurement) {}
+    record StoredMeasurement(String run, CellMeasurement measurement) {}
 
     /** A run for a worker, which answers with the bytes of its batch. */
     private record RemoteCellRun(CellRun run) implements Workers.RemoteTask<byte[]> {
@@ -75,7 +75,7 @@ public final class SharedRunner implements Function<CellRun, Measurement> {
 
     /** The batch number of a run is part of its hash, so it does not depend on the order of the runs. */
     @Override
-    public Measurement apply(CellRun run) {
+    public CellMeasurement apply(CellRun run) {
         HashCode hash = hash(run);
         int batch = hash.asInt() & Integer.MAX_VALUE;
         try {

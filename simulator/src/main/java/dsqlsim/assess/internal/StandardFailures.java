@@ -169,17 +169,19 @@ final class StandardFailures {
     private void addEndpoints() {
         List<FailureTarget> targets = new ArrayList<>();
         for (String region : system.servingRegions()) {
-            boolean used = region.equals(home) && !system.is(Family.DSQL) && !system.is(Family.ACTIVE_ACTIVE)
-                    || system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region));
-            if (used) {
+            if (system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region))) {
                 YamlMap blocked =
                         new YamlMap().put("target", region).put("share", "100%").put("mode", "drop");
                 YamlMap fault = fault("endpoint", "connection-failure", blocked).put("disruption", "region");
-                Fault seen = parsed(fault("endpoint", "region-outage", region));
+                // Other regions still reach a healthy database, so an operator acts only if there are none.
+                boolean alone = system.servingRegions().size() == 1
+                        && !system.architecture().selfOperated();
+                Fault seen = parsed(alone ? fault("endpoint", "region-outage", region) : fault);
                 targets.add(target(region + " unreachable", fault, seen));
             }
         }
-        add("endpoint", Disruption.REGION, targets, targets.get(0));
+        // The operator of a self-managed database replaces only a failed machine, so no design could pass this row.
+        add("endpoint", Disruption.REGION, system.architecture().selfOperated() ? List.of() : targets, targets.get(0));
     }
 
     private boolean usesInNormalOperation(WorkloadSpec workload, String region) {

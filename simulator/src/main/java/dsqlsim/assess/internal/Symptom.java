@@ -1,8 +1,8 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
-import dsqlsim.assess.internal.Measurement.ObjectivePart;
-import dsqlsim.assess.internal.Measurement.RunEvidence;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import java.util.List;
@@ -14,7 +14,7 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
     private static final double RELEVANT_SHARE = 0.1;
 
     /** Phases that show only that requests were not served, and not why. */
-    private static final List<String> UNSPECIFIC = List.of("fault", "unexplained", "readmit");
+    private static final List<String> UNSPECIFIC = List.of("fault", "unexplained", "readmit", "idle");
 
     /** Returns the symptoms of a trial; none if it passes. */
     static List<Symptom> of(TargetTrial trial) {
@@ -79,6 +79,7 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
     boolean isUnexplained() {
         return !losesData()
                 && !followsMistake()
+                && trial.measured().harm(part) > 0
                 && (evidence().cause() == null || UNSPECIFIC.contains(evidence().cause()));
     }
 
@@ -93,6 +94,8 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
 
     /** Returns true if conflicts on one table keep requests from being served. */
     boolean isContention() {
-        return evidence().hotTable() != null && (spentOn("contention") || isUnexplained() && effect().back() != null);
+        boolean unverified = !losesData() && effect().unknown() != null && effect().back() != null;
+        return evidence().hotTable() != null
+                && (spentOn("contention") || unverified && evidence().failingByConflicts());
     }
 }

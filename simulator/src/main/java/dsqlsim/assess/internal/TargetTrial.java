@@ -16,7 +16,7 @@ record TargetTrial(
         FailureTarget target,
         CellRun run,
         int replication,
-        Measurement measured,
+        CellMeasurement measured,
         int runs,
         int met) {
 
@@ -24,7 +24,7 @@ record TargetTrial(
     static TargetTrial worst(List<TargetTrial> trials) {
         TargetTrial worst = trials.get(0);
         for (TargetTrial each : trials) {
-            if (Measurement.byHarm().compare(each.measured, worst.measured) > 0) {
+            if (CellMeasurement.byHarm().compare(each.measured, worst.measured) > 0) {
                 worst = each;
             }
         }

@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.Measurement.NormalOperation;
-import dsqlsim.assess.internal.Measurement.ObjectivePart;
+import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import java.util.ArrayList;
@@ -31,14 +31,14 @@ final class Trials {
     /** The runs agree if the objective is this many standard deviations from their mean. Three runs need twice as many. */
     private static final double DEVIATIONS = 4;
 
-    private final Function<CellRun, Measurement> runner;
+    private final Function<CellRun, CellMeasurement> runner;
     private final Tasks tasks;
     private final Runnable onRun;
 
     // Looked up, never iterated.
-    private final Map<CellRun, Measurement> measurements = new HashMap<>();
+    private final Map<CellRun, CellMeasurement> measurements = new HashMap<>();
 
-    Trials(Function<CellRun, Measurement> runner, Tasks tasks, Runnable onRun) {
+    Trials(Function<CellRun, CellMeasurement> runner, Tasks tasks, Runnable onRun) {
         this.runner = runner;
         this.tasks = tasks;
         this.onRun = onRun;
@@ -59,14 +59,14 @@ final class Trials {
         }
     }
 
-    Measurement measure(CellRun run) {
+    CellMeasurement measure(CellRun run) {
         synchronized (this) {
-            Measurement known = measurements.get(run);
+            CellMeasurement known = measurements.get(run);
             if (known != null) {
                 return known;
             }
         }
-        Measurement measured = runner.apply(run);
+        CellMeasurement measured = runner.apply(run);
         synchronized (this) {
             measurements.put(run, measured);
         }
@@ -90,7 +90,7 @@ final class Trials {
 
     private TargetTrial repeated(SystemFile system, FailureRow row, FailureTarget target, boolean countsMisses) {
         List<CellRun> runs = new ArrayList<>();
-        List<Measurement> measured = new ArrayList<>();
+        List<CellMeasurement> measured = new ArrayList<>();
         for (int count : CHECKPOINTS) {
             List<CellRun> more = new ArrayList<>();
             for (int replication = runs.size(); replication < count; replication++) {
@@ -106,16 +106,16 @@ final class Trials {
 
         int worst = 0;
         for (int i = 1; i < measured.size(); i++) {
-            if (Measurement.byHarm().compare(measured.get(i), measured.get(worst)) > 0) {
+            if (CellMeasurement.byHarm().compare(measured.get(i), measured.get(worst)) > 0) {
                 worst = i;
             }
         }
-        int met = (int) measured.stream().filter(Measurement::passes).count();
+        int met = (int) measured.stream().filter(CellMeasurement::passes).count();
         return new TargetTrial(system, row, target, runs.get(worst), worst, measured.get(worst), runs.size(), met);
     }
 
     /** Returns true if further runs are unlikely to give another verdict. */
-    private static boolean isSettled(SystemFile system, FailureRow row, List<Measurement> runs) {
+    private static boolean isSettled(SystemFile system, FailureRow row, List<CellMeasurement> runs) {
         if (runs.get(0).effect() == null || runs.stream().noneMatch(each -> each.passes(ObjectivePart.RPO))) {
             return true;
         }
@@ -124,7 +124,7 @@ final class Trials {
             return true;
         }
         List<Double> rto = runs.stream().map(each -> each.effect().rto()).toList();
-        Measurement first = runs.get(0);
+        CellMeasurement first = runs.get(0);
         if (runs.size() == 1) {
             if (!first.passes()) {
                 return rto.get(0) > NEAR_MISS * row.rtoSeconds() || first.rtoVerdict() != Verdict.MISSED;

@@ -4,7 +4,7 @@
  * <ol>
  *   <li>{@code SystemFile} is the user's file, or a changed copy of it. {@code Refit} moves it to another architecture.
  *   <li>{@code StandardFailures} and {@code FileFault} list the rows of the matrix, each with its targets.
- *   <li>{@code CellScenario} writes the scenario of one target. {@code CellRun} simulates it and returns a {@code Measurement}.
+ *   <li>{@code CellScenario} writes the scenario of one target. {@code CellRun} simulates it and returns a {@code CellMeasurement}.
  *       {@code Trials} repeats a target as often as its verdict needs, and never simulates one scenario twice.
  *   <li>{@code FindingCause} names the cause of a {@code Symptom}. Each {@code Remedy} of {@code Remedies} proposes changes for it, and
  *       {@code RemedySearch} tests and combines them.

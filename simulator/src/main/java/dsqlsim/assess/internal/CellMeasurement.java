@@ -14,16 +14,16 @@ import java.util.List;
  * @param rpoVerdict null without an RPO objective
  * @param effect null for a run without a failure, and for a failure that had no effect on the architecture
  * @param evidence null if {@code effect} is
- * @param simulated the length of the run
+ * @param duration the length of a full run that gives this verdict
  * @param normal null for a run with a failure
  */
-public record Measurement(
+public record CellMeasurement(
         Verdict verdict,
         Verdict rtoVerdict,
         Verdict rpoVerdict,
         FailureEffect effect,
         RunEvidence evidence,
-        double simulated,
+        double duration,
         NormalOperation normal) {
 
     /** The harm of an outage or a loss without an end. It exceeds every finite one. */
@@ -40,6 +40,7 @@ public record Measurement(
      * @param timers the model parameters whose timers ended recovery phases, the longest phase first
      * @param errors the causes of all unsuccessful attempts
      * @param hotTable the table with the most conflicts; null without conflicts
+     * @param failingByConflicts true if too many requests already failed before the failure, most of them after a conflict
      * @param partlyFailed true if some requests failed after service had returned, even a tolerated share
      * @param usualP99 the highest p99 latency of a workload before the failure
      */
@@ -52,6 +53,7 @@ public record Measurement(
             List<String> timers,
             List<String> errors,
             String hotTable,
+            boolean failingByConflicts,
             boolean partlyFailed,
             boolean leaderChanged,
             double usualP99) {}
@@ -74,9 +76,9 @@ public record Measurement(
         return verdict == null || verdict == Verdict.MET;
     }
 
-    /** A run that fails for another reason than data loss, such as overload before the failure, counts against the RTO. */
+    /** A run that does not pass for another reason than data loss, such as a rejected operation, counts against the RTO. */
     boolean passes(ObjectivePart part) {
-        boolean rpoPasses = rpoVerdict == null || rpoVerdict == Verdict.MET;
+        boolean rpoPasses = rpoVerdict != Verdict.MISSED;
         if (part == ObjectivePart.RPO) {
             return rpoPasses;
         }
@@ -98,9 +100,9 @@ public record Measurement(
     }
 
     /** Orders runs from harmless to harmful. */
-    static Comparator<Measurement> byHarm() {
+    static Comparator<CellMeasurement> byHarm() {
         return Comparator.comparingInt(
-                        (Measurement each) -> each.passes() ? 0 : each.verdict == Verdict.UNKNOWN ? 1 : 2)
+                        (CellMeasurement each) -> each.passes() ? 0 : each.verdict == Verdict.UNKNOWN ? 1 : 2)
                 .thenComparing(each -> !each.passes(ObjectivePart.RPO))
                 .thenComparingDouble(each -> each.harm(ObjectivePart.RTO))
                 .thenComparingDouble(each -> each.harm(ObjectivePart.RPO));

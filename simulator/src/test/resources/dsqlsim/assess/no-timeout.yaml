@@ -1,0 +1,11 @@
+# The clients have one endpoint and wait for ever.
+dsqlsim: 1
+duration: 60s
+topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}
+workload:
+  - name: api
+    arrivals: 10/s
+    transactions: {reads: 1, writes: 1}
+    connections: {pool: 10, dead-after: tcp}
+objectives:
+  region: {rto: 60s, rpo: 0s}
