@@ -8,6 +8,7 @@ import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.internal.ControlRunner;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +47,24 @@ final class FaultExperiments {
         }
     }
 
-    /** The number of control runs so far. */
-    int controlRuns() {
-        return controls.size();
-    }
-
-    /** The control run without the faults after one; null if none was needed. */
-    Recorder withoutLater(int fault) {
-        return controls.get(later(fault));
+    /**
+     * Corrects the audit, which charges a lost commit to the first fault after its acknowledgement. If the control run without the
+     * later faults lost nothing, the loss moves to the next fault that caused an outage.
+     */
+    void chargeLosses(DurabilityAudit audit) {
+        List<Integer> order = new ArrayList<>(injected(each -> true));
+        order.sort(Comparator.comparingLong(each -> firstAt[each]));
+        for (int fault : order) {
+            Set<Integer> later = later(fault);
+            boolean doubtful = audit.loss(fault).count() > 0 && overlapsLater(fault, later);
+            Recorder control = doubtful && !plan.faults().get(fault).isMistake() ? control(later) : null;
+            if (control != null && control.audit.loss(fault).count() == 0) {
+                order.stream()
+                        .filter(each -> later.contains(each) && !main.of(each).outageCauses().isEmpty())
+                        .findFirst()
+                        .ifPresent(each -> audit.loss(fault).moveLostTo(audit.loss(each)));
+            }
+        }
     }
 
     FaultRecovery measure(int fault) {
@@ -90,8 +101,9 @@ final class FaultExperiments {
         for (RecoverySeries series : main.ofClients()) {
             for (ServiceOutage outage : series.outages(entry)) {
                 List<Injection> suspects = timing.suspects(main.incident(series, outage, entry));
-                if (suspects.stream().anyMatch(each -> each.fault() == fault)
-                        && suspects.stream().anyMatch(each -> later.contains(each.fault()))) {
+                boolean overlaps = suspects.stream().anyMatch(each -> later.contains(each.fault()))
+                        || later.stream().anyMatch(each -> firstAt[each] >= outage.from() && firstAt[each] <= outage.to());
+                if (overlaps && suspects.stream().anyMatch(each -> each.fault() == fault)) {
                     return true;
                 }
             }

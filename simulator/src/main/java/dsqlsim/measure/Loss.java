@@ -87,6 +87,28 @@ final class Loss {
         }
     }
 
+    /** Charges the lost commits to a later fault, because a control run without that fault lost none. */
+    void moveLostTo(Loss later) {
+        later.lost += lost;
+        later.unintended += unintended;
+        later.firstUnintended = firstUnintended == null ? later.firstUnintended : firstUnintended;
+        later.earliestLost = Math.min(later.earliestLost, earliestLost);
+        later.latestLost = Math.max(later.latestLost, Math.max(later.interruptedAt, latestLost));
+        later.gone(earliestLost);
+        later.shown.addAll(0, shown);
+        later.shown.subList(Math.min(SHOWN, later.shown.size()), later.shown.size()).clear();
+        shown.clear();
+        lost = 0;
+        unintended = 0;
+        firstUnintended = null;
+        earliestLost = Long.MAX_VALUE;
+        latestLost = 0;
+        if (overwritten == 0) {
+            earliest = Long.MAX_VALUE;
+            latest = 0;
+        }
+    }
+
     /** Counts a write that was overwritten because the fault delayed the replication of a commit. */
     void overwritten(long committedAt) {
         overwritten++;

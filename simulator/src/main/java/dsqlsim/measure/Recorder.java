@@ -293,6 +293,7 @@ public final class Recorder implements Observer {
         waits.finish();
         audit.diverged(committedAt -> overwrites.diverged(committedAt, now));
         audit.finish(recoveries.unrecoveredFault());
+        recoveries.experiments().chargeLosses(audit);
     }
 
     /** The times at which an entry of the plan was injected; none for a response to another fault. */

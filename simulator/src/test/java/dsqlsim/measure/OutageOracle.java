@@ -133,6 +133,52 @@ final class OutageOracle {
         return all;
     }
 
+    boolean servedAllBeforeTheFault() {
+        return sample(before()).unserved() == 0;
+    }
+
+    /**
+     * The partial outages that are beyond doubt: chains of unserved operations less than 10 s apart, which last for 12 s and of which
+     * each third has at least three unserved operations and a share from 3 % to 90 %.
+     */
+    List<Outage> partialOutages() {
+        List<Op> unserved = ops.stream()
+                .filter(op -> op.start >= injections[0] && !served(op) && !leftOut(op))
+                .toList();
+        List<Outage> all = new ArrayList<>();
+        int first = 0;
+        for (int last = 0; last < unserved.size(); last++) {
+            if (last + 1 == unserved.size() || unserved.get(last + 1).start - unserved.get(last).start >= 10 * SECOND) {
+                Outage chain = new Outage(unserved.get(first).start, unserved.get(last).start);
+                if (chain.to - chain.from >= 12 * SECOND && isEvenlyPartial(chain)) {
+                    all.add(chain);
+                }
+                first = last + 1;
+            }
+        }
+        return all;
+    }
+
+    private boolean isEvenlyPartial(Outage chain) {
+        long third = (chain.to - chain.from) / 3 + 1;
+        for (long from = chain.from; from < chain.to; from += third) {
+            Sample sample = between(from, from + third);
+            if (sample.unserved() < 3 || sample.share() < 0.03 || sample.share() > 0.9) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The unserved share of the operations that started in an interval. */
+    double unservedShare(long from, long to) {
+        return between(from, to).share();
+    }
+
+    private Sample between(long from, long to) {
+        return sample(ops.stream().filter(op -> op.start >= from && op.start < to).toList());
+    }
+
     private long begin(int index) {
         Op op = ops.get(index);
         for (long at : injections) {
