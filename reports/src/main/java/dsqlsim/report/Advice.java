@@ -242,6 +242,9 @@ final class Advice {
     }
 
     private static String enlarge(String resource) {
+        if (resource.equals(OutageEvidence.CONNECTION_LIMIT)) {
+            return "open fewer connections at once (connections.pool)";
+        }
         return resource.equals(OutageEvidence.POOL)
                 ? "enlarge connections.pool, or shed the queue with a deadline"
                 : "lower the load on the " + resource;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,31 +25,43 @@ public record ServiceReturn(
                 : time.downtime().service();
     }
 
-    /** The worst figures of a fault over all regions and operations. Tolerated failures are left out. */
+    /**
+     * The worst figures of a fault over all regions. New connections count only if no transaction had an outage, because open
+     * connections may still serve. Tolerated failures are left out.
+     */
     public static ServiceReturn of(FaultResult fault) {
-        List<ServiceReturn> all = new ArrayList<>();
-        fault.rto().forEach(each -> all.add(of(each)));
-        return worst(all);
+        boolean transactions = fault.rto().stream()
+                .anyMatch(
+                        each -> !each.operation().equals("connect") && (each.seconds() == null || each.seconds() > 0));
+        return worst(fault.rto().stream()
+                .filter(each -> !transactions || !each.operation().equals("connect"))
+                .map(ServiceReturn::of)
+                .toList());
     }
 
-    /** The latest return, and the worst degradation. A degradation of transactions is worse than one of connections. */
+    /** The latest return, and the worst degradation. One that ended while other clients still had no service is left out. */
     public static ServiceReturn worst(List<ServiceReturn> all) {
         Double after = 0.0;
-        Degradation worst = null;
         for (ServiceReturn each : all) {
             after = after == null || each.after == null ? null : (Double) Math.max(after, each.after);
-            if (each.degradation != null && (worst == null || isWorse(each.degradation, worst))) {
+        }
+        Degradation worst = null;
+        for (ServiceReturn each : all) {
+            if (each.remainsAfter(after) && (worst == null || isWorse(each.degradation, worst))) {
                 worst = each.degradation;
             }
         }
         return new ServiceReturn(after, worst);
     }
 
-    private static boolean isWorse(Degradation one, Degradation other) {
-        boolean connects = one.operation().equals("connect");
-        if (connects != other.operation().equals("connect")) {
-            return !connects;
+    private boolean remainsAfter(Double seconds) {
+        if (degradation == null) {
+            return false;
         }
+        return !degradation.ended() || after == null || (seconds != null && after + degradation.seconds() > seconds);
+    }
+
+    private static boolean isWorse(Degradation one, Degradation other) {
         if (one.ended() != other.ended()) {
             return !one.ended();
         }

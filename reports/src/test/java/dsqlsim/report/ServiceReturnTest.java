@@ -34,6 +34,12 @@ class ServiceReturnTest {
                 .isEqualTo(new ServiceReturn(9.0, redeem(false)));
     }
 
+    @Test
+    void aDegradationThatEndsBeforeServiceReturnsDoesNotRemain() {
+        assertThat(ServiceReturn.worst(List.of(new ServiceReturn(4.0, redeem(true)), new ServiceReturn(200.0, null))))
+                .isEqualTo(new ServiceReturn(200.0, null));
+    }
+
     private static Degradation redeem(boolean ended) {
         return new Degradation(
                 "us-east-1",

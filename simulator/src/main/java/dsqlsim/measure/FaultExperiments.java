@@ -60,7 +60,8 @@ final class FaultExperiments {
             Recorder control = doubtful && !plan.faults().get(fault).isMistake() ? control(later) : null;
             if (control != null && control.audit.loss(fault).count() == 0) {
                 order.stream()
-                        .filter(each -> later.contains(each) && !main.of(each).outageCauses().isEmpty())
+                        .filter(each -> later.contains(each)
+                                && !main.of(each).outageCauses().isEmpty())
                         .findFirst()
                         .ifPresent(each -> audit.loss(fault).moveLostTo(audit.loss(each)));
             }
@@ -102,7 +103,8 @@ final class FaultExperiments {
             for (ServiceOutage outage : series.outages(entry)) {
                 List<Injection> suspects = timing.suspects(main.incident(series, outage, entry));
                 boolean overlaps = suspects.stream().anyMatch(each -> later.contains(each.fault()))
-                        || later.stream().anyMatch(each -> firstAt[each] >= outage.from() && firstAt[each] <= outage.to());
+                        || later.stream()
+                                .anyMatch(each -> firstAt[each] >= outage.from() && firstAt[each] <= outage.to());
                 if (overlaps && suspects.stream().anyMatch(each -> each.fault() == fault)) {
                     return true;
                 }

@@ -96,7 +96,9 @@ final class Loss {
         later.latestLost = Math.max(later.latestLost, Math.max(later.interruptedAt, latestLost));
         later.gone(earliestLost);
         later.shown.addAll(0, shown);
-        later.shown.subList(Math.min(SHOWN, later.shown.size()), later.shown.size()).clear();
+        later.shown
+                .subList(Math.min(SHOWN, later.shown.size()), later.shown.size())
+                .clear();
         shown.clear();
         lost = 0;
         unintended = 0;

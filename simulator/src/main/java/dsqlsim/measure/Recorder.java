@@ -5,6 +5,7 @@ import dsqlsim.measure.TimelineCounts.SystemOverTime;
 import dsqlsim.measure.internal.ControlRunner;
 import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.Figures;
+import dsqlsim.report.OutageEvidence;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Observer;
@@ -158,6 +159,12 @@ public final class Recorder implements Observer {
             int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         recoveries.connected(workload, region, endpoint, connection, from, now, succeeded);
         unserved.connected(workload, endpoint, succeeded);
+    }
+
+    /** A rejected connection weighs as much as one that queues for a second. */
+    @Override
+    public void turnedAway(long now) {
+        recoveries.queued(OutageEvidence.CONNECTION_LIMIT, now, now + OutageRules.RULES.windowNanos());
     }
 
     @Override

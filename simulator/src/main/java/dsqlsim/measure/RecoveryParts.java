@@ -133,6 +133,8 @@ final class RecoveryParts {
     private void recovery(List<WaitSlice> slices) {
         restores();
         maintenance();
+        beforeLastDecision("rebuild", EventTypes.INSTANCE_CREATED);
+        beforeLastDecision("elect", EventTypes.FAILOVER_DONE);
         OutageMarks whole = marks;
         long before;
         do {
@@ -191,6 +193,15 @@ final class RecoveryParts {
             part(phase.name(), phase.toNanos());
             explained = true;
             marks = marks.since(reached);
+        }
+    }
+
+    /** A runbook has several decisions. The work that the provider does between them is no part of them. */
+    private void beforeLastDecision(String name, String type) {
+        long done = marks.first(type);
+        if (done != NONE && done <= marks.lastUpTo(end, EventTypes.OPERATOR_DECIDED)) {
+            decided(done - 1);
+            step(name, done);
         }
     }
 
@@ -329,10 +340,14 @@ final class RecoveryParts {
                 }
                 boolean waiting = slice.state() == WaitState.POOL || slice.state() == WaitState.SLOW;
                 if (queue != null) {
-                    yield recovered && waiting ? "catch-up" : "saturation";
+                    boolean drains = recovered && waiting && !queue.equals(OutageEvidence.CONNECTION_LIMIT);
+                    yield drains ? "catch-up" : "saturation";
                 }
                 if (!recovered) {
                     yield impaired(slice.from());
+                }
+                if (slice.state() == WaitState.FAILED && "dns".equals(latest) && all.rerouted(true) != NONE) {
+                    yield "dns"; // Other clients still have the old answer.
                 }
                 if (slice.state() == WaitState.RETRIED || slice.state() == WaitState.UNANSWERED) {
                     yield slice.state() == WaitState.RETRIED ? "retry" : "dead-connection";

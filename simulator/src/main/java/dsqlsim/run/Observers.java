@@ -74,6 +74,12 @@ public final class Observers implements Observer {
     }
 
     @Override
+    public void turnedAway(long now) {
+        first.turnedAway(now);
+        second.turnedAway(now);
+    }
+
+    @Override
     public void abandoned(long attempt, int workload, long now) {
         first.abandoned(attempt, workload, now);
         second.abandoned(attempt, workload, now);

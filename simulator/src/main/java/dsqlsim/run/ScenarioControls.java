@@ -116,7 +116,8 @@ final class ScenarioControls implements ControlRunner {
         List<FaultEntry> entries = main.plan.faults();
         for (int index = 0; index < entries.size(); index++) {
             if (operation.order().toString().equals(entries.get(index).order())) {
-                return main.listeners.recorder.injectionTimes(index).contains(operation.atNanos());
+                List<Long> times = main.listeners.recorder.injectionTimes(index);
+                return operation.after() == null ? times.contains(operation.atNanos()) : !times.isEmpty();
             }
         }
         return false;

@@ -44,6 +44,9 @@ public interface Observer {
     default void connected(
             int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {}
 
+    /** An endpoint that is up rejected a connection, because of a limit on their number or rate. */
+    default void turnedAway(long now) {}
+
     // ---- what the system does
 
     /** A try of a commit was abandoned inside the database and is retried there (not an abort). */

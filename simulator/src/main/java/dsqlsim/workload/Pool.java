@@ -388,6 +388,7 @@ final class Pool {
         public void turnedAway(Connection connection) {
             Slot slot = slots.of(connection);
             if (slot != null && !slot.open) {
+                pool.at.observer().turnedAway(pool.at.now());
                 pool.turnedAway(slot);
             }
         }

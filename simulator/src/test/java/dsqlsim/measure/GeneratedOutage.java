@@ -28,7 +28,8 @@ final class GeneratedOutage {
     GeneratedOutage(int seed) {
         random = new SplittableRandom(seed);
         architecture = ARCHITECTURES.get(seed % ARCHITECTURES.size());
-        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww").contains(architecture);
+        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww")
+                .contains(architecture);
         strict = random.nextInt(4) > 0;
         String objective = "{rto: " + pick("5s", "15s", "30s") + ", rpo: 0s" + (strict ? ", within: 1s}" : "}");
         withoutFaults = """
@@ -43,7 +44,12 @@ final class GeneratedOutage {
                 objectives: {application: %s, infrastructure: %<s, zone: %<s, region: %<s}
                 faults:
                 """.formatted(
-                seed, architecture, twoRegions ? "us-east-1, us-east-2" : "us-east-1", pick("1", "2"), workload(), objective);
+                        seed,
+                        architecture,
+                        twoRegions ? "us-east-1, us-east-2" : "us-east-1",
+                        pick("1", "2"),
+                        workload(),
+                        objective);
         first = fault("first", FIRST_AT * 1000);
         second = random.nextInt(4) == 0
                 ? "  - {id: second, at: %ds, for: %ds, load: {workload: orders, factor: x1}}\n"
@@ -88,7 +94,9 @@ final class GeneratedOutage {
         String length = failsOver || random.nextInt(6) == 0 ? "" : "for: " + (2 + random.nextInt(25)) + "s, ";
         String fault = "  - {id: %s, at: %dms, %s%s}\n".formatted(id, atMillis, length, action);
         return failsOver
-                ? fault + "  - {id: %s-failover, at: %dms, failover: {to: us-east-2, decision-time: 3s}}\n".formatted(id, atMillis)
+                ? fault
+                        + "  - {id: %s-failover, at: %dms, failover: {to: us-east-2, decision-time: 3s}}\n"
+                                .formatted(id, atMillis)
                 : fault;
     }
 

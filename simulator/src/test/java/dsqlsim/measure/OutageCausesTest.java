@@ -64,7 +64,8 @@ class OutageCausesTest {
         assertThat(rest.ended()).isFalse();
         assertThat(rest.shares().ofAll()).isCloseTo(rest.shares().unserved() / 3, within(0.03));
         assertThat(rest.cause().commitAfter()).isGreaterThan(1.5 * rest.cause().commitBefore());
-        assertThat(service.sentence()).contains("of redeem", "on promotion(1) until the run ended, because commits took");
+        assertThat(service.sentence())
+                .contains("of redeem", "on promotion(1) until the run ended, because commits took");
         assertThat(dark.objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
         assertThat(run.trial.away()).hasSize(2);
         assertThat(run.trial.away().get(1).unserved()).isCloseTo(rest.shares().ofWorkload(), within(0.03));
@@ -125,7 +126,8 @@ class OutageCausesTest {
         RunResult result = run(ZONE_THEN_REGION);
         RunResult alone = run(MULTI_AZ, "faults=[{id: zone, at: 10s, for: 10s, zone-outage: us-east-1a}]");
 
-        assertThat(writes(result, "zone").seconds()).isEqualTo(writes(alone, "zone").seconds());
+        assertThat(writes(result, "zone").seconds())
+                .isEqualTo(writes(alone, "zone").seconds());
         assertThat(writes(result, "zone").downtime().evidence().without()).containsExactly("region");
         assertThat(writes(result, "region").seconds()).isGreaterThan(100);
         assertThat(result.faults()).allMatch(each -> each.objective().verdict() == Verdict.MET);
@@ -164,7 +166,9 @@ class OutageCausesTest {
 
         assertThat(fault(result, "busy").rpo().lost()).isZero();
         assertThat(fault(result, "busy").rpo().seconds()).isZero();
-        assertThat(fault(result, "dark").rpo().lost()).isEqualTo(result.metrics().get("lost").longValue()).isPositive();
+        assertThat(fault(result, "dark").rpo().lost())
+                .isEqualTo(result.metrics().get("lost").longValue())
+                .isPositive();
     }
 
     @Test
@@ -194,6 +198,32 @@ class OutageCausesTest {
         assertThat(writes(result, "bg").seconds()).isBetween(20.0, 35.0);
         assertThat(writes(result, "dark").parts().get("decide")).isCloseTo(60, within(0.1));
         assertThat(advice(result, "dark")).contains("Operator decision").doesNotContain("switchover");
+    }
+
+    @Test
+    void theProvidersWorkInARunbookIsNoDecision() throws InvalidScenario {
+        RunResult result = run(
+                GLOBAL,
+                "duration=240s",
+                "settings={aurora-global.headless: on, aurora.instance-creation: 100s}",
+                "faults=[{id: dark, at: 10s, region-outage: us-east-1}]",
+                "operations=[{id: instance, at: 30s, add-instance: {to: us-east-2}}, {after: instance, failover: {to: us-east-2}}]");
+
+        assertThat(writes(result, "dark").parts().get("decide")).isCloseTo(20, within(0.1));
+        assertThat(writes(result, "dark").parts().get("rebuild")).isCloseTo(100, within(0.1));
+    }
+
+    @Test
+    void aConnectionLimitIsNamed() throws InvalidScenario {
+        RunResult result = run(
+                ONE_REGION,
+                "settings={router.connect-rate: 2/s, router.connect-burst: 5}",
+                "workload.orders={name: orders, clients: {count: 40, think: 1s}, transactions: {writes: 1, work: 1s}}",
+                "faults=[{id: f, at: 25s, for: 1s, connection-failure: {target: us-east-1, share: 100%, mode: drop}}]");
+
+        assertThat(fault(result, "f").rto())
+                .anyMatch(each -> each.downtime() != null
+                        && each.downtime().evidence().subjects().containsValue("connection limit"));
     }
 
     @Test
@@ -276,7 +306,8 @@ class OutageCausesTest {
     private static String manyTypes(int common, String others) {
         return IntStream.range(0, common)
                 .mapToObj(i -> "{name: t" + i + ", weight: 100, steps: [{update: 'item(random(1, 100000))'}]}, ")
-                .collect(Collectors.joining("", "workload=[{name: shop, arrivals: 50/s, timeout: 2s, transactions: [", others + "]}]"));
+                .collect(Collectors.joining(
+                        "", "workload=[{name: shop, arrivals: 50/s, timeout: 2s, transactions: [", others + "]}]"));
     }
 
     private static RunResult run(String... overrides) throws InvalidScenario {
@@ -284,11 +315,17 @@ class OutageCausesTest {
     }
 
     private static FaultResult fault(RunResult result, String id) {
-        return result.faults().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        return result.faults().stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static RecoveryTime writes(RunResult result, String id) {
-        return fault(result, id).rto().stream().filter(each -> each.operation().equals("write")).findFirst().orElseThrow();
+        return fault(result, id).rto().stream()
+                .filter(each -> each.operation().equals("write"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String advice(RunResult result, String id) {

@@ -176,7 +176,8 @@ final class OutageOracle {
     }
 
     private Sample between(long from, long to) {
-        return sample(ops.stream().filter(op -> op.start >= from && op.start < to).toList());
+        return sample(
+                ops.stream().filter(op -> op.start >= from && op.start < to).toList());
     }
 
     private long begin(int index) {

@@ -85,7 +85,9 @@ class OutagePropertiesTest {
             assertThat(first.objective().verdict()).as("verdict of %s", first).isNotEqualTo(Verdict.MISSED);
         }
         if (alone.rtoUnknown() == null) {
-            assertThat(rto(first.rto())).as("RTO beside another fault").isLessThanOrEqualTo(rto(alone.rto()) + EDGE_SECONDS);
+            assertThat(rto(first.rto()))
+                    .as("RTO beside another fault")
+                    .isLessThanOrEqualTo(rto(alone.rto()) + EDGE_SECONDS);
         }
         if (first.rto().stream().anyMatch(each -> each.downtime() != null && !isOfThisRun(each))) {
             controlled++;
@@ -105,9 +107,12 @@ class OutagePropertiesTest {
     /** The RTO of some requests beside healthy transaction types, in the same workload or in another. */
     private static double replayed(List<Op> ops, int healthyTypes, boolean sameWorkload, int seed) {
         record Step(long at, Runnable action) {}
-        List<String> types = IntStream.rangeClosed(0, healthyTypes).mapToObj(each -> "t" + each).toList();
+        List<String> types = IntStream.rangeClosed(0, healthyTypes)
+                .mapToObj(each -> "t" + each)
+                .toList();
         List<MeasuredWorkload> workloads = IntStream.range(0, healthyTypes == 0 || sameWorkload ? 1 : 2)
-                .mapToObj(w -> new MeasuredWorkload("w" + w, 0, MeasurePlan.NONE, types.size(), false, MeasurePlan.NONE, 0, types))
+                .mapToObj(w -> new MeasuredWorkload(
+                        "w" + w, 0, MeasurePlan.NONE, types.size(), false, MeasurePlan.NONE, 0, types))
                 .toList();
         MeasurePlan plan = new MeasurePlan(END, 0, 0, List.of("east"), workloads, List.of(Run.fault("f")));
         FaultWindows windows = new FaultWindows(plan.faults());
@@ -127,10 +132,13 @@ class OutagePropertiesTest {
             Plan wanted = new Plan(op.kind() == 0 ? 0 : workloads.size() - 1, op.kind(), new int[1], 0, 0, true, 1, 0);
             long[] number = new long[1];
             steps.add(new Step(op.start(), () -> number[0] = times.offered(0, id, wanted, op.start())));
-            steps.add(new Step(op.end(), () -> times.finished(0, id, wanted, number[0], op.start(), op.end(), op.success())));
+            steps.add(new Step(
+                    op.end(), () -> times.finished(0, id, wanted, number[0], op.start(), op.end(), op.success())));
         }
         steps.sort(Comparator.comparingLong(Step::at));
-        steps.stream().filter(each -> each.at() <= END).forEach(each -> each.action().run());
+        steps.stream()
+                .filter(each -> each.at() <= END)
+                .forEach(each -> each.action().run());
         times.finish(END);
         return rto(times.of(0).ofRegions);
     }
@@ -140,14 +148,20 @@ class OutagePropertiesTest {
         for (FaultResult fault : result.faults()) {
             for (RecoveryTime time : fault.rto()) {
                 if (time.recovered() && time.downtime() != null) {
-                    assertThat(time.parts().values().stream().mapToDouble(each -> each).sum())
+                    assertThat(time.parts().values().stream()
+                                    .mapToDouble(each -> each)
+                                    .sum())
                             .as("phases of %s", time)
                             .isCloseTo(time.seconds(), within(1e-6));
-                    assertThat(ServiceReturn.of(time).after()).as("return of %s", time).isBetween(0.0, time.seconds() + 1e-6);
+                    assertThat(ServiceReturn.of(time).after())
+                            .as("return of %s", time)
+                            .isBetween(0.0, time.seconds() + 1e-6);
                     if (isOfThisRun(time)) {
-                        time.parts().keySet().forEach(phase -> assertThat(happened(phase, time, run))
-                                .as("%s happened in %s", phase, time)
-                                .isTrue());
+                        time.parts()
+                                .keySet()
+                                .forEach(phase -> assertThat(happened(phase, time, run))
+                                        .as("%s happened in %s", phase, time)
+                                        .isTrue());
                     }
                 }
             }
@@ -165,16 +179,19 @@ class OutagePropertiesTest {
             case "contention" -> run.waitedForLocks || run.saw(Outcome.ABORTED_OCC_DATA);
             case "schema-change", "missing-table", "wrong-data", "dns-failure", "upgrade", "switchover" -> false;
             case "fault" ->
-                result.faults().stream().anyMatch(each -> each.at() < to && (each.healed() == null || each.healed() > from));
+                result.faults().stream()
+                        .anyMatch(each -> each.at() < to && (each.healed() == null || each.healed() > from));
             default ->
                 !STEPS.containsKey(phase)
                         || result.events().stream()
-                                .anyMatch(each -> STEPS.get(phase).contains(each.type()) && each.at() > from && each.at() < to);
+                                .anyMatch(each ->
+                                        STEPS.get(phase).contains(each.type()) && each.at() > from && each.at() < to);
         };
     }
 
     private void theOracleAgrees(ObservedRun run) {
-        List<Op> measured = run.ops().stream().filter(each -> each.start() >= 1_000 * MS).toList();
+        List<Op> measured =
+                run.ops().stream().filter(each -> each.start() >= 1_000 * MS).toList();
         OutageOracle oracle = new OutageOracle(measured, new long[] {FAULT}, 1_000 * MS, END);
         if (!oracle.servedAllBeforeTheFault()) {
             return; // Chance then decides about small shares, and the oracle has no control run.
@@ -187,7 +204,9 @@ class OutagePropertiesTest {
             double covered = run.trial.away().stream()
                     .mapToDouble(away -> Math.max(0, Math.min(to, away.to()) - Math.max(from, away.from())))
                     .sum();
-            assertThat(covered).as("reported time of %s in %s", each, run.trial.away()).isGreaterThan(0.9 * (to - from) - 1);
+            assertThat(covered)
+                    .as("reported time of %s in %s", each, run.trial.away())
+                    .isGreaterThan(0.9 * (to - from) - 1);
             outages++;
         }
         partial += oracle.partialOutages().size();
@@ -201,7 +220,9 @@ class OutagePropertiesTest {
                 if (Math.min(to, END) - from > 10_000 * MS) {
                     // A request that starts in the last second of a stall is on time.
                     long last = to == NEVER ? to : to - 1_000 * MS;
-                    assertThat(time.downtime().unserved()).as("share of %s", time).isCloseTo(oracle.unservedShare(from, last), within(0.15));
+                    assertThat(time.downtime().unserved())
+                            .as("share of %s", time)
+                            .isCloseTo(oracle.unservedShare(from, last), within(0.15));
                 }
             }
         }
