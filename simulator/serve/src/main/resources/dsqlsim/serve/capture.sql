@@ -9,7 +9,7 @@ end $$;
 
 -- Returns the SET clauses that give a table's rows the text that the session of the class RowMover prints.
 -- Fixing a setting costs time for every row, so only those are fixed on which the text of a column may depend.
-create function dsqlsim.formats_sql(tab oid) returns text language plpgsql stable set plan_cache_mode = force_generic_plan as $$
+create function dsqlsim.formats_sql(tab oid) returns text language plpgsql stable as $$
 declare
   used regtype[] = array(select atttypid from pg_attribute
     where attrelid = any (array(select indexrelid from pg_index where indrelid = tab and indisunique) || tab)
@@ -80,7 +80,7 @@ create function dsqlsim.client_tables() returns setof oid language sql stable
 
 -- Generates the code for some tables after DDL, and for all tables that lack it. Null stands for all tables.
 create function dsqlsim.install(changed oid[]) returns void language plpgsql security definer
-set search_path = pg_catalog, pg_temp as $install$
+set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off as $install$
 declare
   tables oid[] = array(select dsqlsim.client_tables() order by 1);
   tab oid;

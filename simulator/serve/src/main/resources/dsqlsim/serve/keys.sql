@@ -45,8 +45,7 @@ create function dsqlsim.quoted(identifier name) returns text language sql immuta
 
 -- Returns SQL for the unique keys of a record, with the primary key first. A key reads table:index(values).
 -- A tilde marks partial and expression indexes, whose columns are no key columns for conflicts.
-create function dsqlsim.keys_sql(tab oid, rec text, only_plain boolean) returns text language plpgsql stable
-set plan_cache_mode = force_generic_plan as $$
+create function dsqlsim.keys_sql(tab oid, rec text, only_plain boolean) returns text language plpgsql stable as $$
 begin
   return (
     select format(case when bool_and(indisprimary) then 'array[%s]' else 'array_remove(array[%s]::text[], null)' end, string_agg(
@@ -75,7 +74,7 @@ end $$;
 
 -- Returns SQL for the keys of other rows that the record "new" starts to reference, or null if the table has no foreign key.
 -- A partitioned parent gives a key in each of its partitions.
-create function dsqlsim.references_sql(tab oid) returns text language plpgsql stable set plan_cache_mode = force_generic_plan as $$
+create function dsqlsim.references_sql(tab oid) returns text language plpgsql stable as $$
 begin
   return (
     select 'array_remove(array[' || string_agg(distinct
@@ -96,7 +95,7 @@ end $$;
 
 -- Lists the columns of a primary key whose values dsqlsim can read from a statement's text. Any other key gives no rows.
 create function dsqlsim.key_columns(tab oid) returns table (n bigint, name name, place bigint, type text, random boolean)
-language plpgsql stable set plan_cache_mode = force_generic_plan as $$
+language plpgsql stable as $$
 #variable_conflict use_column
 begin
   return query with key as (
@@ -114,7 +113,8 @@ begin
 end $$;
 
 -- Describes a table as the class TableShape reads it. Anything but an ordinary table gives no facts.
-create function dsqlsim.shape(relation oid) returns text[] language plpgsql stable set plan_cache_mode = force_generic_plan as $$
+create function dsqlsim.shape(relation oid) returns text[] language plpgsql stable
+set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off as $$
 declare
   key text[];
 begin

@@ -9,7 +9,7 @@ create function dsqlsim.client_routines() returns setof pg_proc language sql sta
 -- Lists some of the client's tables and views, or all of them and its routines. A table's signature changes whenever DDL affects it.
 create function dsqlsim.relations(wanted oid[] default null) returns table (id oid, name text, label text, keyed boolean, signature text)
 language plpgsql stable set search_path = pg_catalog set timezone = utc set datestyle = iso set intervalstyle = postgres
-set plan_cache_mode = force_generic_plan as $$
+set plan_cache_mode = force_generic_plan set enable_seqscan = off as $$
 begin
   return query
     select c.oid, relname::text, case nspname when 'public' then '' else nspname || '.' end || relname,

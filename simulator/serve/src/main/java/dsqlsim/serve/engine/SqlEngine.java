@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * at a time, so none waits for a lock.
  */
 public final class SqlEngine {
-    private static final String SET_CLOCK = "select dsqlsim_set('dsqlsim.now', $1, false)";
+    static final String SET_CLOCK = "select dsqlsim_set('dsqlsim.now', $1, false)";
 
     /**
      * A client's statement, with the parts of its Parse and Bind messages that follow the names and the text.
@@ -54,16 +54,42 @@ public final class SqlEngine {
     public static final class ClientBackend {
         public final SqlBackend sql;
 
-        boolean prepared;
+        /** The text of each statement that the engine has prepared, by name. */
+        private final Map<String, String> prepared = new LinkedHashMap<>();
+
         TransactionView clockOf;
 
         public ClientBackend(SqlBackend sql) {
             this.sql = sql;
         }
 
+        /** Returns the messages that run a statement, which is prepared only once. After an error, call {@link #invalidate}. */
+        List<PgMessage> prepared(String name, String text, String... parameters) {
+            List<PgMessage> messages = new ArrayList<>(4);
+            if (!text.equals(prepared.put(name, text))) {
+                messages.add(PgMessage.of('C', 'S', name));
+                messages.add(PgMessage.parse(name, text));
+            }
+            messages.add(PgMessage.bind(name, parameters));
+            messages.add(PgMessage.EXECUTE);
+            return messages;
+        }
+
+        /** Runs a query that is expensive to plan, and keeps its plan under a name. An error is thrown. */
+        public List<List<String>> queryPrepared(String name, String text) {
+            List<PgMessage> messages = prepared(name, text);
+            messages.add(PgMessage.SYNC);
+            Evaluation result = new Evaluation(sql.exchange(messages), 0);
+            if (result.error != null) {
+                invalidate();
+                throw new SqlError(result.error);
+            }
+            return SqlBackend.rows(result.replies);
+        }
+
         /** Notes that the client may have discarded statements or settings. */
         public void invalidate() {
-            prepared = false;
+            prepared.clear();
             clockOf = null;
         }
     }

@@ -12,9 +12,6 @@ import java.util.Set;
 
 /** One PostgreSQL transaction: a client's statement, between the statements that set up its state and observe its effects. */
 final class StatementExchange {
-    private static final String CLOCK_STATEMENT = "dsqlsim clock";
-    private static final String CLOCK = "select dsqlsim_set('dsqlsim.now', $1, false)";
-
     private final ClientBackend backend;
     private final BoundStatement statement;
     private final StatementReach reach;
@@ -70,13 +67,7 @@ final class StatementExchange {
             before("set constraints all immediate");
         }
         if (backend.clockOf != view) {
-            if (!backend.prepared) {
-                prelude.add(PgMessage.of('C', 'S', CLOCK_STATEMENT));
-                prelude.add(PgMessage.parse(CLOCK_STATEMENT, CLOCK));
-                backend.prepared = true;
-            }
-            prelude.add(PgMessage.bind(CLOCK_STATEMENT, String.valueOf(view.nowMicros())));
-            prelude.add(PgMessage.EXECUTE);
+            prelude.addAll(backend.prepared("dsqlsim clock", SqlEngine.SET_CLOCK, String.valueOf(view.nowMicros())));
             statementsBefore++;
         }
         if (reach.settings().contains("all")) {

@@ -46,10 +46,21 @@ final class BackendPool implements AutoCloseable {
 
     /** The session in which the engine applies DDL. It is reopened if a client has ended it. */
     SqlBackend owner() {
-        if (owner == null || !reset(owner)) {
+        if (owner == null || !resetOwner()) {
             owner = source.open(engineSettings);
         }
         return owner;
+    }
+
+    /** Unlike DISCARD ALL, this keeps the plans of the engine's functions, which take longer to make than most DDL takes to run. */
+    private boolean resetOwner() {
+        try {
+            owner.script("close all; reset role; reset all; deallocate all; discard sequences; select pg_advisory_unlock_all()");
+            return true;
+        } catch (SqlError e) {
+            owner.close();
+            return false;
+        }
     }
 
     /** The session in which the engine applies the DDL of a role. It is valid until the next call. */

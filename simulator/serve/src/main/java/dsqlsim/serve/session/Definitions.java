@@ -37,6 +37,13 @@ final class Definitions {
     private static final String FOLLOW_CLOCK = "select dsqlsim.follow_clock()";
     private static final Pattern CLOCK_KEYWORD = Pattern.compile("(?i)current_(date|time)|localtime");
 
+    /** Limits a query to the columns, indexes and constraints of the relations that the draft has created or locked exclusively. */
+    private static final String OWN_RELATIONS = "with own as materialized (select array(select relation from pg_locks"
+            + " where pid = pg_backend_pid() and mode = 'AccessExclusiveLock') as ids),"
+            + " pg_attribute as materialized (select a.* from own, pg_catalog.pg_attribute a where attrelid = any (ids)),"
+            + " pg_index as materialized (select i.* from own, pg_catalog.pg_index i where indrelid = any (ids)),"
+            + " pg_constraint as materialized (select k.* from own, pg_catalog.pg_constraint k where conrelid = any (ids)) ";
+
     /** Tells whether a statement with the names $1 can read a table without naming it. */
     private static final String INDIRECT = "select exists (select from dsqlsim.client_routines())"
             + " or exists (select from pg_class where relname = any ($1::name[]) and (relkind = 'v' or relhassubclass))";
@@ -86,9 +93,9 @@ final class Definitions {
                 settleBefore(statement);
             }
             String files = mayFill ? draft.tableFiles() : null;
-            List<String> before = backend.sql.query(rules.census()).get(0);
+            List<String> before = census(statement, rules);
             return ClusterErrors.checked(draft.execute(messages, true, routine), () -> {
-                List<String> after = backend.sql.query(rules.census()).get(0);
+                List<String> after = census(statement, rules);
                 cluster.enforcer.enforce(rules.brokenBy(statement, before, after), statement);
                 List<JournalEntry> journal = routine ? draft.drainJournal() : List.of();
                 journal.forEach(this::claim);
@@ -100,6 +107,18 @@ final class Definitions {
                 link.transaction().step("ddl");
             });
         });
+    }
+
+    /** Counts the objects that break rules. CREATE TABLE changes no other table, so its cost need not grow with the schema. */
+    private List<String> census(SqlStatement statement, SqlRules rules) {
+        boolean isolated = statement.word(0).equals("create")
+                && statement.word(1).equals("table")
+                && !statement.has("partition of")
+                && !statement.has("select");
+        return (isolated
+                        ? backend.queryPrepared("dsqlsim census", OWN_RELATIONS + rules.census())
+                        : backend.sql.query(rules.census()))
+                .get(0);
     }
 
     private void recordDdl(SqlStatement statement, boolean routine, List<FilledTable> filled) {
