@@ -865,9 +865,9 @@ rules:
     sqlstate: "0A000"
     message: dsqlsim cannot decide conflicts on unique keys with this type or operator class
     catalog: >-
-      select count(*) from pg_index, generate_series(1, indnkeyatts) n where indexrelid >= 16384 and indisunique
-      and (exists (select from pg_opclass where oid = indclass[n - 1] and not opcdefault and opcname !~ '_pattern_ops$|^(varchar|cidr)_ops$')
-      or exists (select from pg_attribute where attrelid = indexrelid and attnum = n
+      select count(*) from pg_index where indexrelid >= 16384 and indisunique
+      and (indclass::oid[] && array(select oid from pg_opclass where not opcdefault and opcname !~ '_pattern_ops$|^(varchar|cidr)_ops$')
+      or exists (select from pg_attribute where attrelid = indexrelid and attnum <= indnkeyatts
       and case when atttypid >= 16384 then dsqlsim.canonical('x', atttypid) is null end))
     source: dsqlsim
   - id: no-deferrable-partitioned-keys

@@ -15,10 +15,15 @@ import java.util.function.Supplier;
  * cancellation apply. Each restored row is compared with its image. See moves.sql.
  */
 final class RowMover {
-    /** The settings under which the capture triggers print rows, and those that make a delete by position use no scan. */
+    /** The settings under which the capture triggers print rows, and one that keeps the plans of moves. */
     private static final String SETUP = "select dsqlsim.start_moving(); set datestyle = iso; set timezone = utc;"
             + " set intervalstyle = postgres; set extra_float_digits = 3; set bytea_output = hex;"
-            + " set plan_cache_mode = force_generic_plan; deallocate all";
+            + " set plan_cache_mode = force_generic_plan; set search_path = \"$user\", public; deallocate all";
+
+    /** The function of an index expression may rely on the search path of the client that wrote the row. */
+    private static final String RELAX = "select dsqlsim.relax($1, current_user), dsqlsim_set('search_path', ("
+            + "select string_agg(quote_ident(nspname), ', ' order by oid) from pg_namespace"
+            + " where nspname !~ '^(pg_.*|dsqlsim|information_schema)$'), true)";
 
     private static final String FOREIGN_KEY_VIOLATION = "23503";
 
@@ -119,7 +124,7 @@ final class RowMover {
     private List<List<String>> exchange(Collection<Long> tables, List<PgMessage> messages, boolean relaxed) {
         List<PgMessage> all = new ArrayList<>();
         if (relaxed) {
-            all.addAll(SqlBackend.statement("select dsqlsim.relax($1, current_user)", TextArrays.write(tables)));
+            all.addAll(SqlBackend.statement(RELAX, TextArrays.write(tables)));
         }
         all.addAll(messages);
         if (relaxed) {

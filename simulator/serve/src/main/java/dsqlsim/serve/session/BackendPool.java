@@ -55,7 +55,8 @@ final class BackendPool implements AutoCloseable {
     /** Unlike DISCARD ALL, this keeps the plans of the engine's functions, which take longer to make than most DDL takes to run. */
     private boolean resetOwner() {
         try {
-            owner.script("close all; reset role; reset all; deallocate all; discard sequences; select pg_advisory_unlock_all()");
+            owner.script(
+                    "close all; reset role; reset all; deallocate all; discard sequences; select pg_advisory_unlock_all()");
             return true;
         } catch (SqlError e) {
             owner.close();

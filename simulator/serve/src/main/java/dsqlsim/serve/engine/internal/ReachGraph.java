@@ -67,15 +67,20 @@ public final class ReachGraph {
         for (SqlStatement statement : statements) {
             search.run(new CodeFacts(statement.text(), false), false);
             statement.block().forEach(inner -> search.run(new CodeFacts(inner.text(), true), false));
-            if (statement.word(0).equals("do") && statement.block().isEmpty()) {
-                search.reach.dynamic = true;
-            }
+            search.reach.dynamic |= statement.word(0).equals("do") && !hasPlainBody(statement);
         }
         search.finish();
         if (search.reach.dynamic) {
             search.widen(parameters.get());
         }
         return search.reach;
+    }
+
+    /** The lexer neither joins adjacent strings nor decodes escapes, so it can misread the body of a DO block. */
+    private static boolean hasPlainBody(SqlStatement block) {
+        String body = block.word(block.word(1).equals("language") ? 3 : 1);
+        return block.length() == (block.has("language") ? 4 : 2)
+                && (block.text().indexOf('\\') < 0 || block.text().contains(body));
     }
 
     private final class ReachSearch {
