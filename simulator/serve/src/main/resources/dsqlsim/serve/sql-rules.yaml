@@ -513,11 +513,11 @@ rules:
     catalog: >-
       select count(*) from pg_sequence where seqcache between 2 and 65535
     source: floci
+  # The text is from a test in github.com/awslabs/aurora-dsql-orms. The SQLSTATE is that of PostgreSQL's own check.
   - id: sequence-type
-    sqlstate: "0A000"
-    message: datatype {name} not supported, sequence type must be bigint
-    text: own
-    match: '^(create|alter) sequence .* as (?<name>smallint|int2|integer|int4|int) '
+    sqlstate: "22023"
+    message: sequence type must be bigint
+    match: '^(create|alter) sequence .* as (pg_catalog \. )?+(?!(bigint|int8|") )'
     source: lint
   - id: identity-type
     sqlstate: "0A000"
