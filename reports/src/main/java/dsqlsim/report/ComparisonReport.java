@@ -91,8 +91,8 @@ public final class ComparisonReport {
     // ---- the worst result of each architecture
 
     private ReportHead head() {
-        Judgement judgement = Judge.of(comparison);
-        PassStatus status = judgement.status();
+        Ruling ruling = Judge.of(comparison);
+        PassStatus status = ruling.status();
         return new ReportHead(
                 summary.headline(),
                 status.tone(),
@@ -100,21 +100,21 @@ public final class ComparisonReport {
                 comparison.scenario().name() + " on "
                         + Figures.counted(comparison.worst().size(), "architecture") + " (simulated)",
                 "", // The scenario's question names one failed region, but a comparison fails each in turn.
-                summary.objectives() + subject(judgement),
-                judgement.reasons());
+                summary.objectives() + subject(ruling),
+                ruling.reasons());
     }
 
     /** Names the architecture that the badge judges, unless the answer or the list of failures already does. */
-    private String subject(Judgement judgement) {
+    private String subject(Ruling ruling) {
         boolean other = comparison.primary() != null
-                && judgement.status() != PassStatus.NO_OBJECTIVES
-                && !judgement.violated()
+                && ruling.status() != PassStatus.NO_OBJECTIVES
+                && !ruling.violated()
                 && comparison.passing().stream()
                         .limit(1)
                         .anyMatch(each -> !each.architecture().equals(comparison.primary()));
         return other
-                ? " " + judgement.status().label() + " refers to the scenario's own architecture, "
-                        + comparison.primary() + "."
+                ? " " + ruling.status().label() + " refers to the scenario's own architecture, " + comparison.primary()
+                        + "."
                 : "";
     }
 

@@ -221,12 +221,12 @@ public final class Judge {
     }
 
     /** Judges a run with all its replications. */
-    public static Judgement of(RunResult result) {
+    public static Ruling of(RunResult result) {
         return of(result, List.of());
     }
 
     /** Judges a run together with the requirements of the command line. */
-    public static Judgement of(RunResult result, List<Requirement> requirements) {
+    public static Ruling of(RunResult result, List<Requirement> requirements) {
         Verdict verdict = verdict(result);
         List<String> reasons = new ArrayList<>(VerdictReasons.of(result));
         for (Requirement each : requirements) {
@@ -235,7 +235,7 @@ public final class Judge {
                 reasons.add("Requirement missed: " + each.name() + ".");
             }
         }
-        return new Judgement(result.run().architecture(), PassStatus.of(verdict), isViolated(result), reasons);
+        return new Ruling(result.run().architecture(), PassStatus.of(verdict), isViolated(result), reasons);
     }
 
     /** The stored verdict has the last word, because it also covers findings of later replications that the result does not list. */
@@ -314,13 +314,13 @@ public final class Judge {
     }
 
     /** Judges a comparison by its {@link #subject}. A safety violation of any architecture fails it. */
-    public static Judgement of(Comparison comparison) {
+    public static Ruling of(Comparison comparison) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         passing(comparison).forEach(each -> verdicts.put(each.architecture(), Verdict.MET));
         comparison.worst().forEach(each -> verdicts.put(each.architecture(), withRuns(comparison, each)));
         String subject = subject(verdicts, comparison.primary());
         boolean violated = comparison.results().stream().anyMatch(Judge::isViolated);
         Verdict verdict = violated ? Verdict.MISSED : verdicts.get(subject);
-        return new Judgement(subject, PassStatus.of(verdict), violated, VerdictReasons.of(comparison));
+        return new Ruling(subject, PassStatus.of(verdict), violated, VerdictReasons.of(comparison));
     }
 }

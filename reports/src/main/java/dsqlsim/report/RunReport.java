@@ -75,8 +75,8 @@ public final class RunReport {
     }
 
     private ReportHead head(List<Requirement> requirements) {
-        Judgement judgement = Judge.of(result, requirements);
-        PassStatus status = judgement.status();
+        Ruling ruling = Judge.of(result, requirements);
+        PassStatus status = ruling.status();
         String statistic = FigureOverRuns.statistic(result);
         return new ReportHead(
                 Gist.of(result),
@@ -86,7 +86,7 @@ public final class RunReport {
                         + (statistic.isEmpty() ? "" : ", " + statistic) + ")",
                 result.scenario().question(),
                 Story.verdict(result),
-                judgement.reasons());
+                ruling.reasons());
     }
 
     private Section answer(List<Requirement> requirements) {

@@ -34,6 +34,9 @@ final class FaultExposures {
     /** The injection that is responsible for {@link #unsafe}; null if none is. */
     private Occurrence cause;
 
+    /** The injection that the last operator action responded to; null if none was active. */
+    private Occurrence answered;
+
     private long takeovers;
     /** The exposure of a failover that no fault preceded; null without one. */
     private RpoExposure ofFailover;
@@ -52,7 +55,7 @@ final class FaultExposures {
         if (takenOver && cause == null && current != null) {
             // The failover itself gave up commits. Like its measured loss, that belongs to the fault that it responds
             // to.
-            cause = widestSince(0);
+            cause = widestSince(0) == null ? answered : widestSince(0);
             unsafe = current;
             ofFailover = cause == null
                     ? new RpoExposure(current.seconds(), RpoExposure.REPLICATION_LAG, current.setting())
@@ -64,7 +67,7 @@ final class FaultExposures {
         if (takenOver) {
             cause = null;
         } else if (current != null && current.lostIf() == LossCondition.ALWAYS) {
-            // Clients may have begun to write on a second side since the last change.
+            // The first commits may have been acknowledged only after the fault began.
             cause = cause == null ? widestSince(0) : cause;
             charge(current, now);
         }
@@ -72,6 +75,9 @@ final class FaultExposures {
     }
 
     void began(Occurrence injection) {
+        if (injection.action instanceof Operate) {
+            answered = widestSince(0);
+        }
         active.add(injection);
         UnsafeCommits current = deployment.unsafeCommits().orElse(null);
         if (isDueToFault(current) && !current.equals(unsafe)) {

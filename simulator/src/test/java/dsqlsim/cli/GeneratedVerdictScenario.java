@@ -37,6 +37,7 @@ final class GeneratedVerdictScenario {
               backup.duration: 1s
               backup.restore-time: 2s
               backup.repoint: 1s
+              backup.copy-time: 0s
               backup.data-size: 0B
               lifecycle.peer-time: 0s
               compare.decision-time: 1h

@@ -43,6 +43,9 @@ class VerdictPropertiesTest {
     /** Not a multiple of the number of architectures, so that each is compared in turn. */
     private static final int COMPARE_EVERY = 5;
 
+    /** Each of these scenarios takes three runs. */
+    private static final int BACKUP_SCENARIOS_MIN = 12;
+
     private static final String RPO_ZERO =
             "objectives: {infrastructure: {rpo: 0s}, zone: {rpo: 0s}, region: {rpo: 0s}}\n";
 
@@ -204,7 +207,7 @@ class VerdictPropertiesTest {
     @Test
     void theVerdictOnABackupDoesNotDependOnTheMomentOfTheFault() throws InvalidScenario {
         Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
-        for (int seed = 0; seed < SCENARIOS / 2; seed++) {
+        for (int seed = 0; seed < Math.max(BACKUP_SCENARIOS_MIN, SCENARIOS / 8); seed++) {
             GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
             boolean diskLoss = generated.architecture.equals("self-managed")
                     && generated.any("disk", "table").equals("disk");

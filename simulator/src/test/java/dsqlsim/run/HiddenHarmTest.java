@@ -99,9 +99,23 @@ class HiddenHarmTest {
     }
 
     @Test
-    void unreplicatedWritesWithoutConflictsAreNoLoss() {
-        assertThat(RunStatus.of(partition("space: 10000000", "duration=25s", "")))
-                .isEqualTo(RunStatus.PASS);
+    void unreplicatedWritesWithoutConflictsAreNoLossButAreAtRisk() {
+        RunResult result = partition("space: 10000000", "duration=25s", "");
+        assertThat(fault(result, "f").rpo().seconds()).isZero();
+        assertThat(fault(result, "f").findings().exposure().seconds()).isBetween(15.0, 17.0);
+        assertThat(RunStatus.of(result)).isEqualTo(RunStatus.FAIL);
+    }
+
+    @Test
+    void regionsThatWriteDifferentTablesRiskNothingInAPartition() {
+        RunResult result = VerdictCases.run(
+                "{architecture: active-active-lww, regions: [us-east-1, us-east-2]}",
+                writer("one", "us-east-1", "10/s") + ", " + writer("two", "us-east-2", "10/s"),
+                "duration=25s",
+                "workload.two.keys={table: other}",
+                "faults=[{id: f, at: 10s, partition: {between: [[us-east-1], [us-east-2]]}}]",
+                REGION_OBJECTIVE);
+        assertThat(RunStatus.of(result)).isEqualTo(RunStatus.PASS);
     }
 
     @Test

@@ -30,12 +30,12 @@ record UnreplicatedWrites(World world, Placement layout) {
         for (Replica each : layout.regions[region]) {
             (serves(each) ? serving : failed).add(each);
         }
-        boolean othersWrite = false;
+        boolean othersServe = false;
         boolean connected = false;
         long delayNanos = 0;
         for (Replica other : layout.origins) {
             if (other.region != region && serves(other)) {
-                othersWrite |= hasWritten(other.region);
+                othersServe = true;
                 connected |= serving.stream().anyMatch(each -> world.reachable(each, other));
                 delayNanos = Math.max(delayNanos, world.nominalDelay(layout.regions[region][0], other));
             }
@@ -44,9 +44,9 @@ record UnreplicatedWrites(World world, Placement layout) {
         boolean erased = failed.stream().filter(Replica::isRebuilding).count() >= layout.config.writeQuorum;
         if (serving.isEmpty()) {
             // Writes that return with the region can lose against newer writes of the other regions.
-            return new UnsafeCommits(SafetyGap.REPLICATION_LAG, lag, LAG, lostIf(erased || othersWrite));
+            return new UnsafeCommits(SafetyGap.REPLICATION_LAG, lag, LAG, lostIf(erased || othersServe));
         }
-        if (othersWrite && !connected) {
+        if (othersServe && !connected) {
             return new UnsafeCommits(SafetyGap.DIVERGENCE, lag, LAG, LossCondition.ALWAYS);
         }
         if (failed.size() < layout.config.writeQuorum) {

@@ -10,11 +10,11 @@ import java.util.List;
  * @param violated true if a guaranteed safety check was violated unexpectedly
  * @param reasons a sentence for each check that did not pass; empty for PASS
  */
-public record Judgement(String architecture, PassStatus status, boolean violated, List<String> reasons) {
+public record Ruling(String architecture, PassStatus status, boolean violated, List<String> reasons) {
     private static final int EXIT_MISSED = 1;
     private static final int EXIT_VIOLATED = 3;
 
-    public Judgement {
+    public Ruling {
         reasons = List.copyOf(reasons);
     }
 
