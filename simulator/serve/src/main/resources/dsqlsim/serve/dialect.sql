@@ -58,7 +58,7 @@ create function dsqlsim.is_column_type(type oid) returns boolean language sql st
     else pg_catalog.format_type(dsqlsim.base_type(type), null) !~ '\[\]$'
       and (dsqlsim.is_key_type(type) or dsqlsim.base_type(type) = any ('{timetz, interval, bytea, json, jsonb}'::regtype[])) end;
 
--- Sizes. The class TableLayout reads these results.
+-- Sizes. The class StorageLayout reads these results.
 
 -- A column is keyed if an index has it as a key, and indexed if it also counts through an expression.
 create function dsqlsim.layout(tab oid)

@@ -5,7 +5,7 @@ import dsqlsim.serve.engine.RowImage;
 import dsqlsim.serve.engine.RowSlot;
 import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.protocol.SqlError;
-import dsqlsim.serve.session.TableLayout.StoredValue;
+import dsqlsim.serve.session.StorageLayout.StoredValue;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +38,7 @@ final class RowLimits {
 
     // These facts belong to one version of the catalog.
     private int version = -1;
-    private final Map<Long, TableLayout> layouts = new LinkedHashMap<>();
+    private final Map<Long, StorageLayout> layouts = new LinkedHashMap<>();
     private final Set<Long> withFailedIndex = new LinkedHashSet<>();
 
     RowLimits(RuleEnforcer enforcer, SchemaChanges schema) {
@@ -74,7 +74,7 @@ final class RowLimits {
     }
 
     private List<StoredValue> measure(long table, String image, SqlBackend backend) {
-        return layouts.computeIfAbsent(table, oid -> new TableLayout(backend, oid))
+        return layouts.computeIfAbsent(table, oid -> new StorageLayout(backend, oid))
                 .measure(image);
     }
 

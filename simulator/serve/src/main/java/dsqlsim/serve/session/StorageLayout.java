@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The columns of a table, as far as they decide how many bytes DSQL stores for a row. */
-final class TableLayout {
+final class StorageLayout {
     /** Shorter values are not compressed. This is PostgreSQL's threshold, because DSQL's is not documented. */
     private static final int COMPRESSION_BYTES_MIN = 2000;
 
@@ -28,7 +28,7 @@ final class TableLayout {
 
     private final List<ColumnLayout> columns = new ArrayList<>();
 
-    TableLayout(SqlBackend backend, long table) {
+    StorageLayout(SqlBackend backend, long table) {
         for (List<String> row : backend.query("select * from dsqlsim.layout($1)", String.valueOf(table))) {
             columns.add(new ColumnLayout(
                     row.get(0),
