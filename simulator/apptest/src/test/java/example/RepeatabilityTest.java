@@ -68,7 +68,7 @@ class RepeatabilityTest {
                         System.getProperty("java.class.path"),
                         OtherProcess.class.getName(),
                         String.valueOf(PLANS))
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         List<String> there = new String(process.getInputStream().readAllBytes(), UTF_8)
                 .lines()

@@ -30,6 +30,27 @@ class RunsBenchmarkTest {
         measure("write skew", Bank::withdrawals, AnyFaultPlan.of(FaultType.CONFLICT));
     }
 
+    @Test
+    void aPoolAndAnExecutor() {
+        List<FaultPlan> plans = AnyFaultPlan.of(FaultType.values())
+                .sampleStream()
+                .limit(Integer.getInteger("dsqlsim.benchmark"))
+                .toList();
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1"))) {
+            Bank.pooledPayments(app); // Starts PostgreSQL.
+        }
+        double before = cpuSeconds();
+        for (FaultPlan plan : plans) {
+            try (SimulatedApp app = new SimulatedApp(plan)) {
+                Bank.pooledPayments(app);
+                assertThat(app.queryLong("select count(*) from payment")).isEqualTo(4);
+            }
+        }
+        System.out.printf(
+                "HikariCP and an executor: %d runs, %.1f runs per CPU second%n",
+                plans.size(), plans.size() / (cpuSeconds() - before));
+    }
+
     private static void measure(String name, BiConsumer<SimulatedApp, Boolean> body, Arbitrary<FaultPlan> plans) {
         for (boolean fixed : List.of(false, true)) {
             List<FaultPlan> drawn = plans.sampleStream()

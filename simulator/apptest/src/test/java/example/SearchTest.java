@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Timer;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
@@ -66,6 +67,22 @@ class SearchTest {
         @DsqlTest
         void forgetsToRun(SimulatedApp app) {
             app.actor("idle", () -> {});
+        }
+
+        private boolean flusherStarted;
+
+        @DsqlTest(runs = 5, maxFaults = 0)
+        void startsAThreadOnce(SimulatedApp app) {
+            if (!flusherStarted) {
+                flusherStarted = true;
+                new Timer("flusher").purge();
+            }
+            Bank.payment(app, true);
+        }
+
+        @DsqlTest(runs = 2, faults = FaultType.CRASH)
+        void hasNothingToCrash(SimulatedApp app) {
+            Bank.payment(app, true);
         }
 
         @DsqlTest(runs = 2)
@@ -188,9 +205,19 @@ class SearchTest {
 
     @Test
     void theExtensionFindsAndShrinks() {
-        Map<String, Throwable> failures = failures(WithJupiter.class, 6);
+        Map<String, Throwable> failures = failures(WithJupiter.class, 8);
         assertThat(failures)
-                .containsOnlyKeys("paysTwice", "uncovered", "failsAtTheEnd", "forgetsToRun", "sendsNothing");
+                .containsOnlyKeys(
+                        "paysTwice",
+                        "uncovered",
+                        "failsAtTheEnd",
+                        "forgetsToRun",
+                        "sendsNothing",
+                        "startsAThreadOnce",
+                        "hasNothingToCrash");
+        assertThat(failures.get("startsAThreadOnce"))
+                .hasMessageContaining("Only the first run started the threads [flusher]");
+        assertThat(failures.get("hasNothingToCrash")).hasMessageContaining("strike only instances");
         assertThat(failures.get("paysTwice"))
                 .hasMessageContainingAll(
                         "'paid twice' is violated", "FAULT", "was committed", "#paysTwice' -Ddsqlsim.replay=")
@@ -223,7 +250,7 @@ class SearchTest {
         assertThat(printed.toString(UTF_8))
                 .contains(
                         "hasTooFewRuns passed 4 runs: 1 without faults, 3 of 10 single faults",
-                        "set runs to at least 11",
+                        "allow more than 10 runs",
                         "job: the commit of insert into payment (invoice) values (?) (7 of 10 executions)");
     }
 

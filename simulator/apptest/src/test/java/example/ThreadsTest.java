@@ -230,6 +230,16 @@ class ThreadsTest {
     }
 
     @Test
+    void theTestMayComputeInParallelBeforeItDefinesTheSchema() {
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1"))) {
+            int sum = IntStream.range(0, 100).parallel().sum();
+            String schema = CompletableFuture.supplyAsync(() -> Bank.SCHEMA).join();
+            app.schema(schema).actor("payer", () -> pay(app)).run();
+            assertThat(app.queryLong(PAYMENTS) + sum).isEqualTo(4_951);
+        }
+    }
+
+    @Test
     @EnabledForJreRange(min = JRE.JAVA_21)
     void virtualThreadsAreActors() throws Exception {
         repeat(app -> {

@@ -72,7 +72,7 @@ final class FaultSearch {
     }
 
     boolean isFinished() {
-        return steps >= stepLimit && !repeating;
+        return requestedRuns == DsqlTest.AUTOMATIC ? steps >= stepLimit && !repeating : runs >= requestedRuns;
     }
 
     /** Returns the next run. After the search is finished, it returns further combinations. */
@@ -139,7 +139,6 @@ final class FaultSearch {
             stepLimit = singleLimit + OTHER_RUNS;
         } else {
             singleLimit = singlesTotal < requestedRuns || maxFaults == 1 ? singlesTotal : requestedRuns * 3 / 4;
-            stepLimit = requestedRuns;
         }
     }
 
@@ -197,9 +196,9 @@ final class FaultSearch {
     String summary() {
         String text = calmRuns + " without faults, " + singlesStruck + " of " + singlesTotal + " single faults, "
                 + (runs - calmRuns - singlesStruck) + " with combined or random faults.";
-        return singles.isEmpty()
+        return singlesStruck == singlesTotal
                 ? text
-                : text + "\nThe search is incomplete. To try every single fault, set runs to at least "
-                        + (singlesTotal + 1) + ".";
+                : text + "\nThe search is incomplete. To try every single fault, allow more than " + singlesTotal
+                        + " runs.";
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class RunSeries {
     private static final ThreadLocal<RunSeries> CURRENT = new ThreadLocal<>();
     private static final int SITES_SHOWN = 20;
+    /** With fewer runs, chance or inputs could explain why only the first run had some thread. */
+    private static final int RUNS_WITHOUT_THREAD = 5;
 
     /** The executions of one site that faults have struck in any run. */
     private static final class SiteCoverage {
@@ -33,6 +36,9 @@ final class RunSeries {
     private final Set<FaultType> plannedTypes = EnumSet.noneOf(FaultType.class);
     /** The number of runs with each remark. */
     private final Map<String, Integer> remarks = new LinkedHashMap<>();
+
+    /** The threads that were still at work when the first run ended, and that no later run has started. */
+    private final Set<String> firstRunThreads = new LinkedHashSet<>();
 
     private @Nullable SimulatedApp latest;
     private boolean hadInstance;
@@ -67,6 +73,11 @@ final class RunSeries {
     void count(RunMonitor run) {
         FaultTargets targets = run.targets;
         runs++;
+        if (runs == 1) {
+            firstRunThreads.addAll(run.scheduler.standingRoles());
+        } else {
+            firstRunThreads.removeAll(run.scheduler.adoptedRoles());
+        }
         hadInstance |= !run.instances.isEmpty();
         run.remarks.forEach(each -> remarks.merge(each, 1, Integer::sum));
         mostCommits = Math.max(mostCommits, targets.commits());
@@ -121,6 +132,12 @@ final class RunSeries {
         if (runs > 0 && mostStatements == 0) {
             throw new AssertionError("No actor sent SQL to the simulated cluster in any run, so nothing was tested."
                     + " Give the application app.dataSource(...), and call it inside app.actor(...).");
+        }
+        if (runs >= RUNS_WITHOUT_THREAD && !firstRunThreads.isEmpty()) {
+            throw new AssertionError(
+                    "Only the first run started the threads " + firstRunThreads + ". They ended with that run,"
+                            + " so later runs did not test their work. Start them inside the test method, and not through a static field."
+                            + " If a library's threads never affect the application, list its package in -Ddsqlsim.real-threads.");
         }
         if (!missing().isEmpty()) {
             throw new AssertionError("The test must cover " + missing() + ", but none of its " + runs

@@ -55,7 +55,7 @@ final class SearchRunner {
     void replay(FaultPlan plan) {
         SimulatedApp app = new SimulatedApp(plan);
         AppFailure first = attempt(app);
-        AppFailure second = app.monitor().scheduler.hasAdoptedThreads() ? attempt(new SimulatedApp(plan)) : null;
+        AppFailure second = app.monitor().scheduler.adoptedRoles().isEmpty() ? null : attempt(new SimulatedApp(plan));
         if (first != null || second != null) {
             throw second == null || first != null && first.isEscape() ? first : second;
         }

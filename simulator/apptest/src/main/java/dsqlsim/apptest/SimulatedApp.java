@@ -115,7 +115,7 @@ public final class SimulatedApp implements AutoCloseable {
     // ---- the cluster
 
     private void requireUndeployed(String method) {
-        checkState(cluster == null, "call %s(...) before the first connection or wait", method);
+        checkState(cluster == null, "call %s(...) before the first connection or sleep", method);
     }
 
     /** Adds SQL that creates tables and initial rows. Every run starts from this state. */
@@ -293,7 +293,7 @@ public final class SimulatedApp implements AutoCloseable {
         return eventually(name, checks.sqlCondition(name, single(query)));
     }
 
-    /** Keeps the run going until a condition is true, as the other form does. The condition may call {@link #query}, but must not wait. */
+    /** Keeps the run going until a condition is true, as the other form does. The condition may call {@link #query}, but must not wait or read a clock. */
     public SimulatedApp eventually(String name, BooleanSupplier condition) {
         checkState(!started, "add conditions before run()");
         checkArgument(checks.addCondition(name, condition), "there is already a condition named '%s'", name);

@@ -246,19 +246,21 @@ public final class Actor {
     /** Schedules the end of the current pause. It replaces an earlier schedule. */
     public void wakeAfter(long nanos) {
         cancelWakeUp();
-        wakeUp = scheduler.after(nanos, () -> {
-            wakeUp = null;
-            wakesAt = FOREVER;
-            scheduler.giveTurn(this);
-        });
         wakesAt = scheduler.now() + nanos;
+        if (scheduler.hasCluster()) { // Otherwise the start of the cluster schedules it.
+            wakeUp = scheduler.after(nanos, () -> {
+                wakeUp = null;
+                wakesAt = FOREVER;
+                scheduler.giveTurn(this);
+            });
+        }
     }
 
     void cancelWakeUp() {
+        wakesAt = FOREVER;
         if (wakeUp != null) {
             scheduler.simulation().cancel(wakeUp);
             wakeUp = null;
-            wakesAt = FOREVER;
         }
     }
 

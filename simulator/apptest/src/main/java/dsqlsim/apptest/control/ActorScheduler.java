@@ -73,8 +73,13 @@ public final class ActorScheduler implements AutoCloseable {
     public ServedCluster cluster() {
         if (cluster == null) {
             cluster = Actor.inRealTime(starter);
+            actors.stream().filter(each -> each.wakesAt != Actor.FOREVER).forEach(each -> each.wakeAfter(each.wakesAt));
         }
         return cluster;
+    }
+
+    boolean hasCluster() {
+        return cluster != null;
     }
 
     Simulation simulation() {
@@ -108,9 +113,14 @@ public final class ActorScheduler implements AutoCloseable {
         threads.uncaughtReceiver = receiver;
     }
 
-    /** Returns true if application code has started a thread. */
-    public boolean hasAdoptedThreads() {
-        return threads.hasAdopted();
+    /** The {@linkplain Actor#role roles} of all threads that application code has started. */
+    public Set<String> adoptedRoles() {
+        return threads.adoptedRoles();
+    }
+
+    /** The roles of the living threads that would do more work by themselves. An idle pool with an empty queue does not. */
+    public List<String> standingRoles() {
+        return background.standingRoles();
     }
 
     // ---- turns
@@ -172,7 +182,9 @@ public final class ActorScheduler implements AutoCloseable {
         if (actor.finished) {
             threads.awaitExit(actor);
         }
-        scheduleWoken();
+        if (hasCluster()) {
+            scheduleWoken();
+        }
     }
 
     /** Makes {@link #advanceWhile} check its condition after the current event. */
@@ -239,6 +251,13 @@ public final class ActorScheduler implements AutoCloseable {
 
     /** Fires events until the test's turn. The test's thread or its stand-in calls this. */
     void advanceForTest() {
+        // Threads that only compute need no cluster, so the test can still configure it after it has waited for them.
+        while (!hasCluster() && test.waiting != null && !woken.isEmpty()) {
+            woken.sort(Comparator.comparing(Actor::name));
+            Actor next = woken.remove(0);
+            next.cancelWakeUp();
+            giveTurn(next);
+        }
         fireEvents(() -> test.waiting != null, Math.max(now(), test.wakesAt) + TEST_WAIT_NANOS);
         if (test.waiting != null) {
             String waits = WaitReport.of(actors);

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -29,7 +31,7 @@ final class AdoptedThreads {
     private final ActorScheduler scheduler;
     private final List<Actor> registered = new ArrayList<>();
     private final Map<String, Integer> ordinals = new HashMap<>(); // Looked up, never iterated.
-    private boolean adopted;
+    private final Set<String> adoptedRoles = new LinkedHashSet<>();
 
     AdoptedThreads(ActorScheduler scheduler) {
         this.scheduler = scheduler;
@@ -47,8 +49,8 @@ final class AdoptedThreads {
         return actor != null && actor.scheduler.equals(scheduler) ? actor : null;
     }
 
-    boolean hasAdopted() {
-        return adopted;
+    Set<String> adoptedRoles() {
+        return adoptedRoles;
     }
 
     void register(Actor actor) {
@@ -115,7 +117,7 @@ final class AdoptedThreads {
         String stem = CharMatcher.anyOf("-_ #:")
                 .trimFrom(COUNTER.matcher(thread.getName()).replaceAll(""));
         String role = (group.instance == null ? "" : group.instance + "/") + (stem.isEmpty() ? "Thread" : stem);
-        adopted = true;
+        adoptedRoles.add(role);
         scheduler.wake(enlist(group, ActorOrigin.ADOPTED, thread, nextName(role), role));
     }
 

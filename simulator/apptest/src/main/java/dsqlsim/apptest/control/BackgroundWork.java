@@ -2,6 +2,7 @@ package dsqlsim.apptest.control;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -140,6 +141,15 @@ final class BackgroundWork {
 
     private static boolean willContinue(Actor actor) {
         return actor.wakesAt != Actor.FOREVER && !actor.activity.idle && !actor.activity.repeats();
+    }
+
+    List<String> standingRoles() {
+        return threads()
+                .filter(each ->
+                        !each.activity.idle || !each.activity.pool.getQueue().isEmpty())
+                .filter(each -> !(each.thread instanceof ForkJoinWorkerThread))
+                .map(Actor::role)
+                .toList();
     }
 
     /** Describes the work that the time limit has cut off. */

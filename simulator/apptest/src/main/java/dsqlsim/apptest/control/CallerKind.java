@@ -2,6 +2,7 @@ package dsqlsim.apptest.control;
 
 import com.google.common.base.Splitter;
 import java.lang.StackWalker.Option;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,7 +30,8 @@ enum CallerKind {
     private static final Pattern HOUSEKEEPERS =
             Pattern.compile("(dsqlsim|ch\\.qos\\.logback|org\\.apache\\.(logging|maven)"
                     + "|org\\.(slf4j|jacoco|gradle)|worker\\.org\\.gradle|com\\.intellij|net\\.bytebuddy)\\..*"
-                    + "|org\\.postgresql\\.util\\.(LazyCleaner|SharedTimer).*");
+                    + "|org\\.postgresql\\.util\\.(LazyCleaner|SharedTimer).*"
+                    + "|org\\.springframework\\.boot\\.autoconfigure\\..*(Preinitializ|OnClassCondition).*");
 
     private static final List<String> REAL_PREFIXES =
             Splitter.on(',').trimResults().omitEmptyStrings().splitToList(System.getProperty(REAL_THREADS, ""));
@@ -51,13 +53,25 @@ enum CallerKind {
             return INTERMEDIATE;
         }
         ClassLoader loader = type.getClassLoader();
-        if (loader == null
-                || loader.equals(ClassLoader.getPlatformClassLoader())
-                || HOUSEKEEPERS.matcher(name).matches()
-                || REAL_PREFIXES.stream().anyMatch(name::startsWith)) {
+        if (loader == null || loader.equals(ClassLoader.getPlatformClassLoader()) || isHousekeeper(name)) {
             return HOUSEKEEPING;
         }
         return VirtualAgent.rewrites(name) ? APPLICATION : TOOL;
+    }
+
+    /** Returns true for a class outside the JDK whose threads and waits are real. */
+    static boolean isHousekeeper(String name) {
+        return HOUSEKEEPERS.matcher(name).matches() || REAL_PREFIXES.stream().anyMatch(name::startsWith);
+    }
+
+    /** Returns true if the innermost code of a stack, apart from intermediate frames, is such a class. */
+    static boolean isHousekeeping(StackTraceElement[] stack) {
+        return Arrays.stream(stack)
+                .map(StackTraceElement::getClassName)
+                .filter(name ->
+                        !name.startsWith("jdk.") && !INTERMEDIATES.matcher(name).matches())
+                .limit(1)
+                .anyMatch(CallerKind::isHousekeeper);
     }
 
     /** A stack of only intermediate frames belongs to a pool thread of the application. */

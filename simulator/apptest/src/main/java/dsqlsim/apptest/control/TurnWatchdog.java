@@ -120,7 +120,8 @@ final class TurnWatchdog {
                     + " control the locks of that class. Move the call out of the callback, such as the function of"
                     + " computeIfAbsent, or give each actor its own instance.";
         }
-        if (waits < WAIT_SAMPLES && timedWaits < TIMED_WAIT_SAMPLES) {
+        if (waits < WAIT_SAMPLES && timedWaits < TIMED_WAIT_SAMPLES
+                || CallerKind.isHousekeeping(thread.getStackTrace())) {
             return null;
         }
         if (top.getMethodName().startsWith("sleep")) {
