@@ -27,12 +27,12 @@
 @if(section.id().equals("summary"))
 <section id="minutes" aria-labelledby="minutes-title">
 <h2 id="minutes-title">Expected annual downtime</h2>
-<p class="hint">The line is the expected value and the bar is its 95 % confidence interval (log scale).</p>
+<p class="hint">The dot is the expected value, and the line is its 95 % confidence interval (log scale).</p>
 $unsafe{page.minutes()}
 </section>
 <section id="loss" aria-labelledby="loss-title">
 <h2 id="loss-title">Expected commits lost per year</h2>
-<p class="hint">A bar without a line means that no run lost a commit. The bar then shows only the upper bound (log scale).</p>
+<p class="hint">If no run lost a commit, a ring marks the 95 % upper bound (log scale).</p>
 $unsafe{page.losses()}
 </section>
 <section id="curve" aria-labelledby="curve-title">

@@ -1,7 +1,6 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Tone;
-import java.util.List;
 
 /** The badge of a run, a comparison or a single objective: its text and colour. */
 public enum PassStatus {
@@ -41,16 +40,6 @@ public enum PassStatus {
     /** The status of a run. It is UNKNOWN if every check that did not pass lacks evidence. */
     public static PassStatus of(RunResult result) {
         return of(Judge.verdict(result));
-    }
-
-    /** The status of a choice between architectures: PASS if any passes. Verdicts are null where there is no objective. */
-    static PassStatus best(List<Verdict> verdicts) {
-        for (Verdict each : List.of(Verdict.MET, Verdict.UNKNOWN, Verdict.MISSED)) {
-            if (verdicts.contains(each)) {
-                return of(each);
-            }
-        }
-        return NO_OBJECTIVES;
     }
 
     /** The status of a comparison. */

@@ -9,6 +9,13 @@ import java.util.List;
 
 /** The risk of several designs as one web page that needs nothing else, not even scripts. */
 public final class RiskPage {
+    /** Draws an interval as a thin line, because the length of a bar would be read as the value. */
+    private static final String INTERVAL_STYLE = """
+        .bars .track .interval { top: 50%; height: 2px; margin-top: -1px; opacity: 0.7; }
+        .bars .track .point, .bars .track .bound { top: 50%; width: 12px; height: 12px; margin: -6px 0 0 -6px; border-radius: 50%; }
+        .bars .track .bound { box-sizing: border-box; border: 2px solid var(--ink); background: none; opacity: 0.6; }
+        """;
+
     private final RiskResult result;
     private final ComposedReport report;
 
@@ -49,7 +56,7 @@ public final class RiskPage {
 
     /** The designs in the pictures. */
     public List<RiskOfDesign> designs() {
-        return result.ran();
+        return RiskHeadline.ranked(result);
     }
 
     /** The class that colours a design, or a kind of failures. */
@@ -79,7 +86,7 @@ public final class RiskPage {
 
     /** The style sheet. */
     public String style() {
-        return Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/plot.css");
+        return Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/plot.css") + INTERVAL_STYLE;
     }
 
     /** Forbids the page every connection and every script. */

@@ -128,10 +128,12 @@ final class RiskPicture {
         BarChart chart = new BarChart();
         for (int i = 0; i < designs.size(); i++) {
             BoundedFigure figure = figures.get(i);
-            String interval =
-                    BarChart.span("interval " + colour(i), axis.place(figure.low()), axis.place(figure.high()));
-            String point = figure.mean() > 0 ? BarChart.mark("point " + colour(i), axis.place(figure.mean())) : "";
-            chart.row(designs.get(i).architecture(), interval + point, value.apply(designs.get(i)));
+            // A bar would make an effect that no run showed look like a large one.
+            String marks = figure.mean() == 0
+                    ? BarChart.mark("bound " + colour(i), axis.place(figure.high()))
+                    : BarChart.span("interval " + colour(i), axis.place(figure.low()), axis.place(figure.high()))
+                            + BarChart.mark("point " + colour(i), axis.place(figure.mean()));
+            chart.row(designs.get(i).architecture(), marks, value.apply(designs.get(i)));
         }
         chart.axis(axis);
         return chart.html();
@@ -150,7 +152,7 @@ final class RiskPicture {
     private static Map<String, Double> kinds(RiskOfDesign design) {
         Map<String, Double> minutes = new LinkedHashMap<>();
         for (ShareOfMinutes each : design.causes()) {
-            String kind = each.what().startsWith("several")
+            String kind = each.what().startsWith("overlapping")
                     ? each.what()
                     : each.what().replaceFirst(" .*", "");
             minutes.merge(kind, each.minutes(), Double::sum);

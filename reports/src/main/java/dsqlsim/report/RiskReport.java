@@ -19,8 +19,8 @@ import dsqlsim.report.RiskResult.OtherRate;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RiskResult.SavingChange;
 import dsqlsim.report.RiskResult.ShareOfMinutes;
+import dsqlsim.report.RiskResult.UnrecoveredFailure;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +29,8 @@ import java.util.function.Function;
 /** The composition of a risk report: a method for each section, in the order of reading. */
 public final class RiskReport {
     private static final double SECONDS = 60;
+    private static final double SIX_NINES = 0.999999;
+    private static final double LEAST_MINUTES = 0.1;
     private static final int CAUSES_SHOWN = 3;
     private static final String NOT_SEEN = "< ";
 
@@ -39,26 +41,27 @@ public final class RiskReport {
     private RiskReport(RiskResult result, List<Double> longerThan) {
         this.result = result;
         this.longerThan = longerThan;
-        this.ran = result.ran();
+        this.ran = RiskHeadline.ranked(result);
     }
 
     /** The report; {@code longerThan}: the times in seconds that were asked for. */
     public static ComposedReport of(RiskResult result, List<Double> longerThan) {
         RiskReport report = new RiskReport(result, longerThan);
-        PassStatus status =
-                PassStatus.best(report.ran.stream().map(RiskOfDesign::verdict).toList());
+        RiskHeadline headline = new RiskHeadline(result);
+        PassStatus status = headline.status();
         return new ComposedReport(
                 new ReportHead(
-                        report.answer(),
+                        headline.answer(),
                         status.tone(),
                         status.label(),
                         result.scenario().name() + ": annual downtime and data loss on "
                                 + Figures.counted(result.designs().size(), "architecture") + " (simulated)",
                         "",
-                        report.conditions()),
+                        headline.conditions()),
                 List.of(
                         report.summary(),
                         report.objectives(),
+                        report.unrecovered(),
                         report.year(),
                         report.rates(),
                         report.causes(),
@@ -69,69 +72,19 @@ public final class RiskReport {
                         report.again()));
     }
 
-    // ---- the answer
-
-    /** The best architecture, with its downtime, availability and data loss. */
-    private String answer() {
-        if (ran.isEmpty()) {
-            return "No architecture could be simulated.";
-        }
-        RiskOfDesign best = ranked().get(0);
-        String figures = downtime(best) + " of expected downtime per year (" + availability(best) + " availability)";
-        String loss = best.commitsLost().mean() == 0
-                ? "It lost no commit in any run."
-                : "Its expected data loss is " + commits(best.commitsLost().mean()) + " commits per year.";
-        long passing =
-                ran.stream().filter(each -> each.verdict() == Verdict.MET).count();
-        if (ran.size() == 1) {
-            return best.architecture() + " has " + figures + ". " + loss;
-        }
-        String lead = best.verdict() == null
-                ? "Lowest downtime: "
-                : passing == 0
-                        ? "No architecture passes. Lowest downtime: "
-                        : passing + " of " + ran.size() + " architectures "
-                                + (passing == 1 ? "passes: " : "pass. Lowest downtime: ");
-        return lead + best.architecture() + ", with " + figures + ". " + loss;
-    }
-
-    /** The passing architectures first, each group by expected downtime. */
-    private List<RiskOfDesign> ranked() {
-        return ran.stream()
-                .sorted(Comparator.comparing((RiskOfDesign each) -> each.verdict() != Verdict.MET)
-                        .thenComparingDouble(each -> each.minutesAway().mean()))
-                .toList();
-    }
-
-    private String conditions() {
-        List<StatedObjective> stated = ran.isEmpty()
-                ? List.of()
-                : ran.get(0).objectives().stream()
-                        .map(JudgedObjective::objective)
-                        .toList();
-        String objectives = stated.isEmpty()
-                ? "Nothing was expected: no RTO or RPO objective is stated."
-                : Story.objectives(stated);
-        if (ran.isEmpty()) {
-            return objectives;
-        }
-        RiskOfDesign best = ranked().get(0);
-        return "At 95 % confidence, its downtime is at most "
-                + time(best.minutesAway().high()) + " per year ("
-                + Figures.share(best.availability().low()) + " availability). " + objectives;
-    }
-
-    /** An effect that no run showed is given by its upper bound. */
+    /** The expected downtime for a table or chart. */
     static String downtime(RiskOfDesign design) {
-        BoundedFigure minutes = design.minutesAway();
-        return minutes.mean() == 0 ? "at most " + time(minutes.high()) : time(minutes.mean());
+        double mean = design.minutesAway().mean();
+        return mean == 0 ? "none seen" : minutes(mean);
     }
 
-    private static String availability(RiskOfDesign design) {
+    /** An availability above six nines is finer than any failure rate is known. */
+    static String availability(RiskOfDesign design) {
         BoundedFigure share = design.availability();
-        return design.minutesAway().mean() == 0
-                ? "at least " + Figures.share(share.low())
-                : Figures.share(share.mean());
+        if (design.minutesAway().mean() == 0) {
+            return "at least " + Figures.share(share.low());
+        }
+        return share.mean() > SIX_NINES ? "over " + Figures.share(SIX_NINES) : Figures.share(share.mean());
     }
 
     static String lost(RiskOfDesign design) {
@@ -140,7 +93,7 @@ public final class RiskReport {
     }
 
     private Section summary() {
-        TableOf<RiskOfDesign> table = new TableOf<>(ranked()).name("Architecture", RiskOfDesign::architecture);
+        TableOf<RiskOfDesign> table = new TableOf<>(ran).name("Architecture", RiskOfDesign::architecture);
         if (ran.stream().anyMatch(each -> each.verdict() != null)) {
             table.name(
                     "Result",
@@ -148,7 +101,7 @@ public final class RiskReport {
                     each -> PassStatus.of(each.verdict()).tone());
         }
         table.figure("Annual downtime", RiskReport::downtime)
-                .figure("95 % upper bound", each -> time(each.minutesAway().high()))
+                .figure("95 % upper bound", each -> minutes(each.minutesAway().high()))
                 .figure("Availability", RiskReport::availability)
                 .figure("Commits lost per year", RiskReport::lost);
         List<ReportBlock> blocks = new ArrayList<>();
@@ -174,7 +127,7 @@ public final class RiskReport {
 
     private Section objectives() {
         List<ObjectiveOfDesign> all = new ArrayList<>();
-        ranked().forEach(design ->
+        ran.forEach(design ->
                 design.objectives().forEach(each -> all.add(new ObjectiveOfDesign(design.architecture(), each))));
         ReportTable table = new TableOf<>(all)
                 .name("architecture", ObjectiveOfDesign::design)
@@ -194,6 +147,25 @@ public final class RiskReport {
         return new Section("objectives", "Objectives (worst single failure)", "", List.of(table));
     }
 
+    private record FailuresOfDesign(String design, List<String> failures, String reason) {}
+
+    private Section unrecovered() {
+        List<FailuresOfDesign> all = new ArrayList<>();
+        for (RiskOfDesign design : ran) {
+            Map<String, List<String>> byReason = new LinkedHashMap<>();
+            for (UnrecoveredFailure each : design.unrecovered()) {
+                byReason.computeIfAbsent(each.reason(), none -> new ArrayList<>())
+                        .add(each.what());
+            }
+            byReason.forEach(
+                    (reason, failures) -> all.add(new FailuresOfDesign(design.architecture(), failures, reason)));
+        }
+        List<ReportBlock> sentences = new ArrayList<>();
+        all.forEach(each -> sentences.add(new ReportText(
+                each.design + " after " + String.join(" or ", each.failures) + ": " + each.reason + ".")));
+        return new Section("unrecovered", "Outages that last until the repair", "", sentences);
+    }
+
     private static ReportText judged(Double allowed, Verdict verdict) {
         ReportText limit = new ReportText(Figures.duration(allowed));
         return verdict == null
@@ -203,9 +175,9 @@ public final class RiskReport {
     }
 
     private Section year() {
-        TableOf<RiskOfDesign> table = new TableOf<>(ranked())
+        TableOf<RiskOfDesign> table = new TableOf<>(ran)
                 .name("architecture", RiskOfDesign::architecture)
-                .figure("downtime", each -> bounded(each.minutesAway(), RiskReport::time))
+                .figure("downtime", each -> bounded(each.minutesAway(), RiskReport::minutes))
                 .figure("commits lost", each -> bounded(each.commitsLost(), RiskReport::commits))
                 .figure("P(data loss)", each -> bounded(each.anyLost(), RiskReport::share));
         for (double each : longerThan) {
@@ -253,11 +225,19 @@ public final class RiskReport {
         return Figures.share(coarse(of));
     }
 
-    /** Minutes as people say them. */
+    /** Formats minutes for a column, in which every cell has the same unit. */
+    static String minutes(Double minutes) {
+        if (minutes > 0 && minutes < LEAST_MINUTES) {
+            return "under 0.1 min";
+        }
+        return (minutes < 10 ? Figures.digits(coarse(minutes)) : Figures.count(Math.round(minutes))) + " min";
+    }
+
+    /** Formats minutes for a sentence. */
     static String time(Double minutes) {
         double seconds = minutes * SECONDS;
-        return seconds > 0 && seconds < 0.001
-                ? "under 1 ms"
+        return seconds > 0 && seconds < 1
+                ? "under 1 s"
                 : Figures.duration(seconds < 600 ? coarse(seconds) : SECONDS * Math.round(minutes));
     }
 
@@ -273,14 +253,14 @@ public final class RiskReport {
     // ---- what it rests on
 
     private Section rates() {
-        TableOf<RiskOfDesign> table = new TableOf<>(ranked()).name("architecture", RiskOfDesign::architecture);
+        TableOf<RiskOfDesign> table = new TableOf<>(ran).name("architecture", RiskOfDesign::architecture);
         List<Double> factors = ran.isEmpty()
                 ? List.of()
                 : ran.get(0).rates().stream().map(OtherRate::factor).toList();
         for (int i = 0; i < factors.size(); i++) {
             int which = i;
             String title = Figures.digits(factors.get(i)) + " x failure rate";
-            table.figure(title, each -> bounded(each.rates().get(which).minutesAway(), RiskReport::time));
+            table.figure(title, each -> bounded(each.rates().get(which).minutesAway(), RiskReport::minutes));
         }
         return new Section(
                 "rates",
@@ -326,7 +306,7 @@ public final class RiskReport {
         return new TableOf<>(causes)
                 .name("architecture", CauseOfDesign::design)
                 .name("cause", each -> Advice.what(each.share.what()))
-                .figure("per year", each -> time(each.share.minutes()))
+                .figure("per year", each -> minutes(each.share.minutes()))
                 .figure("share", each -> share(each.share.minutes() / each.all))
                 .table(title);
     }
@@ -348,7 +328,7 @@ public final class RiskReport {
                         .name("parameter", each -> each.change.setting())
                         .figure("from", each -> each.change.from())
                         .figure("to", each -> each.change.to())
-                        .figure("downtime saved per year", each -> time(each.change.saved()))
+                        .figure("downtime saved per year", each -> minutes(each.change.saved()))
                         .table("Most effective parameter changes")));
     }
 
@@ -390,10 +370,8 @@ public final class RiskReport {
                         + " could not be simulated because of an internal error: " + each.error() + ".")));
         ran.stream().filter(each -> !each.notRun().isEmpty()).forEach(each -> notes.add(new ReportText(notRun(each))));
         notes.add(new ReportText("Downtime is the time in which clients of any region cannot read, write or connect."
-                        + " Failures occur at random and independently. A long failure is simulated until recovery"
-                        + " ends or the system settles; that state is then extrapolated (risk.settled-after).")
-                .only(DETAIL));
-        notes.add(new ReportText("Operators do not restore a backup while a failed zone or region may still recover.")
+                        + " A partial failure counts by its unserved share. Failures occur at random and independently."
+                        + " Every recovery is simulated to its end. An outage without one lasts until the repair.")
                 .only(DETAIL));
         result.leftOut()
                 .forEach(each -> notes.add(

@@ -6,14 +6,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Comparison.LeftOut;
 import dsqlsim.report.RunResult.ScenarioSource;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The risk of several designs: the content of the file that {@code risk} writes, format 1. All figures are of a year.
  *
  * @param failures what fails, how often and for how long
  * @param designs in the order of the comparison, also one that failed
+ * @param primary the scenario's own architecture, whose verdict is the badge if it was studied; null in older files
  */
 @JsonPropertyOrder({
     "dsqlsim-risk",
@@ -24,7 +23,8 @@ import java.util.stream.Stream;
     "designs",
     "left-out",
     "warnings",
-    "reproduce"
+    "reproduce",
+    "primary"
 })
 public record RiskResult(
         @JsonProperty(value = "dsqlsim-risk", required = true)
@@ -39,7 +39,8 @@ public record RiskResult(
         @JsonProperty(value = "left-out", required = true) List<LeftOut> leftOut,
 
         @JsonProperty(required = true) List<String> warnings,
-        @JsonProperty(required = true) String reproduce) {
+        @JsonProperty(required = true) String reproduce,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String primary) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -52,9 +53,23 @@ public record RiskResult(
         warnings = Frozen.list(warnings);
     }
 
+    /** Creates a result without an architecture of its own. */
+    public RiskResult(
+            int format,
+            ScenarioSource scenario,
+            long seed,
+            String version,
+            List<FailureSource> failures,
+            List<RiskOfDesign> designs,
+            List<LeftOut> leftOut,
+            List<String> warnings,
+            String reproduce) {
+        this(format, scenario, seed, version, failures, designs, leftOut, warnings, reproduce, null);
+    }
+
     /** Returns a copy with other warnings. */
     public RiskResult withWarnings(List<String> others) {
-        return new RiskResult(format, scenario, seed, version, failures, designs, leftOut, others, reproduce);
+        return new RiskResult(format, scenario, seed, version, failures, designs, leftOut, others, reproduce, primary);
     }
 
     /** The designs that have figures. */
@@ -149,10 +164,20 @@ public record RiskResult(
     }
 
     /**
+     * A failure whose outage or degradation lasts until the repair.
+     *
+     * @param reason why no recovery ends it, as a clause
+     */
+    @JsonPropertyOrder({"what", "reason"})
+    public record UnrecoveredFailure(
+            @JsonProperty(required = true) String what,
+            @JsonProperty(required = true) String reason) {}
+
+    /**
      * An objective against the worst simulated single failure of its type.
      *
      * @param rto the longest outage in seconds; null if no such failure occurs
-     * @param rpo the longest span of lost commits in seconds; null if no such failure occurs
+     * @param rpo the longest span of commits that were or could have been lost, in seconds; null if no such failure occurs
      * @param rtoVerdict omitted if the objective states no RTO
      * @param rpoVerdict omitted if the objective states no RPO
      */
@@ -170,7 +195,8 @@ public record RiskResult(
 
         /** Returns the verdict on RTO and RPO together. */
         public Verdict verdict() {
-            return Verdict.worst(Stream.of(rtoVerdict, rpoVerdict).filter(Objects::nonNull));
+            Verdict both = Judge.worst(rtoVerdict, rpoVerdict);
+            return both == null ? Verdict.MET : both;
         }
     }
 
@@ -190,6 +216,7 @@ public record RiskResult(
      * @param objectives the scenario's objectives, each against the worst single failure of its type
      * @param notRun failures and combinations of two failures that no run covered, the most frequent first
      * @param overwrites true if the architecture silently overwrote updates in the runs; these do not count as lost commits
+     * @param unrecovered the failures from which the architecture does not recover before their repair
      */
     @JsonPropertyOrder({
         "architecture",
@@ -206,7 +233,8 @@ public record RiskResult(
         "availability",
         "objectives",
         "not-run",
-        "overwrites"
+        "overwrites",
+        "unrecovered"
     })
     public record RiskOfDesign(
             @JsonProperty(required = true) String architecture,
@@ -231,7 +259,8 @@ public record RiskResult(
             @JsonInclude(JsonInclude.Include.NON_NULL) BoundedFigure availability,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JudgedObjective> objectives,
             @JsonProperty("not-run") List<NotRun> notRun,
-            boolean overwrites) {
+            boolean overwrites,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnrecoveredFailure> unrecovered) {
         public RiskOfDesign {
             longer = Frozen.list(longer);
             causes = Frozen.list(causes);
@@ -240,10 +269,47 @@ public record RiskResult(
             rates = Frozen.list(rates);
             objectives = Frozen.list(objectives);
             notRun = Frozen.list(notRun);
+            unrecovered = Frozen.list(unrecovered);
             if (availability == null && minutesAway != null) {
                 availability = new BoundedFigure(
                         uptime(minutesAway.mean()), uptime(minutesAway.high()), uptime(minutesAway.low()));
             }
+        }
+
+        /** Creates the figures without unrecovered failures. */
+        public RiskOfDesign(
+                String architecture,
+                BoundedFigure minutesAway,
+                BoundedFigure commitsLost,
+                BoundedFigure anyLost,
+                List<LongerAway> longer,
+                List<ShareOfMinutes> causes,
+                List<ShareOfMinutes> parts,
+                List<SavingChange> changes,
+                List<OtherRate> rates,
+                int runs,
+                String error,
+                BoundedFigure availability,
+                List<JudgedObjective> objectives,
+                List<NotRun> notRun,
+                boolean overwrites) {
+            this(
+                    architecture,
+                    minutesAway,
+                    commitsLost,
+                    anyLost,
+                    longer,
+                    causes,
+                    parts,
+                    changes,
+                    rates,
+                    runs,
+                    error,
+                    availability,
+                    objectives,
+                    notRun,
+                    overwrites,
+                    List.of());
         }
 
         /** Creates the figures without objectives and coverage. */
@@ -283,9 +349,7 @@ public record RiskResult(
 
         /** Returns the verdict on all objectives; null if the scenario states none. */
         public Verdict verdict() {
-            return objectives.isEmpty()
-                    ? null
-                    : Verdict.worst(objectives.stream().map(JudgedObjective::verdict));
+            return Judge.worst(objectives.stream().map(JudgedObjective::verdict).toList());
         }
 
         /** A design that failed. */

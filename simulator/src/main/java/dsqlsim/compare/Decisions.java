@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds the manual failover or restore that an architecture needs after it loses its primary region. The operator acts after
+ * Adds the manual failover, restore or new instance that an architecture needs after it loses its primary. The operator acts after
  * {@code compare.decision-time}, unless the scenario states its own operations.
  *
  * @param notes what the file does not say, a sentence each without its subject
@@ -35,7 +35,11 @@ public record Decisions(Scenario scenario, List<String> notes) {
 
     /** The decisions of people in a scenario on a design. */
     public static Decisions in(Scenario written, Architecture design) {
-        Scenario scenario = withoutIdleRestores(written, design);
+        Decisions regional = afterLoss(withoutIdleRestores(written, design), design);
+        return needsInstance(written, design) ? addInstance(regional) : regional;
+    }
+
+    private static Decisions afterLoss(Scenario scenario, Architecture design) {
         if (restoresCopies(scenario, design)) {
             return restoreCopy(design.family() == Architecture.Family.AURORA ? withoutIdle(scenario) : scenario);
         }
@@ -54,9 +58,17 @@ public record Decisions(Scenario scenario, List<String> notes) {
         if (restoresCopies(scenario, design)) {
             return patience(scenario) + RESTORE_NANOS;
         }
-        boolean needed =
-                design.family() == Architecture.Family.AURORA && design.span().several();
+        boolean needed = needsInstance(scenario, design)
+                || design.family() == Architecture.Family.AURORA
+                        && design.span().several();
         return needed ? patience(scenario) + OUTCOME_NANOS : 0;
+    }
+
+    /** Aurora recreates a writer without a reader only in its own zone, so an operator must add an instance elsewhere. */
+    private static boolean needsInstance(Scenario scenario, Architecture design) {
+        return design.family() == Architecture.Family.AURORA
+                && scenario.settings().number("aurora.readers") == 0
+                && scenario.settings().text("aurora.recreation-zone").equals("same");
     }
 
     /** True for a managed database in one region whose backups are copied to another. */
@@ -149,6 +161,24 @@ public record Decisions(Scenario scenario, List<String> notes) {
                         loss.get().atNanos() + patience(scenario),
                         new Order("failover", Map.of("to", to.get())),
                         "fails over to " + to.get());
+    }
+
+    private static Decisions addInstance(Decisions others) {
+        Scenario scenario = others.scenario;
+        String home = home(scenario);
+        String zone = scenario.topology().places().zoneNames(home).get(0);
+        Optional<Fault> loss = loss(scenario, Target.zone(home, zone));
+        if (loss.isEmpty()
+                || loss(scenario, Target.region(home)).isPresent()
+                || isAnswered(scenario)
+                || !orders(scenario).isEmpty()) {
+            return others;
+        }
+        return decided(
+                scenario,
+                loss.get().atNanos() + patience(scenario),
+                new Order("add-instance", Map.of("to", home)),
+                "gets a new instance in another zone");
     }
 
     private static Decisions restoreCopy(Scenario scenario) {

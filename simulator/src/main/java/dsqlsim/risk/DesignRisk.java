@@ -72,8 +72,8 @@ public final class DesignRisk {
     private final Effort effort;
     private final Episodes usual;
     private List<EpisodeKind> kinds;
-    /** Kinds of failures of which the first run, which was not cut short soon, left users away for as long as it lasts. */
-    private final Set<String> lasting = new LinkedHashSet<>();
+    /** The hazards whose first run was long, and had an outage that only the repair ended. */
+    private final Set<Integer> lasting = new LinkedHashSet<>();
 
     private double settled;
     private double watched;
@@ -119,10 +119,7 @@ public final class DesignRisk {
             }
         }
         List<Observed> seen = run(first, threads, progress, 0, runs);
-        seen.stream()
-                .filter(each -> each.outcome().goesOnIn(each.episode()))
-                .forEach(each -> lasting.add(
-                        hazards.get(each.episode().failures().get(0).hazard()).kind()));
+        noteLasting(seen);
         watched = Math.min(effort.watchedSeconds, 2 * lastAfterRepair(seen) + WATCHED_LEAST);
         settled = settledAfter(seen);
         kinds = kinds();
@@ -131,11 +128,27 @@ public final class DesignRisk {
             kindOf(each.episode().failures().get(0).hazard(), lasting).observed.add(each);
         }
         List<PlannedRun> others = planned(runs - first.size());
-        List<Observed> found = run(others, threads, progress, first.size(), runs);
-        for (int i = 0; i < others.size(); i++) {
-            others.get(i).kind.observed.add(found.get(i));
-        }
+        int unseen = hazards.size() - first.size(); // The plan begins with one run of each remaining hazard.
+        noteLasting(observe(others.subList(0, unseen), threads, progress, first.size(), runs));
+        observe(others.subList(unseen, others.size()), threads, progress, hazards.size(), runs);
         return this;
+    }
+
+    private List<Observed> observe(List<PlannedRun> tasks, int threads, DoubleConsumer progress, int done, int all)
+            throws InterruptedException {
+        List<Observed> found = run(tasks, threads, progress, done, all);
+        for (int i = 0; i < tasks.size(); i++) {
+            tasks.get(i).kind.observed.add(found.get(i));
+        }
+        return found;
+    }
+
+    private void noteLasting(List<Observed> firstRuns) {
+        for (Observed each : firstRuns) {
+            if (each.unrepaired() == null && each.outcome().goesOnIn(each.episode())) {
+                lasting.add(each.episode().failures().get(0).hazard());
+            }
+        }
     }
 
     /** Of the episodes in which a source alone fails the short ones or the long ones, whichever weighs more. */
@@ -169,25 +182,36 @@ public final class DesignRisk {
         return Parallel.map(tasks.size(), threads, i -> observed(tasks.get(i), done == 0), share);
     }
 
-    /** Repeats a run with the longest stretches if an outage lasted to the end of a shorter one, unless the pilot showed the same. */
+    /** Repeats a run with the longest stretches if an outage lasted to the end of a shorter one, unless the first long run showed the same. */
     private Observed observed(PlannedRun task, boolean pilot) {
         Episode held = task.episode.held(settled);
         EpisodeOutcome outcome =
                 pilot ? system.sufferAtFullLoad(held, watched, task.key) : system.suffer(held, watched, task.key);
-        boolean usual = task.episode.failures().stream()
-                .allMatch(each -> lasting.contains(hazards.get(each.hazard()).kind()));
+        boolean usual = task.episode.failures().stream().allMatch(each -> lasting.contains(each.hazard()));
         boolean followed = task.kind.single() && !outcome.interrupted().isEmpty();
         if (settled < effort.settledSeconds && !usual && !followed && outcome.goesOnIn(task.episode)) {
             outcome = system.suffer(task.episode.held(effort.settledSeconds), effort.watchedSeconds, task.key);
         }
-        return Observed.followed(
+        Observed observed = Observed.followed(
                 system, task.episode, outcome, pilot || task.episode.length() > settled, watched, task.key);
+        Episode longer = task.episode.held(effort.settledSeconds);
+        if (observed.unrepaired() != null
+                && task.episode.length() < observed.recoverySeconds()
+                && outcome.run().length() < longer.length()) {
+            // The repair falls into the recovery. The longer run shows whether an ordered recovery continues after it.
+            outcome = system.suffer(longer, effort.watchedSeconds, task.key);
+            return new Observed(task.episode, outcome, observed.unrepaired(), false);
+        }
+        return observed;
     }
 
     /** Twice the time after which nothing changed any more for users while something was failed, and half a minute. */
     private double settledAfter(List<Observed> seen) {
         double latest = 0;
         for (Observed each : seen) {
+            if (each.unrepaired() != null && lastAfterRepair(List.of(each)) > PATIENCE_SECONDS) {
+                return effort.settledSeconds; // A recovery outlasts the repair once it has been ordered.
+            }
             double end = each.outcome().run().length() - CLOSE_SECONDS;
             for (AwayTime away : each.outcome().away()) {
                 latest = Math.max(latest, away.from() < end ? away.from() : 0);
@@ -255,7 +279,7 @@ public final class DesignRisk {
 
     /** Returns the stratified runs, from which {@link RiskFindings} reads the worst cases and the gaps. */
     RiskFindings findings() {
-        return new RiskFindings(hazards, kinds, usual, settled);
+        return new RiskFindings(hazards, kinds, usual, settled, effort.settledSeconds);
     }
 
     /** A year with {@code factor} times as many failures, and how likely times away are that are longer than these, in seconds. */

@@ -120,7 +120,7 @@ final class EpisodeKind {
                 : drawn.stream().mapToDouble(Episode::length).toArray();
         for (int i = 0; i < lengths.length; i++) {
             double seconds = lengths[i] + watched;
-            worst.add(single() ? yearly[i] / weight : 1.0 / DRAWN, new TimesAway(seconds, seconds));
+            worst.add(single() ? yearly[i] / weight : 1.0 / DRAWN, new TimesAway(seconds, seconds, seconds));
         }
         List<double[]> samples = new ArrayList<>();
         double[] failed = new double[observed.size()];

@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The downtime and data loss in one simulated episode.
@@ -16,6 +17,8 @@ import java.util.Map;
  * @param rpo the RPO in seconds; after a restore from backup, the greatest age of a backup
  * @param overwrites true if any update was silently overwritten
  * @param interrupted the stretches, numbered from 0, that ended while a recovery was in progress
+ * @param lasting for a single failure, the cause of an outage that only the repair ends; null without such an outage
+ * @param failingLoad true if too many requests failed before the first failure, so that the run verifies no RTO
  */
 public record EpisodeOutcome(
         Episode run,
@@ -25,7 +28,9 @@ public record EpisodeOutcome(
         Map<String, Double> parts,
         double rpo,
         boolean overwrites,
-        List<Integer> interrupted)
+        List<Integer> interrupted,
+        @Nullable LastingOutage lasting,
+        boolean failingLoad)
         implements Serializable {
     /** Who is served again in the last seconds before a repair is so by the repair: nothing is measured finer. */
     private static final double CLOSE = 1;
@@ -33,7 +38,18 @@ public record EpisodeOutcome(
     private static final double AT_ONCE = 1e-3;
 
     /** The part of a time away that only the end of the failure ends. */
-    private static final String FAULT = "fault";
+    static final String FAULT = "fault";
+
+    /** A period with a lower unserved share is a degradation. The share is an average, which the edges of a total outage lower. */
+    private static final double DOWN_SHARE = 0.8;
+
+    /**
+     * The cause of an outage that no recovery ends.
+     *
+     * @param phase the name of the recovery phase to which its time is charged
+     * @param reason a clause for the report
+     */
+    public record LastingOutage(String phase, String reason) implements Serializable {}
 
     /**
      * An outage.
@@ -45,14 +61,38 @@ public record EpisodeOutcome(
         public AwayTime(double from, double to) {
             this(from, to, 1);
         }
+
+        /** Returns false for a degradation. */
+        boolean down() {
+            return unserved >= DOWN_SHARE;
+        }
     }
 
-    /** For how many seconds users are away in an episode: all together, and at a time. */
-    record TimesAway(double all, double longest) {}
+    /**
+     * The downtime of an episode, in seconds.
+     *
+     * @param all the sum of all outages, each weighted by its unserved share
+     * @param longest the longest period without service
+     * @param rto the longest period until service was normal again, including degradations
+     */
+    record TimesAway(double all, double longest, double rto) {}
 
     public EpisodeOutcome {
         away = List.copyOf(away);
         interrupted = List.copyOf(interrupted);
+    }
+
+    /** Creates an outcome without a lasting outage or a failing load. */
+    public EpisodeOutcome(
+            Episode run,
+            List<AwayTime> away,
+            long lost,
+            long acknowledged,
+            Map<String, Double> parts,
+            double rpo,
+            boolean overwrites,
+            List<Integer> interrupted) {
+        this(run, away, lost, acknowledged, parts, rpo, overwrites, interrupted, null, false);
     }
 
     /** Creates an outcome without RPO, overwritten updates or interrupted recoveries. */
@@ -60,9 +100,14 @@ public record EpisodeOutcome(
         this(run, away, lost, acknowledged, parts, 0, false, List.of());
     }
 
-    /** Returns the end of the last outage if that was before the last repair; otherwise infinity. */
+    /** Returns the time at which service returned, possibly degraded; infinity if that was not before the last repair. */
     double recoveredAt() {
-        double end = away.isEmpty() ? 0 : away.get(away.size() - 1).to;
+        double end = 0;
+        for (AwayTime each : away) {
+            if (each.down() || each.to < run.length() - CLOSE) {
+                end = each.to;
+            }
+        }
         return end < run.length() - CLOSE ? end : Double.POSITIVE_INFINITY;
     }
 
@@ -75,12 +120,24 @@ public record EpisodeOutcome(
     TimesAway in(double[] simulated, double[] real) {
         double all = 0;
         double longest = 0;
+        double rto = 0;
+        double unbroken = 0;
+        double previousEnd = Double.NEGATIVE_INFINITY;
         for (AwayTime each : away) {
-            double seconds = moved(each.to, simulated, real, CLOSE) - moved(each.from, simulated, real, AT_ONCE);
+            double from = moved(each.from, simulated, real, AT_ONCE);
+            double to = moved(each.to, simulated, real, CLOSE);
+            // If the previous period was extended to the next change, this one continues it from there.
+            boolean continues = from <= previousEnd + AT_ONCE;
+            double seconds = Math.max(0, to - Math.max(from, previousEnd));
             all += seconds * each.unserved;
-            longest = Math.max(longest, seconds);
+            unbroken = continues ? unbroken + seconds : seconds;
+            rto = Math.max(rto, unbroken);
+            if (each.down()) {
+                longest = Math.max(longest, seconds);
+            }
+            previousEnd = to;
         }
-        return new TimesAway(all, longest);
+        return new TimesAway(all, longest, rto);
     }
 
     /** True if users are away for longer in the real episode than they were in the run: their state when a stretch was cut short counts on. */
@@ -96,7 +153,7 @@ public record EpisodeOutcome(
         if (sum > 0) {
             parts.forEach((part, seconds) -> shares.put(part, known * seconds / sum));
         }
-        shares.merge(FAULT, sum > 0 ? 1 - known : 1, Double::sum);
+        shares.merge(lasting == null ? FAULT : lasting.phase, sum > 0 ? 1 - known : 1, Double::sum);
         return shares;
     }
 

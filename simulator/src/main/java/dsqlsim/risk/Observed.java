@@ -1,8 +1,10 @@
 package dsqlsim.risk;
 
 import dsqlsim.risk.DesignRisk.FailingSystem;
+import dsqlsim.risk.EpisodeOutcome.LastingOutage;
 import dsqlsim.risk.EpisodeOutcome.TimesAway;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An episode and the runs that measured it. A run that ends a failure while a recovery is in progress cannot stand for longer failures,
@@ -10,7 +12,7 @@ import java.util.List;
  *
  * @param episode the episode as it occurs
  * @param outcome the run with shortened stretches
- * @param unrepaired for a single failure, a run in which it lasts until the system has recovered; null if {@code outcome} suffices
+ * @param unrepaired for a single failure, a run in which it lasts until no recovery step is pending; null if {@code outcome} suffices
  * @param lengthened true if stretches of {@code outcome} were fitted to the recoveries of this episode
  */
 record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepaired, boolean lengthened) {
@@ -33,8 +35,26 @@ record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepair
         if (outcome.interrupted().isEmpty() || !standsForLonger) {
             return new Observed(episode, outcome, null, false);
         }
-        EpisodeOutcome unrepaired = system.suffer(episode.frozenAt(0), watched, key);
-        return new Observed(episode, outcome, Double.isFinite(unrepaired.recoveredAt()) ? unrepaired : null, false);
+        return new Observed(episode, outcome, system.suffer(episode.frozenAt(0), watched, key), false);
+    }
+
+    /** Returns the duration of a single failure from which {@link #unrepaired} applies; infinity if it never does. */
+    double recoverySeconds() {
+        if (unrepaired == null) {
+            return Double.POSITIVE_INFINITY;
+        }
+        // A recovery can give up commits although some clients never return.
+        return unrepaired.lost() > 0
+                ? Math.min(unrepaired.recoveredAt(), unrepaired.run().length())
+                : unrepaired.recoveredAt();
+    }
+
+    /** Returns the cause of an outage that lasts until the repair. A run shorter than {@code provenAfterSeconds} proves none. */
+    Optional<LastingOutage> lasting(double provenAfterSeconds) {
+        if (unrepaired != null) {
+            return Optional.ofNullable(unrepaired.lasting());
+        }
+        return outcome.run().length() < provenAfterSeconds ? Optional.empty() : Optional.ofNullable(outcome.lasting());
     }
 
     /** Lengthens each interrupted stretch of overlapping failures until its recovery completes, but not beyond its real length. */
@@ -76,14 +96,14 @@ record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepair
 
     /** Returns the run that applies if a single failure lasts this many seconds. */
     EpisodeOutcome ifLasting(double seconds) {
-        return unrepaired != null && seconds >= unrepaired.recoveredAt() ? unrepaired : outcome;
+        return seconds >= recoverySeconds() ? unrepaired : outcome;
     }
 
     /** Returns the downtime if a single failure lasts this many seconds. It ends with the repair or the recovery, whichever is first. */
     TimesAway awayIfLasting(double seconds) {
         EpisodeOutcome run = ifLasting(seconds);
         TimesAway away = run.in(new double[] {0, run.run().length()}, new double[] {0, seconds});
-        if (unrepaired == null || seconds >= unrepaired.recoveredAt()) {
+        if (seconds >= recoverySeconds() || Double.isInfinite(recoverySeconds())) {
             return away;
         }
         TimesAway recovery = unrepaired.in(unrepaired.run());

@@ -1,16 +1,29 @@
 package dsqlsim.risk;
 
+import dsqlsim.report.Judge;
+import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RiskResult.JudgedObjective;
 import dsqlsim.report.RiskResult.NotRun;
+import dsqlsim.report.RiskResult.UnrecoveredFailure;
 import dsqlsim.report.StatedObjective;
-import dsqlsim.report.Verdict;
 import dsqlsim.risk.Episodes.Hazard;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** The findings of a risk study apart from its annual estimates: worst cases, and the combinations that no run covered. */
-record RiskFindings(List<Hazard> hazards, List<EpisodeKind> kinds, Episodes episodes, double settledSeconds) {
+/**
+ * The findings of a risk study apart from its annual estimates: worst cases, failures without a recovery, and combinations without a run.
+ *
+ * @param settledSeconds a failure that lasts longer belongs to the stratum of long failures
+ * @param longRunSeconds a run in which a failure lasts this long shows every recovery that can begin
+ */
+record RiskFindings(
+        List<Hazard> hazards,
+        List<EpisodeKind> kinds,
+        Episodes episodes,
+        double settledSeconds,
+        double longRunSeconds) {
     /** An objective is judged for a failure whose duration is at least this quantile. */
     private static final double LONG_FAILURE = 0.99;
 
@@ -28,6 +41,22 @@ record RiskFindings(List<Hazard> hazards, List<EpisodeKind> kinds, Episodes epis
                 .toList();
     }
 
+    /** Returns the failures whose outage only the repair ended in some run, each with the reason. */
+    List<UnrecoveredFailure> unrecovered() {
+        List<UnrecoveredFailure> all = new ArrayList<>();
+        for (int i = 0; i < hazards.size(); i++) {
+            int hazard = i;
+            kinds.stream()
+                    .filter(each -> each.single() && each.one == hazard)
+                    .flatMap(each -> each.observed.stream())
+                    .flatMap(each -> each.lasting(longRunSeconds).stream())
+                    .findFirst()
+                    .ifPresent(each ->
+                            all.add(new UnrecoveredFailure(hazards.get(hazard).name(), each.reason())));
+        }
+        return all;
+    }
+
     /** True if any run silently overwrote an update. */
     boolean overwrites() {
         return kinds.stream()
@@ -39,6 +68,7 @@ record RiskFindings(List<Hazard> hazards, List<EpisodeKind> kinds, Episodes epis
     JudgedObjective judge(StatedObjective objective, IntPredicate appliesToHazard) {
         Double rto = null;
         Double rpo = null;
+        boolean failingLoad = false;
         for (EpisodeKind kind : kinds) {
             for (Observed each :
                     kind.single() && appliesToHazard.test(kind.one) ? kind.observed : List.<Observed>of()) {
@@ -47,17 +77,24 @@ record RiskFindings(List<Hazard> hazards, List<EpisodeKind> kinds, Episodes epis
                     seconds = Math.max(seconds, episodes.lengths(kind.one).quantile(LONG_FAILURE));
                 }
                 rto = Math.max(
-                        rto == null ? 0 : rto, each.awayIfLasting(seconds).longest());
+                        rto == null ? 0 : rto, each.awayIfLasting(seconds).rto());
+                failingLoad |= each.outcome().failingLoad();
                 rpo = Math.max(rpo == null ? 0 : rpo, each.ifLasting(seconds).rpo());
             }
         }
-        return new JudgedObjective(objective, rto, rpo, verdict(rto, objective.rto()), verdict(rpo, objective.rpo()));
+        return new JudgedObjective(
+                objective,
+                rto,
+                rpo,
+                Judge.limit(objective.rto(), range(rto, failingLoad)),
+                Judge.limit(objective.rpo(), range(rpo, false)));
     }
 
-    private static Verdict verdict(Double found, Double allowed) {
-        if (allowed == null) {
-            return null;
+    /** {@code seconds} is null if no failure of the objective's type was run. */
+    private static MeasuredRange range(Double seconds, boolean unverified) {
+        if (seconds == null) {
+            return MeasuredRange.atLeast(0);
         }
-        return found == null ? Verdict.UNKNOWN : found <= allowed ? Verdict.MET : Verdict.MISSED;
+        return unverified ? MeasuredRange.atLeast(seconds) : MeasuredRange.exactly(seconds);
     }
 }

@@ -157,7 +157,8 @@ public final class RiskStudy {
                 designs,
                 leftOut,
                 scenario.assumed(),
-                Reproduction.of("risk", scenario, seed) + options);
+                Reproduction.of("risk", scenario, seed) + options,
+                scenario.topology().design().name());
     }
 
     /** Studies one architecture. An internal error becomes its result, so that it does not affect the others. */
@@ -245,7 +246,8 @@ public final class RiskStudy {
                 null,
                 objectives,
                 findings.notRun(),
-                findings.overwrites());
+                findings.overwrites(),
+                findings.unrecovered());
     }
 
     private String disruption(int hazard) {

@@ -8,11 +8,14 @@ import dsqlsim.fault.Fault;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.Preset;
 import dsqlsim.measure.UsersAway;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.Episode.Failure;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
+import dsqlsim.risk.EpisodeOutcome.LastingOutage;
 import dsqlsim.run.Options;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.Shortening;
@@ -23,8 +26,11 @@ import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Simulates episodes of failures on one architecture under a scenario's load. The scenario's own faults are left out. */
 final class SimulatedSystem implements FailingSystem {
@@ -45,6 +51,11 @@ final class SimulatedSystem implements FailingSystem {
 
     /** Fault times are rounded to nanoseconds in a run. */
     private static final double SAME_TIME_SECONDS = 1e-3;
+
+    /** A degradation is known only to its last unserved request. If that is this close to a repair, it lasted until the repair. */
+    private static final double DEGRADATION_GAP_SECONDS = 10;
+
+    private static final Options OPTIONS = Options.STANDARD.withoutChecks().withoutControlRuns();
 
     private final Architecture design;
     private final Scenario scenario;
@@ -67,7 +78,14 @@ final class SimulatedSystem implements FailingSystem {
         List<ScheduledOrder> life = fit.scenario().around().operations().stream()
                 .filter(each -> Clusters.ACTIONS.contains(each.order().action()))
                 .toList();
-        Scenario quiet = fit.scenario().without(List.of()).facing(List.of()).answered(life);
+        List<ScheduledOrder> kept = new ArrayList<>(life);
+        kept.addAll(stepsAfterAlarms(fit.scenario()));
+        Scenario quiet = fit.scenario()
+                .without(List.of())
+                .facing(List.of())
+                .answered(fit.scenario().around().operations().stream()
+                        .filter(kept::contains)
+                        .toList());
         this.scenario = waitsForRepair(quiet, failures) ? quiet.assuming(NEW_MACHINE, "100000h") : quiet;
         double rarest = scenario.workloads().stream()
                 .map(each -> each.arrivals() instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : USUAL)
@@ -78,6 +96,20 @@ final class SimulatedSystem implements FailingSystem {
         for (int i = 0; shorten && life.isEmpty() && i < harmless.length; i++) {
             harmless[i] = ShortRun.cannotAffect(failures.get(i).at("failure", 1, 1), scenario, design);
         }
+    }
+
+    /** Returns the runbook steps that follow an alarm. Unlike steps at a fixed time, they respond to any failure. */
+    private static List<ScheduledOrder> stepsAfterAlarms(Scenario scenario) {
+        Set<String> triggers = new HashSet<>();
+        scenario.around().monitors().forEach(each -> triggers.add(each.name()));
+        List<ScheduledOrder> steps;
+        do {
+            steps = scenario.around().operations().stream()
+                    .filter(each -> triggers.contains(each.after()))
+                    .toList();
+        } while (triggers.addAll(
+                steps.stream().map(ScheduledOrder::id).filter(id -> id != null).toList()));
+        return steps;
     }
 
     /**
@@ -123,7 +155,7 @@ final class SimulatedSystem implements FailingSystem {
         }
         for (double watched = watchedAtFirst; ; watched *= LONGER) {
             Scenario struck = struck(episode, begin, begin + episode.length() + watched);
-            ShortRun run = ShortRun.of(struck, design, seed, Options.STANDARD.withoutChecks(), shortening);
+            ShortRun run = ShortRun.of(struck, design, seed, OPTIONS, shortening);
             boolean back = run.trial().away().stream().allMatch(each -> Double.isFinite(each.to()));
             if (!back && run.recovering() && run.down()) {
                 return outcome(episode, begin, planned, ShortRun.untilRecovered(struck, design, seed));
@@ -151,25 +183,26 @@ final class SimulatedSystem implements FailingSystem {
     }
 
     /** {@code planned} is the length of the run without shortening, in seconds. */
-    private static EpisodeOutcome outcome(Episode episode, double begin, double planned, ShortRun run) {
+    private EpisodeOutcome outcome(Episode episode, double begin, double planned, ShortRun run) {
         RunResult result = run.trial().result();
         List<AwayTime> away = new ArrayList<>();
         double served = planned;
         for (UsersAway each : run.trial().away()) {
             double to = Math.min(each.to(), result.run().simulated());
-            away.add(new AwayTime(Math.max(0, each.from() - begin), to - begin, each.unserved()));
+            away.add(untilRepair(new AwayTime(Math.max(0, each.from() - begin), to - begin, each.unserved()), episode));
             served -= Math.max(0, Math.min(to, planned) - each.from());
         }
         long lost =
                 result.faults().stream().mapToLong(each -> each.rpo().lost()).sum();
         double rpo = result.faults().stream()
-                .mapToDouble(each -> each.rpo().seconds())
+                .mapToDouble(SimulatedSystem::rpoSeconds)
                 .max()
                 .orElse(0);
         if (lost > 0 && run.backupAge().isPresent()) {
             lost = Math.round(run.writesPerSecond() * run.backupAge().get().meanSeconds());
-            rpo = run.backupAge().get().maxSeconds();
+            rpo = Math.max(rpo, run.backupAge().get().maxSeconds());
         }
+        List<Integer> interrupted = interrupted(episode, begin, run);
         return new EpisodeOutcome(
                 episode,
                 away,
@@ -178,7 +211,37 @@ final class SimulatedSystem implements FailingSystem {
                 parts(result),
                 rpo,
                 result.overwritten() > 0,
-                interrupted(episode, begin, run));
+                interrupted,
+                interrupted.isEmpty() ? lasting(episode, away, result) : null,
+                result.faults().stream().anyMatch(each -> each.findings().failingLoad() != null));
+    }
+
+    /** An RPO is judged by what could have been lost, as in {@code run}. */
+    private static double rpoSeconds(FaultResult fault) {
+        RpoExposure exposure = fault.findings().exposure();
+        return Math.max(fault.rpo().seconds(), exposure == null ? 0 : exposure.seconds());
+    }
+
+    /** Extends a lasting degradation to the change that follows its last unserved request closely. */
+    private static AwayTime untilRepair(AwayTime period, Episode episode) {
+        if (!period.down() && period.to() - period.from() >= DEGRADATION_GAP_SECONDS) {
+            for (double change : episode.changes()) {
+                if (change > period.to() && change - period.to() < DEGRADATION_GAP_SECONDS) {
+                    return new AwayTime(period.from(), change, period.unserved());
+                }
+            }
+        }
+        return period;
+    }
+
+    private @Nullable LastingOutage lasting(Episode episode, List<AwayTime> away, RunResult result) {
+        double justBeforeRepair = episode.length() - 1;
+        return away.stream()
+                .filter(each -> episode.failures().size() == 1)
+                .filter(each -> each.from() < justBeforeRepair && each.to() > justBeforeRepair)
+                .findFirst()
+                .map(each -> LastingOutages.explain(result, each, design))
+                .orElse(null);
     }
 
     /** Returns the stretches of an episode that ended during a recovery. */

@@ -37,6 +37,14 @@ class EpisodeOutcomeTest {
     }
 
     @Test
+    void aDegradationCountsByItsShareAndIsNoLongOutage() {
+        List<AwayTime> away = List.of(new AwayTime(0, 10), new AwayTime(10, 60, 0.25));
+        EpisodeOutcome outcome = new EpisodeOutcome(Episode.of(0, 60), away, 0, 0, Map.of());
+        assertThat(outcome.recoveredAt()).isEqualTo(10);
+        assertThat(outcome.in(Episode.of(0, 4010))).isEqualTo(new EpisodeOutcome.TimesAway(1010, 10, 4010));
+    }
+
+    @Test
     void nothingButTheEndOfAFailureEndsWhatOutlastsTheRun() {
         EpisodeOutcome outcome =
                 new EpisodeOutcome(Episode.of(0, 60), List.of(new AwayTime(0, 60)), 0, 0, Map.of("detect", 2.0));

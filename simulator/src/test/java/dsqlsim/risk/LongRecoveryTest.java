@@ -3,7 +3,11 @@ package dsqlsim.risk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Fit;
+import dsqlsim.report.ComposedReport;
+import dsqlsim.report.RiskReport;
+import dsqlsim.report.RiskResult;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
@@ -113,6 +117,44 @@ class LongRecoveryTest {
             assertThat(each.what()).containsExactly("zone-outage us-east-2a", "zone-outage us-east-2b");
             assertThat(each.perYear()).isCloseTo(2 / 525_600.0, withinPercentage(1));
         });
+    }
+
+    @Test
+    void aSlowFailoverIsFollowedWithItsLoss() throws Exception {
+        Scenario scenario = read(LOAD + """
+            topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+            settings: {aurora-global.failover-time: 7m, aurora-global.lag: 10s}
+            risk:
+              - {region-outage: us-east-2, per-year: 1, for: 12h}
+              - {region-outage: us-east-1, per-year: 1, for: 12h}
+            """);
+
+        RiskOfDesign risk = study(scenario, 4);
+
+        assertThat(risk.causes().get(0).what()).isEqualTo("region-outage us-east-1");
+        assertThat(risk.causes().get(0).minutes()).isCloseTo(1 + 7, withinPercentage(5));
+        assertThat(risk.commitsLost().mean()).as("2 commits a second for 10 s").isCloseTo(20, withinPercentage(50));
+        assertThat(risk.unrecovered()).isEmpty();
+    }
+
+    @Test
+    void theBadgeJudgesTheOwnArchitectureAndAnImpossibleRecoveryIsExplained() throws Exception {
+        Scenario scenario = read(LOAD.replace("region: us-east-1", "region: us-east-2") + """
+            topology: {architecture: aurora-multi-az, regions: [us-east-1, us-east-2]}
+            objectives: {region: {rto: 1m}}
+            risk: [{region-outage: us-east-1, per-year: 1, for: 2h}]
+            """);
+        Fit dsql = Fit.of(scenario, Architectures.find("dsql-multi-region").orElseThrow());
+
+        RiskResult result = new RiskStudy(scenario, 1, 1, List.of()).run(List.of(fit(scenario), dsql), "", 1, null);
+
+        assertThat(result.designs()).extracting(RiskOfDesign::verdict).containsExactly(Verdict.MISSED, Verdict.MET);
+        assertThat(result.designs().get(0).unrecovered())
+                .singleElement()
+                .satisfies(each -> assertThat(each.reason()).contains("no second region"));
+        ComposedReport.ReportHead head = RiskReport.of(result, List.of()).head();
+        assertThat(head.verdict()).isEqualTo("FAIL");
+        assertThat(head.answer()).startsWith("aurora-multi-az fails. 1 of 2 architectures passes: dsql-multi-region");
     }
 
     private static Scenario read(String text) throws InvalidScenario {

@@ -1,10 +1,7 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.compare.Decisions;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Outage;
-import dsqlsim.fault.Target;
 import dsqlsim.kernel.Durations;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order;
@@ -47,26 +44,7 @@ final class AutomaticOperator {
                 .facing(List.of(fault))
                 .answered(List.of())
                 .assuming(DECISION_TIME, Durations.format((double) decision));
-        List<ScheduledOrder> steps =
-                Decisions.in(alone, system.architecture()).scenario().around().operations();
-        if (steps.isEmpty() && losesOnlyInstance(system, fault)) {
-            Order order =
-                    new Order("add-instance", Map.of("to", system.regions().get(0)));
-            return List.of(new ScheduledOrder(fault.atNanos() + decision, order, 0));
-        }
-        return steps;
-    }
-
-    /** Aurora recreates a writer without a reader only in its own zone, so an operator must add an instance elsewhere. */
-    private static boolean losesOnlyInstance(SystemFile system, Fault fault) {
-        String home = system.regions().get(0);
-        String zone = system.scenario().topology().places().zoneNames(home).get(0);
-        return system.is(Family.AURORA)
-                && system.settings().number("aurora.readers") == 0
-                && system.settings().text("aurora.recreation-zone").equals("same")
-                && fault.lasts()
-                && fault.action() instanceof Outage outage
-                && outage.targets().contains(Target.zone(home, zone));
+        return Decisions.in(alone, system.architecture()).scenario().around().operations();
     }
 
     /** Returns steps as entries of {@code operations}. */

@@ -1,0 +1,125 @@
+package dsqlsim.report;
+
+import dsqlsim.report.RiskResult.BoundedFigure;
+import dsqlsim.report.RiskResult.JudgedObjective;
+import dsqlsim.report.RiskResult.RiskOfDesign;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The badge and the first sentences of a risk report. */
+final class RiskHeadline {
+    /** If the upper bound is this many times the estimate, the headline states both. */
+    private static final double UNCERTAIN_RATIO = 10;
+
+    private final List<RiskOfDesign> ranked;
+    private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+    /** The architecture whose verdict is the badge; null without one. */
+    private final String subject;
+
+    RiskHeadline(RiskResult result) {
+        ranked = ranked(result);
+        ranked.forEach(each -> verdicts.put(each.architecture(), each.verdict()));
+        subject = Judge.subject(verdicts, result.primary());
+    }
+
+    /** Returns the architectures with figures: the passing ones first, each group by expected downtime. */
+    static List<RiskOfDesign> ranked(RiskResult result) {
+        return result.ran().stream()
+                .sorted(Comparator.comparing((RiskOfDesign each) -> each.verdict() != Verdict.MET)
+                        .thenComparingDouble(each -> each.minutesAway().mean()))
+                .toList();
+    }
+
+    PassStatus status() {
+        return PassStatus.of(verdicts.get(subject));
+    }
+
+    /** Names the architecture that the badge judges, and then the best one with its downtime and data loss. */
+    String answer() {
+        if (ranked.isEmpty()) {
+            return "No architecture could be simulated.";
+        }
+        RiskOfDesign best = ranked.get(0);
+        String loss = best.commitsLost().mean() == 0
+                ? "It lost no commit in any run."
+                : "Its expected data loss is "
+                        + RiskReport.commits(best.commitsLost().mean()) + " commits per year.";
+        if (ranked.size() == 1) {
+            return best.architecture() + " has " + downtime(best) + ". " + loss;
+        }
+        return verdictSentence() + lead(best) + best.architecture() + ", with " + downtime(best) + ". " + loss;
+    }
+
+    private String verdictSentence() {
+        Verdict verdict = verdicts.get(subject);
+        if (verdict == null || subject.equals(ranked.get(0).architecture())) {
+            return "";
+        }
+        return subject
+                + switch (verdict) {
+                    case MET -> " passes. ";
+                    case MISSED -> " fails. ";
+                    case UNKNOWN -> " is not verified. ";
+                };
+    }
+
+    private String lead(RiskOfDesign best) {
+        long passing =
+                ranked.stream().filter(each -> each.verdict() == Verdict.MET).count();
+        if (best.verdict() == null) {
+            return "Lowest downtime: ";
+        }
+        if (passing == 0) {
+            return "No architecture passes. Lowest downtime: ";
+        }
+        return passing + " of " + ranked.size() + " architectures "
+                + (passing == 1 ? "passes: " : "pass. Lowest downtime: ");
+    }
+
+    private static String downtime(RiskOfDesign design) {
+        BoundedFigure minutes = design.minutesAway();
+        if (minutes.mean() == 0) {
+            return "at most " + RiskReport.time(minutes.high()) + " of downtime per year (none seen)";
+        }
+        String expected = RiskReport.time(minutes.mean()) + " of expected downtime per year";
+        return isUncertain(minutes)
+                ? expected + ", but " + Figures.counted(design.runs(), "run") + " cannot rule out "
+                        + RiskReport.time(minutes.high())
+                : expected + " (" + RiskReport.availability(design) + " availability)";
+    }
+
+    private static boolean isUncertain(BoundedFigure minutes) {
+        return minutes.high() > UNCERTAIN_RATIO * minutes.mean();
+    }
+
+    /** States the confidence in the answer, and the objectives. */
+    String conditions() {
+        List<StatedObjective> stated = ranked.isEmpty()
+                ? List.of()
+                : ranked.get(0).objectives().stream()
+                        .map(JudgedObjective::objective)
+                        .toList();
+        String objectives = stated.isEmpty()
+                ? "Nothing was expected: no RTO or RPO objective is stated."
+                : Story.objectives(stated);
+        if (ranked.isEmpty()) {
+            return objectives;
+        }
+        RiskOfDesign best = ranked.get(0);
+        return "At 95 % confidence, its downtime is at most "
+                + RiskReport.time(best.minutesAway().high())
+                + " per year (" + Figures.share(best.availability().low()) + " availability). " + overlap(best)
+                + objectives;
+    }
+
+    private String overlap(RiskOfDesign best) {
+        boolean open = ranked.size() > 1
+                && ranked.get(1).verdict() == best.verdict()
+                && ranked.get(1).minutesAway().low() < best.minutesAway().high();
+        return open
+                ? "Its interval overlaps that of " + ranked.get(1).architecture() + ", so their order is not certain. "
+                : "";
+    }
+}
