@@ -56,6 +56,9 @@ final class Reductions {
 
     private static List<Draft> fewerFaults(Draft draft) {
         List<Draft> smaller = new ArrayList<>();
+        if (draft.has("operations")) {
+            smaller.add(with(draft, each -> each.remove("operations")));
+        }
         int count = draft.list("faults").size();
         if (count > 0) {
             smaller.add(with(draft, each -> each.list("faults").clear()));

@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.ledger.Settings;
 import dsqlsim.yaml.FactFile;
+import dsqlsim.yaml.Quantity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -33,7 +34,7 @@ final class RegionalPrices {
             for (String field : entry.fields()) {
                 String text = entry.text(field);
                 if (!field.equals("source")) {
-                    prices.put(PREFIX + field, Double.parseDouble(text));
+                    prices.put(PREFIX + field, Quantity.number(text).orElseThrow());
                 }
             }
             regions.put(entry.name(), prices);

@@ -39,7 +39,7 @@ class DecisionRegionsTest {
     void peersOnDifferentContinentsHaveAWitnessNearTheFirst() throws InvalidScenario {
         Scenario scenario = decision("us-east-1", "eu-west-1");
         assertThat(scenario.topology().places().witnessName()).isEqualTo("us-east-2");
-        assertThat(scenario.assumed()).singleElement().asString().contains("different continents");
+        assertThat(scenario.assumed()).isEmpty();
         assertThat(scenario.settings().overridden("adjudicator.lease")).isFalse();
     }
 

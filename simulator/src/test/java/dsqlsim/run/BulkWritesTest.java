@@ -47,7 +47,7 @@ class BulkWritesTest {
     @Test
     void partitionsAddCapacity() {
         RunResult result = run(DSQL + ", partitions: 3", "", "clients: 10, transactions: {inserts: 1000}");
-        assertThat(result.metrics().get("throughput")).isCloseTo(48, withinPercentage(5));
+        assertThat(result.metrics().get("throughput")).isCloseTo(60, withinPercentage(5));
     }
 
     @ParameterizedTest

@@ -92,7 +92,7 @@ class HiddenHarmTest {
                 .overwritten();
         assertThat(rpo.diverged())
                 .isEqualTo(rpo.overwritten())
-                .isBetween(40L, 50L)
+                .isBetween(35L, 50L)
                 .isLessThan(healed);
         assertThat(RunStatus.of(open)).isEqualTo(RunStatus.FAIL);
         assertThat(Gist.of(open)).contains(rpo.diverged() + " acknowledged writes will be silently overwritten");

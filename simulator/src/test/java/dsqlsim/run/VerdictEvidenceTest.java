@@ -126,8 +126,13 @@ class VerdictEvidenceTest {
 
     @Test
     void aFailoverIsJudgedLikeAFault() {
-        RunResult result =
-                globalDatabase("duration=70s", "operations=[{at: 10s, failover: {to: us-east-2}}]", REGION_OBJECTIVE);
+        RunResult result = globalDatabase(
+                "duration=70s",
+                "aurora-global.lag=500ms",
+                "aurora-global.fence-time=0s",
+                "aurora-global.fence-wait=0s",
+                "operations=[{at: 10s, failover: {to: us-east-2}}]",
+                REGION_OBJECTIVE);
         FaultResult failover = fault(result, "failover");
         assertThat(failover.rpo().lost()).isPositive();
         assertThat(failover.objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
