@@ -92,11 +92,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
 
     /** Returns the figures with the RTO and loss of a longer run of the same scenario and seed. */
     CaseFigures extended(ShortRun longer) {
-        List<FaultResult> followed = new ArrayList<>();
-        for (FaultResult each : longer.trial().result().faults()) {
-            boolean restored = longer.backupAge().isPresent() && each.rpo().lost() > 0 && each.mistake() == null;
-            followed.add(restored ? backToBackup(each, longer.backupAge().get(), longer.writesPerSecond()) : each);
-        }
+        List<FaultResult> followed = inService(longer.trial().result().faults(), longer);
         // The old cluster commits during a restore, so a reduced load lowers the count of lost commits.
         boolean undercounted = Double.isFinite(longer.reducedFromSeconds())
                 && followed.stream().anyMatch(each -> each.mistake() != null);
@@ -106,6 +102,21 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
                 true,
                 longer.backupAge().isPresent());
         return longer.down() && !longer.recovering() ? figures.downForGood() : figures;
+    }
+
+    /** Returns the figures with the loss of a system in service, if the run itself restored a backup. */
+    CaseFigures withBackupAge(ShortRun run) {
+        return new CaseFigures(
+                base, inService(faults, run), extended, run.backupAge().isPresent());
+    }
+
+    private static List<FaultResult> inService(List<FaultResult> measured, ShortRun run) {
+        List<FaultResult> followed = new ArrayList<>();
+        for (FaultResult each : measured) {
+            boolean restored = run.backupAge().isPresent() && each.rpo().lost() > 0 && each.mistake() == null;
+            followed.add(restored ? backToBackup(each, run.backupAge().get(), run.writesPerSecond()) : each);
+        }
+        return followed;
     }
 
     /** Returns the figures of a database that never recovers. It misses an RTO objective even if the run is shorter than that. */

@@ -69,6 +69,9 @@ record DesignRun(
         boolean affected = scenario.faults().isEmpty()
                 || trial.idle().size() < scenario.faults().size();
         CaseFigures figures = CaseFigures.of(result, run, affected, scalars.get(AVAILABILITY_TIME));
+        if (Decisions.restoresCopies(scenario, architecture)) {
+            figures = figures.withBackupAge(run);
+        }
         if (task.extend() && !figures.recovered() && ShortRun.canExtend(scenario)) {
             if (run.recovering()) {
                 figures = figures.extended(ShortRun.untilRecovered(scenario, architecture, seed));

@@ -3,7 +3,10 @@ package dsqlsim.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architectures;
+import dsqlsim.report.Comparison;
+import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
@@ -49,5 +52,16 @@ class BackupCopiesComparisonTest {
                 .containsExactly(List.of("restore to us-east-2"), List.of());
         assertThat(operations("aurora-global", "4h", written))
                 .containsExactly(List.of("failover to us-east-2"), List.of());
+    }
+
+    @Test
+    void aRestoreWithinTheRunAlsoLosesTheAgeOfARealCopy() throws InvalidScenario, InterruptedException {
+        Scenario scenario = Library.load(
+                "backup-to-another-region",
+                List.of("duration=6m", "backup.repoint=0s", "backup.restore-time=1s", "backup.data-size=0B"));
+        Comparison comparison = new DesignComparison(
+                        scenario, List.of(Fit.of(scenario, scenario.topology().design())), 1, 1, true, Options.STANDARD)
+                .run(1, (done) -> {});
+        assertThat(comparison.worst().get(0).rpo()).isEqualTo(3600 + 360 + 513.0);
     }
 }
