@@ -15,6 +15,7 @@ import dsqlsim.fault.Restore;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Simulation;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Observer;
 import dsqlsim.world.World;
@@ -45,6 +46,12 @@ public final class LiveRun {
         run = new Experiment(bare(scenario), scenario.topology().design(), scenario.seed(), options);
         system = new RunningSystem(run.world, run.deployment, run.clients, run.operators::actAfter, null);
         gateway = new DrillGate(run.world, run.deployment, run.deployment.gateway());
+    }
+
+    /** Describes a fault for package {@code measure}, with the scenario's rules for a served request. */
+    public static FaultEntry measured(Scenario scenario, String id, Fault fault) {
+        return new ScenarioFacts(scenario)
+                .entry(id, fault.kind(), fault.action().describe(), fault.disruption(), null);
     }
 
     private static Scenario bare(Scenario given) {

@@ -92,7 +92,7 @@ final class ScenarioFacts {
     }
 
     /** A latency limit that the scenario states is strict: slower requests are unserved even if the latency is steady. */
-    private FaultEntry entry(String id, String kind, String description, Disruption disruption, String order) {
+    FaultEntry entry(String id, String kind, String description, Disruption disruption, String order) {
         Objective objective = scenario.objectives().stream()
                 .filter(each -> each.disruption() == disruption)
                 .findFirst()

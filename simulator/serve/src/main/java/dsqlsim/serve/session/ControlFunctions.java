@@ -84,6 +84,7 @@ final class ControlFunctions {
             case "fault" -> cluster.inject(cluster.parseFault(request.argument()));
             case "heal" -> {
                 cluster.run.healAll();
+                cluster.recording.healed(cluster.now());
                 cluster.commitFaults.clear();
                 committer.faults.clear();
             }

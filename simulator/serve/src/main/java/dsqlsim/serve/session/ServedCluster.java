@@ -84,7 +84,7 @@ public final class ServedCluster implements AutoCloseable {
         byteLimit = scenario.settings().number("limits.bytes");
         ageLimitNanos = scenario.settings().nanos("limits.transaction-age");
         jobs = new SchemaJobs(this, scenario.settings().nanos("catalog.job-time"));
-        recording = new ClientExperience(scenario.topology().places().fullRegionNames());
+        recording = new ClientExperience(scenario, this::now);
         drafts = new DraftKeeper(database);
         backends = new BackendPool(drafts, rowLimit, options.statementLimitNanos());
         engine = new SqlEngine(backends.owner(), backends::openMover, this::now, reused, this::defect);

@@ -1,10 +1,18 @@
 package dsqlsim.serve.summary;
 
+import dsqlsim.compare.Objectives;
 import dsqlsim.fault.Fault;
 import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;
+import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
+import dsqlsim.measure.internal.RequestLog;
+import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.StatedObjective;
+import dsqlsim.run.LiveRun;
 import dsqlsim.run.ProgramVersion;
-import dsqlsim.serve.summary.ServiceGaps.ServiceGap;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.serve.summary.ServedOutages.InjectedFault;
 import dsqlsim.serve.summary.UnknownCommit.TrueOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /** Records what the application's connections experienced, in bounded memory. */
 public final class ClientExperience {
@@ -23,9 +33,12 @@ public final class ClientExperience {
     private static final int DEFECTS_MAX = 100;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private record InjectedFault(Fault fault, long atNanos) {}
+    /** So many injections are measured one by one. Later ones count as repetitions, which share their worst RTO. */
+    private static final int SEPARATE_FAULTS_MAX = 100;
 
     private final List<String> regions;
+    private final List<StatedObjective> objectives;
+    private final BiFunction<String, Fault, FaultEntry> measured;
     private final ServiceGaps service;
     private final ConflictTally contention = new ConflictTally();
     private final Deque<UnknownCommit> unknown = new ArrayDeque<>();
@@ -44,9 +57,21 @@ public final class ClientExperience {
     private long lastLostNanos;
     private long endNanos;
 
+    /** Records a session without objectives. Failures take no time, because there is no clock. */
     public ClientExperience(List<String> regions) {
         this.regions = regions;
-        service = new ServiceGaps(regions.size());
+        objectives = List.of();
+        measured = (id, fault) -> new FaultEntry(
+                id, fault.kind(), fault.action().describe(), fault.disruption().label(), EndpointRequests.STALL_NANOS);
+        service = new ServiceGaps(regions.size(), () -> 0);
+    }
+
+    /** Records a session that the scenario's objectives judge. {@code clock} gives the simulated time in nanoseconds. */
+    public ClientExperience(Scenario scenario, LongSupplier clock) {
+        regions = scenario.topology().places().fullRegionNames();
+        objectives = Objectives.stated(scenario);
+        measured = (id, fault) -> LiveRun.measured(scenario, id, fault);
+        service = new ServiceGaps(regions.size(), clock);
     }
 
     public ServiceGaps service() {
@@ -77,8 +102,19 @@ public final class ClientExperience {
 
     public void injected(Fault fault, long now) {
         if (faults.size() < LISTED_MAX) {
-            faults.add(new InjectedFault(fault, now));
+            String id = faults.size() < SEPARATE_FAULTS_MAX
+                    ? fault.kind() + "-" + (faults.size() + 1)
+                    : fault.kind() + " " + fault.action().describe() + " "
+                            + fault.disruption().label();
+            long healed = fault.lasts() ? RequestLog.OPEN : now + fault.forNanos();
+            faults.add(new InjectedFault(fault, measured.apply(id, fault), now, healed));
         }
+    }
+
+    /** Ends all active faults. */
+    public void healed(long now) {
+        faults.replaceAll(each ->
+                new InjectedFault(each.fault(), each.entry(), each.atNanos(), Math.min(each.healedNanos(), now)));
     }
 
     /** Adds a commit whose client got no answer. */
@@ -124,7 +160,10 @@ public final class ClientExperience {
 
     /** The report of a run that has finished. docs/SERVE.md describes its keys. */
     public JsonObject toJson(String scenario) {
-        service.end(endNanos);
+        List<ObjectiveTarget> targets = objectives.stream()
+                .map(each -> new ObjectiveTarget(each.disruption(), each.rto(), each.rpo()))
+                .toList();
+        ServedOutages outages = new ServedOutages(service, faults, targets, endNanos, this::rpoOfFaultAt);
         JsonObject json = new JsonObject()
                 .with("format", "dsqlsim-serve/1")
                 .with("version", ProgramVersion.NUMBER)
@@ -134,17 +173,23 @@ public final class ClientExperience {
                 .with("commits", writeCommits)
                 .with("read-only-commits", readOnlyCommits);
         json.object("errors").putAll(errors);
-        json.putAll(longest(service.overall(), Long.MIN_VALUE, Long.MAX_VALUE));
-        json.with("rpo-ms", lostCommits == 0 ? 0 : millis(firstFaultAfter(lastLostNanos) - firstLostNanos))
+        if (!objectives.isEmpty()) {
+            json.with("verdict", outages.verdict());
+            JsonArray stated = json.array("objectives");
+            objectives.forEach(each -> stated.addObject()
+                    .with("disruption", each.disruption())
+                    .with("rto-ms", each.rto() == null ? null : (Object) Math.round(1000 * each.rto()))
+                    .with("rpo-ms", each.rpo() == null ? null : (Object) Math.round(1000 * each.rpo())));
+        }
+        json.putAll(outages.cluster());
+        json.with("rpo-ms", millis(rpoNanos()))
                 .with("lost-commits", lostCommits)
                 .with("unavailable-commits", unavailableCommits);
         JsonArray byRegion = json.array("regions");
         for (int region = 0; region < regions.size(); region++) {
-            JsonObject each = byRegion.addObject().with("region", regions.get(region));
-            each.putAll(longest(service.of(region), Long.MIN_VALUE, Long.MAX_VALUE));
-            each.with("outages", outages(service.of(region)));
+            byRegion.add(outages.endpoint(region, regions.get(region)));
         }
-        json.with("outages", outages(service.overall())).with("faults", faultsToJson());
+        json.with("faults", outages.faults());
         JsonObject totals = json.object("unknown-totals");
         for (TrueOutcome outcome : TrueOutcome.values()) {
             totals.with(outcome.label().replace(' ', '-'), unknownTotals[outcome.ordinal()]);
@@ -157,6 +202,18 @@ public final class ClientExperience {
                 .with("defects", new JsonArray(defects));
     }
 
+    private long rpoNanos() {
+        return lostCommits == 0 ? 0 : Math.max(1, firstFaultAfter(lastLostNanos) - firstLostNanos);
+    }
+
+    /** The loss is charged to the first fault after the last lost commit, or else to the last fault. Unavailable commits may be lost too. */
+    private MeasuredRange rpoOfFaultAt(long nanos) {
+        long charged = Math.min(
+                firstFaultAfter(lastLostNanos), faults.get(faults.size() - 1).atNanos());
+        double seconds = nanos == charged ? rpoNanos() / 1e9 : 0;
+        return unavailableCommits > 0 ? MeasuredRange.atLeast(seconds) : MeasuredRange.exactly(seconds);
+    }
+
     private long firstFaultAfter(long nanos) {
         return faults.stream()
                 .mapToLong(InjectedFault::atNanos)
@@ -165,47 +222,7 @@ public final class ClientExperience {
                 .orElse(nanos);
     }
 
-    /** Charges each fault with the outages that overlap the time until the next later fault. */
-    private JsonArray faultsToJson() {
-        JsonArray all = new JsonArray();
-        for (InjectedFault each : faults) {
-            long next = faults.stream()
-                    .mapToLong(InjectedFault::atNanos)
-                    .filter(at -> at > each.atNanos + ServiceGaps.STALL_NANOS)
-                    .findFirst()
-                    .orElse(Long.MAX_VALUE);
-            all.addObject()
-                    .with("kind", each.fault.kind())
-                    .with("description", each.fault.action().describe())
-                    .with("at-ms", millis(each.atNanos))
-                    .with("for-ms", each.fault.lasts() ? null : (Object) millis(each.fault.forNanos()))
-                    .putAll(longest(service.overall(), each.atNanos, next - ServiceGaps.STALL_NANOS));
-        }
-        return all;
-    }
-
-    private static JsonObject longest(List<ServiceGap> gaps, long fromNanos, long toNanos) {
-        long longest = 0;
-        boolean recovered = true;
-        for (ServiceGap gap : gaps) {
-            if (gap.toNanos() > fromNanos && gap.fromNanos() < toNanos) {
-                longest = Math.max(longest, gap.nanos());
-                recovered &= gap.recovered();
-            }
-        }
-        return new JsonObject().with("rto-ms", millis(longest)).with("recovered", recovered);
-    }
-
-    private static JsonArray outages(List<ServiceGap> gaps) {
-        JsonArray all = new JsonArray();
-        gaps.forEach(gap -> all.addObject()
-                .with("from-ms", millis(gap.fromNanos()))
-                .with("to-ms", millis(gap.toNanos()))
-                .with("recovered", gap.recovered()));
-        return all;
-    }
-
-    private static long millis(long nanos) {
+    static long millis(long nanos) {
         return (long) Math.ceil((double) nanos / NANOS_PER_MILLI);
     }
 }

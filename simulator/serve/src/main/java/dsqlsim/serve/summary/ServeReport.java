@@ -11,9 +11,11 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Figures;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportTable;
 import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableColumn;
+import dsqlsim.report.Verdict;
 import dsqlsim.yaml.UserText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
 public final class ServeReport {
     private static final int ROWS_ON_A_TERMINAL = 10;
 
+    private static final String NOT_OBSERVED = "not observed";
+
     private record ReportColumn(String title, CellKind kind, Function<JsonObject, Object> value) {}
 
     private ServeReport() {}
@@ -36,7 +40,7 @@ public final class ServeReport {
         long unavailable = (Long) run.get("unavailable-commits");
         String rpo = time(run, "rpo-ms")
                 + (unavailable == 0 ? "" : " or more (commits unavailable at the end: " + unavailable + ")");
-        String answer = "RTO " + rto(run) + ", RPO " + rpo + ". Lost commits: "
+        String answer = "RTO " + clusterRto(run) + ", RPO " + rpo + ". Lost commits: "
                 + run.get("lost-commits")
                 + ". Unknown outcomes: " + unknown.get("committed") + " committed, " + unknown.get("not-committed")
                 + " not committed, " + unknown.get("undecided") + " undecided.";
@@ -48,16 +52,7 @@ public final class ServeReport {
                 .forEach((state, count) ->
                         errors.addObject().with("state", state).with("count", count));
         List<Section> sections = List.of(
-                section(
-                        "faults",
-                        "Faults",
-                        table(
-                                "Faults",
-                                run.get("faults"),
-                                name("Fault", "kind"),
-                                prose("Target", "description"),
-                                figure("At", ServeReport::moment),
-                                figure("RTO", ServeReport::rto))),
+                section("faults", "Faults", faults(run)),
                 section(
                         "regions",
                         "Downtime by endpoint",
@@ -65,8 +60,8 @@ public final class ServeReport {
                                 "Endpoints",
                                 run.get("regions"),
                                 name("Region", "region"),
-                                figure("Outages", each -> ((JsonArray) each.get("outages")).size()),
-                                figure("Longest", ServeReport::rto))),
+                                figure("Outages", each -> isUnobserved(each) ? NOT_OBSERVED : outages(each)),
+                                figure("Longest", each -> isUnobserved(each) ? NOT_OBSERVED : rto(each)))),
                 section(
                         "unknown-outcomes",
                         "Unknown outcomes",
@@ -113,16 +108,96 @@ public final class ServeReport {
                         table("Errors", errors, name("SQLSTATE", "state"), count("Count", "count"))),
                 section("limits", "Limitations", limitations(run)),
                 definitions());
+        PassStatus status = status(run);
+        String badge = status == PassStatus.NO_OBJECTIVES ? "" : status.label();
         return new ComposedReport(
-                new ReportHead(answer, Tone.PLAIN, "", subject, "", ""),
+                new ReportHead(answer, status.tone(), badge, subject, "", objectives(run)),
                 sections.stream().filter(each -> !each.isEmpty()).toList());
+    }
+
+    private static PassStatus status(JsonObject judged) {
+        return judged.get("verdict") instanceof String verdict
+                ? PassStatus.of(Verdict.valueOf(verdict.toUpperCase(Locale.ROOT)))
+                : PassStatus.NO_OBJECTIVES;
+    }
+
+    private static List<JsonObject> objects(JsonObject parent, String key) {
+        return parent.get(key) instanceof JsonArray all
+                ? all.stream().map(JsonObject.class::cast).toList()
+                : List.of();
+    }
+
+    private static String objectives(JsonObject run) {
+        List<String> stated = new ArrayList<>();
+        for (JsonObject each : objects(run, "objectives")) {
+            stated.add(each.get("disruption") + ":"
+                    + (each.get("rto-ms") == null ? "" : " RTO " + time(each, "rto-ms"))
+                    + (each.get("rpo-ms") == null ? "" : " RPO " + time(each, "rpo-ms")));
+        }
+        boolean tested = objects(run, "faults").stream().anyMatch(each -> each.get("verdict") != null);
+        return stated.isEmpty()
+                ? ""
+                : "Objectives for " + String.join("; ", stated) + "." + (tested ? "" : " No fault tested them.");
+    }
+
+    private static ReportBlock[] faults(JsonObject run) {
+        List<ReportColumn> columns = new ArrayList<>(List.of(
+                name("Fault", "kind"),
+                prose("Target", "description"),
+                figure("At", ServeReport::moment),
+                figure("RTO", each -> isUnknown(each) ? "unknown" : rto(each))));
+        if (run.get("verdict") != null) {
+            columns.add(new ReportColumn(
+                    "Result",
+                    CellKind.NAME,
+                    each -> each.get("verdict") == null ? "" : status(each).label()));
+        }
+        ReportTable table = table("Faults", run.get("faults"), columns.toArray(ReportColumn[]::new));
+        List<ReportBlock> blocks = new ArrayList<>();
+        // As records, the RTO stays on the screen of a phone.
+        blocks.add(new ReportTable(
+                table.importance(), table.title(), table.columns(), table.rows(), table.most(), false, true));
+        objects(run, "faults").stream()
+                .flatMap(ServeReport::doubts)
+                .limit(ROWS_ON_A_TERMINAL)
+                .forEach(each -> blocks.add(text(each)));
+        return blocks.toArray(ReportBlock[]::new);
+    }
+
+    private static Stream<String> doubts(JsonObject fault) {
+        List<String> sentences = new ArrayList<>();
+        if (fault.get("rto-unknown") instanceof String reason) {
+            sentences.add("The RTO of " + fault.get("kind") + " at " + moment(fault) + " is unknown: " + reason + ".");
+        }
+        if (fault.get("unjudged") instanceof String sentence) {
+            sentences.add(sentence);
+        }
+        return sentences.stream();
+    }
+
+    /** Without an outage, a fault whose RTO is unknown must not read as 0 s. */
+    private static boolean isUnknown(JsonObject fault) {
+        return fault.get("rto-unknown") != null && ((Number) fault.get("rto-ms")).longValue() == 0;
+    }
+
+    private static String clusterRto(JsonObject run) {
+        return outages(run) == 0 && objects(run, "faults").stream().anyMatch(ServeReport::isUnknown)
+                ? "unknown"
+                : rto(run);
+    }
+
+    private static boolean isUnobserved(JsonObject endpoint) {
+        return Boolean.FALSE.equals(endpoint.get("observed")) && outages(endpoint) == 0;
+    }
+
+    private static int outages(JsonObject json) {
+        return objects(json, "outages").size();
     }
 
     private static Section definitions() {
         List<ReportBlock> terms = Stream.of(
-                        "RTO: the longest outage over all endpoints. An outage starts with a request that fails or takes over"
-                                + " a second, and ends with the next successful transaction. It includes the time in which"
-                                + " the application sent nothing.",
+                        "RTO: the longest time after a fault in which requests failed or were late, and no other endpoint"
+                                + " served them. It includes the time in which the application sent nothing.",
                         "RPO: the time from the oldest acknowledged commit that was lost to the fault.",
                         "Unknown outcome: a COMMIT whose client got no answer, or XX000. The truth is what the journals hold.",
                         "Abort rate: the share of commit attempts that were refused, injected conflicts included.")

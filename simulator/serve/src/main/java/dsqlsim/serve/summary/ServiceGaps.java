@@ -1,113 +1,115 @@
 package dsqlsim.serve.summary;
 
+import static dsqlsim.serve.summary.EndpointRequests.STALL_NANOS;
+
+import dsqlsim.measure.internal.RequestLog;
+import dsqlsim.serve.summary.EndpointRequests.TimedRequest;
+import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
- * Finds the outages that clients saw, at each endpoint and over all endpoints. An outage starts when a request is sent that then fails
- * or stalls, and ends with the next successful transaction. If a commit of writes failed, only such a commit ends it.
+ * Collects the clients' requests for {@link RequestLog}, which finds the outages. A failure before COMMIT does not show whether the
+ * transaction would have written. The log's reads are therefore all transactions, and its writes are the commits of writes.
  */
 public final class ServiceGaps {
-    /** A request that takes this long counts as a failure even if it is answered. */
-    static final long STALL_NANOS = 1_000_000_000L;
-
     /** A client that gives up after at least this long has timed out. */
     private static final long TIMEOUT_NANOS = 250_000_000L;
 
-    private static final int GAPS_MAX = 1000;
+    private final List<EndpointRequests> transactions = new ArrayList<>();
+    private final List<EndpointRequests> writes = new ArrayList<>();
+    private final LongSupplier clock;
 
-    /** An outage. One that was not recovered lasts until the end of the run. */
-    record ServiceGap(long fromNanos, long toNanos, boolean recovered) {
-        long nanos() {
-            return toNanos - fromNanos;
-        }
-    }
-
-    private record ServedRequest(long sentAt, long answeredAt) {}
-
-    private static final class GapSeries {
-        final List<ServiceGap> gaps = new ArrayList<>();
-        ServedRequest lastSuccess = new ServedRequest(-1, -1);
-        ServedRequest lastWrite = lastSuccess;
-        long failingSince = -1;
-        boolean needsWrite;
-
-        void failed(boolean write, long sentAt) {
-            ServedRequest last = write ? lastWrite : lastSuccess;
-            if (last.sentAt <= sentAt) { // Otherwise a later request has already been served.
-                long since = Math.max(sentAt, last.answeredAt);
-                failingSince = failingSince < 0 ? since : Math.min(failingSince, since);
-                needsWrite |= write;
-            }
-        }
-
-        void succeeded(boolean write, long sentAt, long now) {
-            if (write || !needsWrite) {
-                close(now, true);
-            }
-            lastSuccess = new ServedRequest(Math.max(sentAt, lastSuccess.sentAt), now);
-            lastWrite = write ? new ServedRequest(Math.max(sentAt, lastWrite.sentAt), now) : lastWrite;
-        }
-
-        void close(long now, boolean recovered) {
-            if (failingSince >= 0 && failingSince < now) {
-                gaps.add(new ServiceGap(failingSince, now, recovered));
-            }
-            failingSince = -1;
-            needsWrite = false;
-            if (gaps.size() > GAPS_MAX) {
-                gaps.remove(gaps.stream()
-                        .min(Comparator.comparingLong(ServiceGap::nanos))
-                        .orElseThrow());
-            }
-        }
-    }
-
-    /** One series for each region, and a last one for all together. */
-    private final List<GapSeries> series = new ArrayList<>();
-
-    ServiceGaps(int regions) {
-        for (int i = 0; i <= regions; i++) {
-            series.add(new GapSeries());
+    ServiceGaps(int regions, LongSupplier clock) {
+        this.clock = clock;
+        for (int i = 0; i < regions; i++) {
+            transactions.add(new EndpointRequests());
+            writes.add(new EndpointRequests());
         }
     }
 
     /** A request failed because the cluster was unavailable. {@code write} is true for the COMMIT of writes. */
     public void failed(int region, boolean write, long sentAt) {
-        series.get(region).failed(write, sentAt);
-        series.get(series.size() - 1).failed(write, sentAt);
+        series(write).get(region).add(new TimedRequest(sentAt, Math.max(sentAt, clock.getAsLong()), false));
     }
 
     /** A client stopped waiting for an answer. */
     public void abandoned(int region, boolean write, long sentAt, long now) {
         if (now - sentAt >= TIMEOUT_NANOS) {
-            failed(region, write, sentAt);
+            series(write).get(region).add(new TimedRequest(sentAt, now, false));
         }
     }
 
+    /** A request other than a successful COMMIT was answered. It counts only if it stalled. */
     public void answered(int region, boolean write, long sentAt, long now) {
         if (now - sentAt >= STALL_NANOS) {
-            failed(region, write, sentAt);
+            series(write).get(region).add(new TimedRequest(sentAt, now, true));
         }
     }
 
     /** A COMMIT was acknowledged. */
     public void succeeded(int region, boolean write, long sentAt, long now) {
-        answered(region, write, sentAt, now);
-        series.get(region).succeeded(write, sentAt, now);
-        series.get(series.size() - 1).succeeded(write, sentAt, now);
+        TimedRequest commit = new TimedRequest(sentAt, now, true);
+        transactions.get(region).add(write ? new TimedRequest(now, now, true) : commit);
+        if (write) {
+            writes.get(region).add(commit);
+        }
     }
 
-    void end(long now) {
-        series.forEach(each -> each.close(now, false));
+    private List<EndpointRequests> series(boolean write) {
+        return write ? writes : transactions;
     }
 
-    List<ServiceGap> of(int region) {
-        return series.get(region).gaps;
+    /** Returns true if a request to an endpoint was sent or open in a period. */
+    boolean wasAsked(int region, long fromNanos, long toNanos) {
+        return List.of(transactions.get(region), writes.get(region)).stream()
+                .flatMap(each -> each.all().stream())
+                .anyMatch(each -> each.sentAt() < toNanos && each.endedAt() >= fromNanos);
     }
 
-    List<ServiceGap> overall() {
-        return of(series.size() - 1);
+    /** Returns the log of one endpoint. */
+    RequestLog of(int region, String name) {
+        RequestLog log = new RequestLog(List.of(name));
+        for (boolean write : List.of(false, true)) {
+            series(write).get(region).all().forEach(each -> add(log, write, each));
+        }
+        return log;
+    }
+
+    /** Returns the log of the whole cluster. It omits an unserved request if another endpoint served one just after it. */
+    RequestLog overall() {
+        RequestLog log = new RequestLog(List.of("the application"));
+        for (boolean write : List.of(false, true)) {
+            List<List<TimedRequest>> byRegion =
+                    series(write).stream().map(EndpointRequests::all).toList();
+            for (int region = 0; region < byRegion.size(); region++) {
+                NavigableSet<Long> elsewhere = servedElsewhere(byRegion, region);
+                for (TimedRequest each : byRegion.get(region)) {
+                    Long next = elsewhere.ceiling(each.blockedSince());
+                    if (each.served() || next == null || next - each.sentAt() > STALL_NANOS) {
+                        add(log, write, each);
+                    }
+                }
+            }
+        }
+        return log;
+    }
+
+    private static NavigableSet<Long> servedElsewhere(List<List<TimedRequest>> byRegion, int region) {
+        TreeSet<Long> times = new TreeSet<>();
+        for (int other = 0; other < byRegion.size(); other++) {
+            if (other != region) {
+                byRegion.get(other).stream().filter(TimedRequest::served).forEach(each -> times.add(each.sentAt()));
+            }
+        }
+        return times;
+    }
+
+    private static void add(RequestLog log, boolean write, TimedRequest request) {
+        Outcome outcome = request.answered() ? Outcome.COMMITTED : Outcome.FAILED_UNAVAILABLE;
+        log.request(0, write, request.sentAt(), request.endedAt(), outcome);
     }
 }

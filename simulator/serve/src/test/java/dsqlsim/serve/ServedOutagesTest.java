@@ -1,0 +1,119 @@
+package dsqlsim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.json.JsonArray;
+import dsqlsim.json.JsonObject;
+import dsqlsim.report.TerminalReport;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.serve.session.ServeScenario;
+import dsqlsim.serve.summary.ClientExperience;
+import dsqlsim.serve.summary.ServeReport;
+import java.util.List;
+import java.util.function.LongPredicate;
+import org.junit.jupiter.api.Test;
+
+/** The outages and verdicts of the report, for requests with a known outcome. A region fails after 20 s. */
+class ServedOutagesTest {
+    private static final long MILLI = 1_000_000;
+    private static final long FAULT_AT = 20_000;
+
+    private long now;
+    private ClientExperience recording;
+
+    private void begin(String objectives) throws InvalidScenario {
+        Scenario scenario = ServeScenario.read(
+                ServeScenario.DEFAULT,
+                List.of("faults=[{at: 20s, region-outage: us-east-2}]", "objectives=" + objectives));
+        recording = new ClientExperience(scenario, () -> now);
+        recording.injected(scenario.faults().get(0), FAULT_AT * MILLI);
+    }
+
+    /** Sends writes that take 20 ms, or fail before their COMMIT. Times are in milliseconds. */
+    private void send(int region, long from, long to, long every, LongPredicate fails) {
+        for (long at = from; at < to; at += every) {
+            now = (at + 20) * MILLI;
+            if (fails.test(at)) {
+                recording.service().failed(region, false, at * MILLI);
+            } else {
+                recording.service().succeeded(region, true, at * MILLI, now);
+            }
+        }
+    }
+
+    private JsonObject report(long end) {
+        recording.ended(end * MILLI);
+        return recording.toJson("test");
+    }
+
+    private static JsonObject element(JsonObject report, String key, int index) {
+        return (JsonObject) ((JsonArray) report.get(key)).get(index);
+    }
+
+    @Test
+    void anOutageIsJudgedAndAFailedRegionWithoutRequestsIsNotObserved() throws Exception {
+        begin("{region: {rto: 3s, rpo: 0s}}");
+        send(0, 0, 60_000, 100, at -> at >= FAULT_AT && at < FAULT_AT + 5_000);
+        send(1, 0, 10_000, 100, at -> false);
+        JsonObject report = report(60_000);
+
+        assertThat((Long) report.get("rto-ms")).isBetween(4_950L, 5_050L);
+        assertThat(report).containsEntry("verdict", "missed").containsEntry("recovered", true);
+        assertThat(element(report, "faults", 0)).containsEntry("rto-ms", report.get("rto-ms"));
+        assertThat(element(report, "regions", 0)).containsEntry("observed", true);
+        assertThat(element(report, "regions", 1)).containsEntry("observed", false);
+        assertThat(TerminalReport.render(ServeReport.compose(report), false, 100))
+                .contains("FAIL", "not observed");
+    }
+
+    @Test
+    void anEndpointThatStaysDownIsNoOutageWhileAnotherServes() throws Exception {
+        begin("{region: {rto: 3s, rpo: 0s}}");
+        send(0, 0, 60_000, 100, at -> false);
+        send(1, 0, 59_000, 100, at -> at >= FAULT_AT);
+        JsonObject report = report(60_000);
+
+        assertThat(report).containsEntry("verdict", "met").containsEntry("rto-ms", 0L);
+        assertThat(element(report, "regions", 1)).containsEntry("recovered", false);
+    }
+
+    @Test
+    void oneBlockedClientShowsItsOutage() throws Exception {
+        begin("{region: {rto: 30s}}");
+        send(0, 0, FAULT_AT, 20, at -> false);
+        recording.service().succeeded(0, true, FAULT_AT * MILLI, (FAULT_AT + 8_000) * MILLI);
+        send(0, FAULT_AT + 8_000, 60_000, 20, at -> false);
+        JsonObject report = report(60_000);
+
+        assertThat((Long) report.get("rto-ms")).isBetween(7_950L, 8_000L);
+        assertThat(report).containsEntry("verdict", "met");
+    }
+
+    @Test
+    void aFaultWithoutRequestsVerifiesNothing() throws Exception {
+        begin("{region: {rto: 3s}}");
+        send(0, 0, 10_000, 100, at -> false);
+        JsonObject report = report(60_000);
+
+        assertThat(report).containsEntry("verdict", "unknown");
+        assertThat(ServeReport.compose(report).head().answer()).contains("RTO unknown");
+    }
+
+    @Test
+    void aLostCommitMissesTheRpo() throws Exception {
+        begin("{region: {rto: 3s, rpo: 0s}}");
+        send(0, 0, 60_000, 100, at -> false);
+        recording.lost(19_000 * MILLI);
+
+        assertThat(report(60_000)).containsEntry("verdict", "missed").containsEntry("rpo-ms", 1_000L);
+    }
+
+    @Test
+    void aLongSessionIsSampledWithoutLosingItsOutage() throws Exception {
+        begin("{region: {rto: 3s}}");
+        send(0, 0, 120_000, 1, at -> at >= FAULT_AT && at < FAULT_AT + 2_000);
+
+        assertThat((Long) report(120_000).get("rto-ms")).isBetween(1_950L, 2_050L);
+    }
+}
