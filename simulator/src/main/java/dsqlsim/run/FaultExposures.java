@@ -148,7 +148,10 @@ final class FaultExposures {
                     ? new RpoExposure(seconds, RpoExposure.WRITE_CONFLICTS, commits.setting())
                     : null;
         }
-        String why = commits.gap() == SafetyGap.BACKUP_AGE ? RpoExposure.BACKUP_AGE : RpoExposure.REPLICATION_LAG;
+        if (commits.gap() == SafetyGap.LATE_ARRIVAL && !regionsShareATable()) {
+return null;
+}
+String why = commits.gap() == SafetyGap.BACKUP_AGE ? RpoExposure.BACKUP_AGE : RpoExposure.REPLICATION_LAG;
         return commits.seconds() == 0 ? null : new RpoExposure(commits.seconds(), why, commits.setting());
     }
 

@@ -31,11 +31,13 @@ record UnreplicatedWrites(World world, Placement layout) {
             (serves(each) ? serving : failed).add(each);
         }
         boolean othersServe = false;
-        boolean connected = false;
+        boolean othersWrite = false;
+boolean connected = false;
         long delayNanos = 0;
         for (Replica other : layout.origins) {
             if (other.region != region && serves(other)) {
                 othersServe = true;
+othersWrite |= hasWritten(other.region);
                 connected |= serving.stream().anyMatch(each -> world.reachable(each, other));
                 delayNanos = Math.max(delayNanos, world.nominalDelay(layout.regions[region][0], other));
             }
@@ -49,9 +51,14 @@ record UnreplicatedWrites(World world, Placement layout) {
         if (othersServe && !connected) {
             return new UnsafeCommits(SafetyGap.DIVERGENCE, lag, LAG, LossCondition.ALWAYS);
         }
-        if (failed.size() < layout.config.writeQuorum) {
-            return null;
-        }
+        boolean quorumFailed = failed.size() >= layout.config.writeQuorum;
+if (!failed.isEmpty() && othersWrite) {
+// The neighbours pass on the log of a failed replica only after a timeout.
+return new UnsafeCommits(quorumFailed ? SafetyGap.REPLICATION_LAG : SafetyGap.LATE_ARRIVAL, lag + layout.config.takeover / 1e9, "active-active-lww.takeover-timeout", LossCondition.ALWAYS);
+}
+if (!quorumFailed) {
+return null;
+}
         long localNanos = world.nominalDelay(failed.get(0), serving.get(0))
                 + layout.config.persist.quantile(UnsafeCommits.LAG_QUANTILE);
         return new UnsafeCommits(
