@@ -70,6 +70,7 @@ class PageInBrowserTest {
     @Test
     void theSliderGoesThroughTime() throws IOException {
         browser.open(PAGE, 1280);
+        browser.driver.findElement(By.cssSelector("#places summary")).click();
         WebElement caption = browser.driver.findElement(By.id("places-caption"));
         assertThat(caption.getText()).startsWith("At 63 s").contains("us-east-2 is evicted");
         browser.run(

@@ -117,8 +117,8 @@ public interface Deployment {
         public enum SafetyGap {
             REPLICATION_LAG,
             BACKUP_AGE,
-/** The commits are durable, but reach other regions so late that newer writes there can overwrite them. */
-LATE_ARRIVAL,
+            /** The commits are durable, but reach other regions so late that newer writes there can overwrite them. */
+            LATE_ARRIVAL,
             /** Regions that are cut off from each other accept writes. The span is the lag, and grows while the partition lasts. */
             DIVERGENCE
         }

@@ -149,9 +149,9 @@ final class FaultExposures {
                     : null;
         }
         if (commits.gap() == SafetyGap.LATE_ARRIVAL && !regionsShareATable()) {
-return null;
-}
-String why = commits.gap() == SafetyGap.BACKUP_AGE ? RpoExposure.BACKUP_AGE : RpoExposure.REPLICATION_LAG;
+            return null;
+        }
+        String why = commits.gap() == SafetyGap.BACKUP_AGE ? RpoExposure.BACKUP_AGE : RpoExposure.REPLICATION_LAG;
         return commits.seconds() == 0 ? null : new RpoExposure(commits.seconds(), why, commits.setting());
     }
 

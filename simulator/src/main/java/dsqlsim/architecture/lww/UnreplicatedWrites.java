@@ -32,12 +32,12 @@ record UnreplicatedWrites(World world, Placement layout) {
         }
         boolean othersServe = false;
         boolean othersWrite = false;
-boolean connected = false;
+        boolean connected = false;
         long delayNanos = 0;
         for (Replica other : layout.origins) {
             if (other.region != region && serves(other)) {
                 othersServe = true;
-othersWrite |= hasWritten(other.region);
+                othersWrite |= hasWritten(other.region);
                 connected |= serving.stream().anyMatch(each -> world.reachable(each, other));
                 delayNanos = Math.max(delayNanos, world.nominalDelay(layout.regions[region][0], other));
             }
@@ -52,13 +52,17 @@ othersWrite |= hasWritten(other.region);
             return new UnsafeCommits(SafetyGap.DIVERGENCE, lag, LAG, LossCondition.ALWAYS);
         }
         boolean quorumFailed = failed.size() >= layout.config.writeQuorum;
-if (!failed.isEmpty() && othersWrite) {
-// The neighbours pass on the log of a failed replica only after a timeout.
-return new UnsafeCommits(quorumFailed ? SafetyGap.REPLICATION_LAG : SafetyGap.LATE_ARRIVAL, lag + layout.config.takeover / 1e9, "active-active-lww.takeover-timeout", LossCondition.ALWAYS);
-}
-if (!quorumFailed) {
-return null;
-}
+        if (!failed.isEmpty() && othersWrite) {
+            // The neighbours pass on the log of a failed replica only after a timeout.
+            return new UnsafeCommits(
+                    quorumFailed ? SafetyGap.REPLICATION_LAG : SafetyGap.LATE_ARRIVAL,
+                    lag + layout.config.takeover / 1e9,
+                    "active-active-lww.takeover-timeout",
+                    LossCondition.ALWAYS);
+        }
+        if (!quorumFailed) {
+            return null;
+        }
         long localNanos = world.nominalDelay(failed.get(0), serving.get(0))
                 + layout.config.persist.quantile(UnsafeCommits.LAG_QUANTILE);
         return new UnsafeCommits(
