@@ -17,6 +17,14 @@ final class AssessmentPictures {
     private static final double RIGHT = CURVE_WIDTH - 6;
     private static final double TOP = 24;
     private static final double BOTTOM = CURVE_HEIGHT - 20;
+    private static final double ENDED_LABEL_WIDTH = 85;
+    private static final double LOSS_HEIGHT = 18;
+
+    /** The share of its bar that the larger of two losses takes. */
+    private static final double LOSS_SHARE = 0.8;
+
+    private static final String BEFORE = "As it is";
+    private static final String AFTER = "With the remedy";
 
     private static final double COLUMN = 170;
     private static final double BOX = 140;
@@ -29,41 +37,77 @@ final class AssessmentPictures {
 
     private AssessmentPictures() {}
 
-    /** Returns the curve of a failure, beside its curve after a remedy if {@code after} is not null. */
+    /** Returns the service during a failure, beside the same after a remedy if {@code after} is not null. Both have one time axis. */
     static String curves(FailureEffect before, FailureEffect after) {
-        return "<div class=\"curves\">" + curve("As it is", before)
-                + (after == null ? "" : curve("With the remedy", after)) + "</div>";
+        ServiceCurve one = before.service();
+        ServiceCurve other = after == null ? one : after.service();
+        double from = Math.min(one.from(), other.from());
+        double to = Math.max(end(one), end(other));
+        return pair(curve(BEFORE, before, from, to), after == null ? "" : curve(AFTER, after, from, to));
     }
 
-    private static String curve(String title, FailureEffect effect) {
+    private static String pair(String before, String after) {
+        return "<div class=\"curves\">" + before + after + "</div>";
+    }
+
+    private static double end(ServiceCurve curve) {
+        return curve.from() + curve.step() * Math.max(1, curve.served().size());
+    }
+
+    private static String curve(String title, FailureEffect effect, double from, double to) {
         ServiceCurve curve = effect.service();
-        int steps = Math.max(1, curve.served().size());
-        double width = (RIGHT - LEFT) / steps;
-        Svg svg = new Svg().text("title", "start", LEFT, 14, title);
+        double perSecond = (RIGHT - LEFT) / (to - from);
+        double width = curve.step() * perSecond;
+        double start = LEFT + (curve.from() - from) * perSecond;
         StringBuilder served = new StringBuilder();
         StringBuilder unserved = new StringBuilder();
         for (int i = 0; i < curve.served().size(); i++) {
             Double share = curve.served().get(i);
             if (share != null) {
                 double y = BOTTOM - share * (BOTTOM - TOP);
-                bar(served, LEFT + i * width, width, y, BOTTOM);
-                bar(unserved, LEFT + i * width, width, TOP, y);
+                bar(served, start + i * width, width, y, BOTTOM);
+                bar(unserved, start + i * width, width, TOP, y);
             }
         }
-        double failure = LEFT - curve.from() / curve.step() * width;
-        return svg.path("served", served.toString())
+        double failure = LEFT - from * perSecond;
+        Svg svg = new Svg()
+                .text("title", "start", LEFT, 14, title)
+                .rect("frame", LEFT, TOP, RIGHT - LEFT, BOTTOM - TOP)
+                .path("served", served.toString())
                 .path("unserved", unserved.toString())
                 .line("failure", failure, TOP - 4, failure, BOTTOM + 4)
                 .text("axis", "end", LEFT - 4, TOP + 8, "100 %")
                 .text("axis", "end", LEFT - 4, BOTTOM, "0")
                 .text("axis", "middle", failure, CURVE_HEIGHT - 4, "failure")
-                .text(
-                        "axis",
-                        "end",
-                        RIGHT,
-                        CURVE_HEIGHT - 4,
-                        "+" + Figures.duration(curve.from() + steps * curve.step()))
-                .picture("curve", CURVE_WIDTH, CURVE_HEIGHT, title + ": " + AssessmentWords.effect(effect));
+                .text("axis", "end", RIGHT, CURVE_HEIGHT - 4, "+" + Figures.duration(Math.rint(to)));
+        double ended = LEFT + (end(curve) - from) * perSecond;
+        if (RIGHT - ended > ENDED_LABEL_WIDTH) {
+            svg.text("axis", "start", ended + 5, (TOP + BOTTOM) / 2 + 4, "end of the run");
+        }
+        return svg.picture("curve", CURVE_WIDTH, CURVE_HEIGHT, title + ": " + AssessmentWords.effect(effect));
+    }
+
+    /** Returns the span of the commits that a recovery can lose, beside the same after a remedy if {@code after} is not null. */
+    static String losses(FailureEffect before, FailureEffect after) {
+        double span = before.rpo() == null ? 0 : before.rpo();
+        if (after != null && after.rpo() != null) {
+            span = Math.max(span, after.rpo());
+        }
+        return pair(loss(BEFORE, before, span), after == null ? "" : loss(AFTER, after, span));
+    }
+
+    private static String loss(String title, FailureEffect effect, double span) {
+        double share =
+                effect.rpo() == null ? 1 : effect.rpo() == 0 ? 0 : Math.max(0.01, LOSS_SHARE * effect.rpo() / span);
+        double safeUntil = RIGHT - share * (RIGHT - LEFT);
+        String amount = effect.rpo() == null ? "all data" : effect.rpo() == 0 ? "none" : Figures.duration(effect.rpo());
+        return new Svg()
+                .text("title", "start", LEFT, 14, title + ": " + amount)
+                .rect("served", LEFT, TOP, safeUntil - LEFT, LOSS_HEIGHT)
+                .rect("unserved", safeUntil, TOP, RIGHT - safeUntil, LOSS_HEIGHT)
+                .text("axis", "start", LEFT, TOP + LOSS_HEIGHT + 16, "older commits")
+                .text("axis", "end", RIGHT, TOP + LOSS_HEIGHT + 16, "last commit")
+                .picture("curve", CURVE_WIDTH, TOP + LOSS_HEIGHT + 20, title + ": " + amount + " at risk");
     }
 
     private static void bar(StringBuilder path, double x, double width, double top, double bottom) {

@@ -240,7 +240,7 @@ public record AssessmentResult(
             @JsonProperty(required = true) String failure,
             @JsonProperty(required = true) String architecture,
             @JsonProperty(required = true) String disruption,
-            Verdict verdict,
+            @JsonProperty(required = true) Verdict verdict,
             @JsonProperty(required = true) String scenario,
             @JsonProperty(required = true) String target,
             @JsonProperty(required = true) List<String> targets,
@@ -280,7 +280,7 @@ public record AssessmentResult(
     }
 
     /**
-     * The share of requests that were served over time, for the transaction type that suffered most.
+     * The share of requests that were served over time, for the workload that suffered most.
      *
      * @param from the start of the first step, relative to the failure
      * @param served one share for each step; null where no request was sent
@@ -299,6 +299,7 @@ public record AssessmentResult(
      *
      * @param number from 1
      * @param failures the rows of the matrix that it affects
+     * @param objective the limit that its worst target misses: {@code rto} or {@code rpo}
      * @param kind a stable name of the cause, such as {@code contention}
      * @param cause the cause in full sentences
      * @param target the worst target, on which each remedy was tried first
@@ -308,6 +309,7 @@ public record AssessmentResult(
             int number,
             @JsonProperty(required = true) String architecture,
             @JsonProperty(required = true) List<String> failures,
+            @JsonProperty(required = true) String objective,
             @JsonProperty(required = true) String kind,
             @JsonProperty(required = true) String title,
             @JsonProperty(required = true) String cause,

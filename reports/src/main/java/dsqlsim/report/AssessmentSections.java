@@ -10,6 +10,8 @@ import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.CommandToRepeat;
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.ComposedReport.Picture;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -164,14 +166,19 @@ final class AssessmentSections {
         Optional<MatrixCell> found =
                 column.stream().filter(each -> each.failure().equals(failure)).findFirst();
         if (found.isEmpty() || found.get().effect() == null) {
-            return new ReportText(Tone.SOFT, found.isEmpty() ? "not run" : "no effect");
+            return new ReportText(Tone.SOFT, found.isEmpty() ? Figures.NONE : "no effect");
         }
         MatrixCell cell = found.get();
-        String effect = AssessmentWords.effect(cell.effect());
-        PassStatus status = PassStatus.of(cell.verdict());
-        ReportText text = cell.verdict() == null
-                ? new ReportText(effect)
-                : new ReportText(status.tone(), status.label()).then(Tone.PLAIN, effect);
+        List<Phrase> phrases = new ArrayList<>();
+        if (cell.verdict() != null) {
+            PassStatus status = PassStatus.of(cell.verdict());
+            phrases.add(new Phrase(status.label(), status.tone(), ""));
+        }
+        String lines = AssessmentWords.figures(cell.effect()).stream()
+                .map(Svg::escaped)
+                .collect(Collectors.joining("<br>"));
+        phrases.add(new Phrase(AssessmentWords.effect(cell.effect()), Tone.PLAIN, lines));
+        ReportText text = new ReportText(Importance.FIRST, phrases);
         String details = Stream.of(roomy ? cell.target() : "", AssessmentWords.runs(cell))
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining("; "));
@@ -190,13 +197,6 @@ final class AssessmentSections {
                     !each.remedies().isEmpty() && each.remedies().get(0).recommended();
             blocks.add(recommended ? text : text.then(Tone.PLAIN, AssessmentWords.remedy(each)));
         }
-        int others = result.findings().size() - blocks.size();
-        if (others > 0) {
-            blocks.add(new ReportText(
-                    Tone.SOFT,
-                    "The findings below include " + others + " more"
-                            + (own.size() <= TOP_FINDINGS ? " on the alternatives." : ".")));
-        }
         if (recommendation != null) {
             addRecommendation(blocks, own);
         }
@@ -211,7 +211,15 @@ final class AssessmentSections {
                         .then(
                                 Tone.PLAIN,
                                 (result.margins().contains(each) ? "" : "after the change, ")
-                                        + AssessmentWords.margin(each))));
+                                        + AssessmentWords.margin(each))
+                        .then(Tone.SOFT, "(" + each.parameter() + ": " + each.description() + ".)")));
+        int others = result.findings().size() - Math.min(TOP_FINDINGS, own.size());
+        if (others > 0) {
+            blocks.add(new ReportText(
+                    Tone.SOFT,
+                    "The next section has " + Figures.counted(others, "further finding")
+                            + (own.size() <= TOP_FINDINGS ? " on the alternatives." : ".")));
+        }
         return new Section("summary", own.isEmpty() ? "Summary" : "Top findings", blocks);
     }
 
@@ -246,7 +254,12 @@ final class AssessmentSections {
             if (after != null && !best.caveats().isEmpty()) {
                 blocks.add(new ReportText(String.join(" ", best.caveats())));
             }
-            if (each.effect().rto() == null || each.effect().rto() > 0) {
+            if (each.objective().equals("rpo")) {
+                blocks.add(new Picture(
+                        "Commits at risk: " + each.target(),
+                        List.of(),
+                        () -> AssessmentPictures.losses(each.effect(), after)));
+            } else {
                 blocks.add(new Picture(
                         "Requests served: " + each.target(),
                         List.of(),

@@ -128,7 +128,7 @@ final class AssessmentWords {
     /** Returns the best remedy of a finding and its result, or a sentence that says that nothing helped. */
     static String remedy(AssessmentFinding finding) {
         if (finding.remedies().isEmpty()) {
-            return "No remedy in the catalogue applies.";
+            return "No remedy in the catalogue applies to this architecture.";
         }
         TestedRemedy best = finding.remedies().get(0);
         if (!best.fixes()) {

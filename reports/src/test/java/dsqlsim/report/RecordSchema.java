@@ -37,6 +37,14 @@ final class RecordSchema {
             "WorstCase.allUnavailable",
             "WorstCase.recovered",
             "WorstCase.overwritten",
+            "AssessedArchitecture.verdict",
+            "AssessedArchitecture.witness",
+            "MatrixCell.verdict",
+            "MatrixCell.effect",
+            "FailureEffect.degradation",
+            "FailureEffect.unknown",
+            "TestedRemedy.stillFails",
+            "TestedRemedy.effect",
             "FirstEvent.a",
             "FirstEvent.b");
 

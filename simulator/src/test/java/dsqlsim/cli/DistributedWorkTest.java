@@ -72,6 +72,22 @@ class DistributedWorkTest {
     }
 
     @Test
+    void anAssessment() throws IOException {
+        assertSame(
+                8,
+                "assess",
+                "FILE",
+                "--set",
+                "objectives={}",
+                "--set",
+                "topology={architecture: self-managed}",
+                "--set",
+                "faults=[]",
+                "--set",
+                "workload.orders.arrivals=1/s");
+    }
+
+    @Test
     void anExploration() throws IOException {
         assertSame(2, "explore", "--runs", "21");
         assertSame(1, "explore", "FILE", "--runs", "3");

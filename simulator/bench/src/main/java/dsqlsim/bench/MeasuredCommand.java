@@ -31,8 +31,9 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
      *
      * @param cpuSeconds CPU time of the whole process, including start-up, JIT compilation and garbage collection
      * @param firstTableSeconds wall time until the first row of a comparison table, or NaN if there was none
+     * @param firstColumnCpuSeconds CPU time until an assessment printed the last standard failure of its first architecture, or NaN
      */
-    record CommandCost(double cpuSeconds, double firstTableSeconds) {}
+    record CommandCost(double cpuSeconds, double firstTableSeconds, double firstColumnCpuSeconds) {}
 
     /** Runs the command in a directory. {@code prefix} precedes {@code java}, for example to pin it to a core. */
     CommandCost run(Path directory, List<String> prefix) throws IOException, InterruptedException {
@@ -47,16 +48,23 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
                 .start();
         StringBuilder output = new StringBuilder();
         double firstTable = Double.NaN;
+        double firstColumn = Double.NaN;
         try (var lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (Double.isNaN(firstTable) && TABLE_ROW.matcher(line).matches()) {
                     firstTable = (System.nanoTime() - started) / 1e9;
                 }
+                if (Double.isNaN(firstColumn) && line.startsWith("  maintenance ")) {
+                    firstColumn = process.info()
+                            .totalCpuDuration()
+                            .map(each -> each.toMillis() / 1e3)
+                            .orElse(Double.NaN);
+                }
                 output.append(line).append('\n');
             }
         }
         MeasuredProcess measured = MeasuredProcess.read(process.waitFor(), output.toString(), arguments);
-        return new CommandCost(measured.seconds(), firstTable);
+        return new CommandCost(measured.seconds(), firstTable, firstColumn);
     }
 
     /** The jar comes first, so that it supplies every class and resource of the simulator. */

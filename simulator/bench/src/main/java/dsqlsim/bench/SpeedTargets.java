@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
-    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts");
+    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "large-shop");
 
     @Parameters(index = "0", paramLabel = "JAR", description = "The dsqlsim.jar of the baseline build.")
     private Path baseline;
@@ -40,7 +40,7 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, plain, speed, "
-                            + "steps, inserts, phold. Default: all.")
+                            + "steps, inserts, assess, phold. Default: all.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -91,6 +91,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("speed", () -> againstBaseline("`speed`", 1.05, run("speed")));
         rows.put("steps", this::steps);
         rows.put("inserts", this::inserts);
+        rows.put("assess", this::assess);
         rows.put("phold", this::phold);
         return rows;
     }
@@ -198,6 +199,25 @@ public final class SpeedTargets implements Callable<Integer> {
     private void inserts() throws IOException, InterruptedException {
         double seconds = alone(command(null, "run inserts.yaml", "-Xmx512m"));
         print("An hour of inserts at 1,000/s", "", figure(seconds, "s"), "", "runs in 512 MB", true);
+    }
+
+    /** The unit of all three rows is the baseline's {@code decide} on the same file. */
+    private void assess() throws IOException, InterruptedException {
+        double unit = alone(command(baseline, "decide --workload large-shop.yaml"));
+        double[] column = new double[rounds];
+        double[] whole = new double[rounds];
+        double[] again = new double[rounds];
+        for (int round = 0; round < rounds; round++) {
+            MeasuredCommand command =
+                    command(null, "assess large-shop.yaml --architectures global --out assessment-" + round, "-Xmx1g");
+            CommandCost first = command.run(directory, pinned());
+            column[round] = first.firstColumnCpuSeconds();
+            whole[round] = first.cpuSeconds();
+            again[round] = command.run(directory, pinned()).cpuSeconds();
+        }
+        printRatio("`assess`: the matrix of its own architecture, against `decide`", unit, median(column), "s", 0.75);
+        printRatio("`assess`: the whole document with Global Database, in 1 GB", unit, median(whole), "s", 3);
+        printRatio("`assess`: again on the finished folder", unit, median(again), "s", 0.05);
     }
 
     private void phold() throws IOException, InterruptedException {

@@ -144,6 +144,7 @@ final class AssessmentDraft {
                     number,
                     system.architecture().name(),
                     failures,
+                    group.worst().losesData() ? "rpo" : "rto",
                     group.cause().kind(),
                     group.cause().title(),
                     group.cause().explain(group.worst()),

@@ -73,7 +73,7 @@ public record CellRun(String text, RunStyle style) implements Serializable {
                     shortening);
             RunResult result = run.trial().result();
             double simulated = result.run().simulated();
-            CellMeasurement measured = MeasurementReader.of(result, failure.id(), simulated);
+            CellMeasurement measured = MeasurementReader.of(result, failure.id(), run.down(), simulated);
             if (measured.effect() == null || measured.effect().rto() != null || !ShortRun.canExtend(scenario)) {
                 return measured;
             }
@@ -81,7 +81,7 @@ public record CellRun(String text, RunStyle style) implements Serializable {
             if (open && failure.lasts() && !run.recovering() && isPermanent(run, measured)) {
                 List<FaultResult> judged =
                         result.faults().stream().map(Judge::neverRecovers).toList();
-                return MeasurementReader.of(result.with(judged), failure.id(), objectiveEnd / 1e9);
+                return MeasurementReader.of(result.with(judged), failure.id(), run.down(), objectiveEnd / 1e9);
             }
 
             double affordableNanos =

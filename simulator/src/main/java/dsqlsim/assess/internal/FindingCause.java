@@ -59,6 +59,9 @@ record FindingCause(String kind, String title) {
         if (FailoverEndpoint.isMissing(symptom) && symptom.effect().rto() == null) {
             return new FindingCause("no-failover-endpoint", "Clients have no failover endpoint");
         }
+        if (symptom.isUnexplained() && WorkingAlarm.isMissing(symptom)) {
+            return new FindingCause("monitoring", "No alarm starts the recovery");
+        }
         if (AuroraReader.isMissing(symptom)) {
             return new FindingCause("no-reader", "Aurora has no reader to promote");
         }

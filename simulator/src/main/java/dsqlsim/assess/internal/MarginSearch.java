@@ -8,6 +8,7 @@ import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.Verdict;
 import java.math.BigDecimal;
@@ -21,7 +22,7 @@ import java.util.Optional;
 
 /** Raises the unpublished duration on which a passing target depends most, until the RTO objective is missed. */
 final class MarginSearch {
-    private static final int MAX_RUNS = 8;
+    private static final int MAX_RUNS = 10;
 
     /** The search ends when the smallest failing value is within this factor of the largest passing one. */
     private static final double RESOLUTION = 1.06;
@@ -127,44 +128,52 @@ final class MarginSearch {
         return seconds(trial.system().settings().with(parameter.id(), parameter.high()), parameter);
     }
 
-    /** A timer adds to the outage second for second, so each measured RTO predicts the limit. Bisection takes over if it does not. */
+    /**
+     * Until a value fails, the search assumes that the timer adds to the outage second for second. It then interpolates between the largest
+     * passing and the smallest failing value.
+     */
     private FoundMargin search() {
         double objective = trial.row().rtoSeconds();
-        double predicted = assumed + objective - rto();
-        double ceiling = predicted > FAR_BEYOND_PLAUSIBLE * plausibleSeconds()
+        double ceiling = assumed + objective - rto() > FAR_BEYOND_PLAUSIBLE * plausibleSeconds()
                 ? Math.max(2 * plausibleSeconds(), 2 * assumed)
                 : Double.POSITIVE_INFINITY;
-        double passed = assumed;
-        double failed = Double.POSITIVE_INFINITY;
+        MarginProbe passed = new MarginProbe(assumed, rto());
+        MarginProbe failed = new MarginProbe(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY);
         TargetTrial atLimit = trial;
-        for (int run = 0; run < MAX_RUNS && failed > RESOLUTION * passed && passed < ceiling; run++) {
-            double value = Math.min(ceiling, next(predicted, passed, failed));
+        for (int run = 0; run < MAX_RUNS && failed.value > RESOLUTION * passed.value && passed.value < ceiling; run++) {
+            double value = Math.min(ceiling, next(passed, failed, objective));
             Optional<TargetTrial> tried = with(value);
             if (tried.isEmpty()) {
                 break;
             }
-            CellMeasurement measured = tried.get().measured();
-            if (measured.passes()) {
-                passed = value;
+            FailureEffect effect = tried.get().measured().effect();
+            MarginProbe probe = new MarginProbe(value, effect.rto() == null ? Double.POSITIVE_INFINITY : effect.rto());
+            if (tried.get().passes()) {
+                passed = probe;
                 atLimit = tried.get();
             } else {
-                failed = value;
+                failed = probe;
             }
-            predicted = measured.effect().rto() == null
-                    ? Double.NaN
-                    : value + objective - measured.effect().rto();
         }
-        return new FoundMargin(this, passed, atLimit, Double.isFinite(failed));
+        return new FoundMargin(this, passed.value, atLimit, Double.isFinite(failed.value));
     }
 
-    /** Returns a value just below the prediction, or just above it if the value below is already known to pass. */
-    private static double next(double predicted, double passed, double failed) {
-        double value =
-                0.975 * predicted > 1.02 * passed ? 0.975 * predicted : Math.max(1.025 * predicted, 1.05 * passed);
-        if (!(value < failed / 1.01)) {
-            value = Double.isFinite(failed) ? (passed + failed) / 2 : 2 * passed;
-            value = predicted >= failed / 1.05 ? Math.max(value, failed / 1.05) : value;
+    /** A value of the parameter and the RTO that it gave; infinite if the outage outlasted the run. */
+    private record MarginProbe(double value, double rto) {}
+
+    /** Returns a value just below the predicted limit, at a useful distance from both known values. */
+    private static double next(MarginProbe passed, MarginProbe failed, double objective) {
+        double value;
+        if (Double.isInfinite(failed.value)) {
+            value = 0.975 * (passed.value + objective - passed.rto);
+        } else if (Double.isFinite(failed.rto) && failed.rto > objective) {
+            value = 0.975
+                    * (passed.value
+                            + (objective - passed.rto) * (failed.value - passed.value) / (failed.rto - passed.rto));
+        } else {
+            value = (passed.value + failed.value) / 2;
         }
+        value = Math.min(Math.max(value, 1.05 * passed.value), failed.value / 1.05);
         return Double.parseDouble(new BigDecimal(value, new MathContext(3)).toPlainString());
     }
 

@@ -46,8 +46,13 @@ final class MeasurementReader {
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal);
     }
 
-    /** Reads the effect of one fault. A full run needs {@code duration} seconds to give the same verdict. */
-    static CellMeasurement of(RunResult result, String faultId, double duration) {
+    /**
+     * Reads the effect of one fault.
+     *
+     * @param down true if the database was down when the run ended
+     * @param duration the seconds that a full run needs to give the same verdict
+     */
+    static CellMeasurement of(RunResult result, String faultId, boolean down, double duration) {
         FaultResult fault = result.faults().stream()
                 .filter(each -> each.id().equals(faultId))
                 .findFirst()
@@ -79,7 +84,7 @@ final class MeasurementReader {
                 objective == null ? null : objective.rtoVerdict(),
                 objective == null ? null : objective.rpoVerdict(),
                 effect,
-                evidence(result, fault, longest, service),
+                evidence(result, fault, longest, down),
                 duration,
                 null);
     }
@@ -119,8 +124,8 @@ final class MeasurementReader {
                 + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
-    private static RunEvidence evidence(
-            RunResult result, FaultResult fault, RecoveryTime longest, ServiceReturn service) {
+    private static RunEvidence evidence(RunResult result, FaultResult fault, RecoveryTime longest, boolean down) {
+        ServiceReturn service = ServiceReturn.of(fault);
         Degradation degradation = service.degradation();
         Downtime downtime = longest == null ? null : longest.downtime();
         boolean degraded = degradation != null
@@ -133,6 +138,14 @@ final class MeasurementReader {
             subject = cause == null ? null : downtime.evidence().subjects().get(cause);
         }
 
+        // Until an outage ends, its phases cannot tell a dead connection from a dead database.
+        if ("fault".equals(cause)
+                && !down
+                && result.warnings().stream().anyMatch(each -> each.contains("on dead connections"))) {
+            cause = "dead-connection";
+        }
+        double unserved = downtime == null ? 0 : downtime.unserved();
+
         Set<String> errors = new LinkedHashSet<>();
         result.workloads().forEach(workload -> workload.errors().forEach(each -> errors.add(each.cause())));
         List<TableAborts> tables =
@@ -144,7 +157,7 @@ final class MeasurementReader {
                 fault.findings().exposure() == null
                         ? Story.loss(fault)
                         : fault.findings().exposure().sentence(),
-                downtime == null ? 0 : downtime.unserved(),
+                degraded ? degradation.shares().unserved() : unserved,
                 downtime == null ? List.of() : List.copyOf(downtime.timers().values()),
                 List.copyOf(errors),
                 tables.isEmpty() || tables.get(0).aborts() == 0

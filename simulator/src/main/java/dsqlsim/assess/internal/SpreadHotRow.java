@@ -40,7 +40,7 @@ final class SpreadHotRow implements Remedy {
                 .toList();
     }
 
-    private static void spread(YamlMap file, SystemFile system, String table, int slots) {
+    static void spread(YamlMap file, SystemFile system, String table, int slots) {
         List<WorkloadSpec> workloads = system.scenario().workloads();
         if (file.get("tables") instanceof YamlMap tables && tables.get(table) instanceof YamlMap declared) {
             declared.list("key").add("1.." + slots).flow();

@@ -9,12 +9,15 @@ import java.util.List;
 final class WorkingAlarm implements Remedy {
     private static final long MINUTE = 60_000_000_000L;
 
+    static boolean isMissing(Symptom symptom) {
+        return symptom.isRegional()
+                && symptom.system().scenario().around().monitors().stream()
+                        .anyMatch(each -> isWeak(each, symptom.system()));
+    }
+
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        List<MonitorSpec> monitors = symptom.system().scenario().around().monitors();
-        if (!symptom.isRegional()
-                || !(symptom.spentOn("detect") || symptom.isUnexplained())
-                || monitors.stream().noneMatch(each -> isWeak(each, symptom.system()))) {
+        if (!isMissing(symptom) || !(symptom.spentOn("detect") || symptom.isUnexplained())) {
             return List.of();
         }
         SystemChange change = SystemChange.ofFile(

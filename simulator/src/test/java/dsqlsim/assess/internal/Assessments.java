@@ -1,0 +1,53 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.report.Judge;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.Tasks;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Scenarios and assessments for the tests of this package. */
+final class Assessments {
+    private Assessments() {}
+
+    static Scenario read(String text, String... overrides) {
+        try {
+            return ScenarioReader.read("system.yaml", text, List.of(overrides));
+        } catch (InvalidScenario e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    static String resource(String name) {
+        try (InputStream stream = Assessments.class.getResourceAsStream("/dsqlsim/assess/" + name + ".yaml")) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static SystemFile system(String text, String... overrides) {
+        return SystemFile.of(AssessmentRequest.of(read(text, overrides)));
+    }
+
+    static AssessmentFiles assess(String text) {
+        return new Assessor(
+                        AssessmentRequest.of(read(text)), CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {})
+                .run();
+    }
+
+    /** Returns the verdict of a full run, as the command {@code run} gives it. */
+    static Verdict verdictOfRun(String text, String... overrides) {
+        Scenario scenario = read(text, overrides);
+        return Judge.of(Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD))
+                .verdict();
+    }
+}

@@ -1,0 +1,50 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.testing.Campaign;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** Systems of every kind, each with a known fault and a known remedy. */
+@Tag("slow")
+@Tag("campaign")
+class KnownFaultsTest {
+    private record Known(String system, String kind, List<String> changes) {}
+
+    private static final List<Known> SYSTEMS = List.of(
+            new Known("one-server", "backup-age", List.of("standby: async")),
+            new Known("read-only-pool", "no-reader", List.of("aurora.readers: 1", "on-read-only: reconnect")),
+            new Known("slow-operator", "manual-recovery", List.of("decision time")),
+            new Known("asynchronous", "asynchronous-replication", List.of("dsql-multi-region")),
+            new Known("no-copy", "single-region", List.of("backup.copy-to", "backup.every")),
+            new Known("no-endpoint", "no-failover-endpoint", List.of("routing.failover")),
+            new Known("no-timeout", "dead-connection", List.of("timeout: 2s")),
+            new Known("far-witness", "saturation", List.of("connections.pool")),
+            new Known("single-region", "restore-point", List.of("point-in-time: on", "second region")));
+
+    @TestFactory
+    Stream<DynamicTest> theCauseIsNamedAndTheRemediedFilePasses() {
+        return SYSTEMS.stream()
+                .limit(Campaign.size(2, SYSTEMS.size()))
+                .map(each -> DynamicTest.dynamicTest(each.system, () -> check(each)));
+    }
+
+    private static void check(Known known) {
+        AssessmentFiles files = Assessments.assess(Assessments.resource(known.system));
+        AssessmentResult result = files.result();
+        assertThat(result.findings().get(0).kind()).isEqualTo(known.kind);
+        assertThat(result.recommendation().changes()).hasSameSizeAs(known.changes);
+        assertThat(String.join("\n", result.recommendation().changes())).contains(known.changes);
+
+        AssessmentResult remedied = Assessments.assess(files.scenarios().get(AssessmentFiles.REMEDIED))
+                .result();
+        assertThat(remedied.own().verdict()).isEqualTo(Verdict.MET);
+        assertThat(remedied.findings()).isEmpty();
+    }
+}

@@ -1,0 +1,91 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.AssessmentReport;
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentResult.ParameterMargin;
+import dsqlsim.report.AssessmentResult.TestedRemedy;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
+import dsqlsim.scenario.Library;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The bundled shop has one hot row, which fails only when a region is lost. */
+@Tag("slow")
+class ShopAssessmentTest {
+    private static AssessmentFiles files;
+    private static AssessmentResult result;
+
+    @BeforeAll
+    static void assess() {
+        files = Assessments.assess(Library.bundled("shop"));
+        result = files.result();
+    }
+
+    @Test
+    void theFirstPageNamesTheHotRowAndARemedyThatPasses() {
+        String html = AssessmentReport.html(result);
+        String firstPage = html.substring(html.indexOf("<body>"), html.indexOf("<section id=\"findings\""));
+        assertThat(firstPage).contains("promotion(1)", "over 32 rows", "every judged failure passes", "gapless");
+        assertThat(result.verdict()).isEqualTo(Verdict.MISSED);
+        assertThat(result.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo("contention");
+            assertThat(finding.failures()).contains("partition", "region");
+        });
+    }
+
+    @Test
+    void theUsualAdviceIsTestedAndNotRecommended() {
+        assertThat(result.findings().get(0).remedies())
+                .filteredOn(each -> each.change().contains("retry.attempts"))
+                .singleElement()
+                .satisfies(each -> {
+                    assertThat(each.verdict()).isEqualTo(Verdict.MISSED);
+                    assertThat(each.recommended()).isFalse();
+                });
+    }
+
+    @Test
+    void aFullRunOfEachScenarioGivesItsVerdict() {
+        for (MatrixCell each : result.cells()) {
+            if (each.verdict() != null) {
+                assertThat(Assessments.verdictOfRun(files.scenarios().get(each.scenario())))
+                        .as(each.scenario())
+                        .isEqualTo(each.verdict());
+            }
+        }
+        for (TestedRemedy each : result.findings().get(0).remedies()) {
+            assertThat(Assessments.verdictOfRun(files.scenarios().get(each.scenario())))
+                    .as(each.change())
+                    .isEqualTo(each.verdict());
+        }
+    }
+
+    @Test
+    void theRemediedFileKeepsItsCommentsAndPasses() {
+        String remedied = files.scenarios().get(AssessmentFiles.REMEDIED);
+        assertThat(remedied).contains("# one row that counts the redeemed vouchers", "# dsqlsim assess shop");
+        Trials trials = new Trials(CellRun::simulate, Tasks.IN_TURN, () -> {});
+        assertThat(new Retest(trials, Assessments.system(remedied)).column())
+                .hasSizeGreaterThan(8)
+                .allMatch(each -> each.measured().verdict() == Verdict.MET);
+    }
+
+    @Test
+    void aMarginSeparatesPassFromFailure() {
+        ParameterMargin margin = result.recommendation().margins().stream()
+                .filter(each -> each.parameter().equals("membership.detect"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(margin.assumed()).isEqualTo(3);
+        assertThat(margin.reversed()).isTrue();
+        String atLimit = files.scenarios().get(margin.scenario());
+        assertThat(Assessments.verdictOfRun(atLimit)).isEqualTo(Verdict.MET);
+        String beyond = "membership.detect=" + Math.round(1.1 * margin.limit()) + "s";
+        assertThat(Assessments.verdictOfRun(atLimit, beyond)).isEqualTo(Verdict.MISSED);
+    }
+}

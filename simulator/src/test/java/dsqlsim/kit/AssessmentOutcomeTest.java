@@ -1,0 +1,32 @@
+package dsqlsim.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class AssessmentOutcomeTest {
+    private static final Dsqlsim MACHINE = Dsqlsim.yaml("""
+        dsqlsim: 1
+        duration: 1m
+        topology: {architecture: self-managed, regions: [us-east-1]}
+        workload:
+          - {name: api, arrivals: 2/s, transactions: {writes: 1}, timeout: 2s}
+        settings: {self-managed.provision: 1m, self-managed.validate: 0s, self-managed.data-size: 1GB}
+        objectives:
+          zone: {rpo: 1m}
+        """);
+
+    @Test
+    void aFailedAssertionNamesTheCauseAndTheRemedy() {
+        AssessmentOutcome outcome = MACHINE.assess();
+        assertThatThrownBy(outcome::meetsObjectives).hasMessageContainingAll("last backup", "Remedy: ");
+        assertThatThrownBy(() -> outcome.survives("zone")).hasMessageContaining("last backup");
+        assertThatThrownBy(() -> outcome.survives("region")).hasMessageContaining("no objective applies");
+        assertThatThrownBy(() -> outcome.survives("flood")).isInstanceOf(IllegalArgumentException.class);
+
+        AssessmentOutcome remedied = outcome.remedied().orElseThrow().assess();
+        assertThat(remedied.meetsObjectives().survives("zone").hasSafeMargins().remedied())
+                .isEmpty();
+    }
+}
