@@ -1,5 +1,5 @@
-// The simulator, compiled to WebAssembly. It is sent {id, name, body} and answers {id, progress} while it runs, at last {id, answer} or
-// {id, error}. Names and answers are those of LabEngine.
+// The simulator, compiled to WebAssembly. It is sent {id, name, body} and answers {id, progress} or {id, event} while it runs, at last
+// {id, answer} or {id, error}. Names and answers are those of LabEngine.
 import {load} from './wasm-runtime.js';
 
 const simulator = load(new URL('simulator.wasm', import.meta.url).href).then(loaded => loaded.exports);
@@ -9,6 +9,7 @@ const calls = {
   run: (on, {path, text, overrides = []}, progress) => on.run(path, text, overrides, progress),
   ranges: (on, {path, text, overrides = []}, progress) => on.ranges(path, text, overrides, progress),
   compare: (on, {path, text, overrides = []}, progress) => on.compare(path, text, overrides, progress),
+  assess: (on, {path, text, overrides = [], alternative = ''}, progress, event) => on.assess(path, text, overrides, alternative, progress, event),
   step: (on, {path, text, overrides = [], breakpoint, event, transaction, every}, progress) =>
     on.step(path, text, overrides, breakpoint, event, transaction, !!every, progress),
   breakpoints: on => on.breakpoints(),
@@ -20,7 +21,8 @@ const calls = {
 
 onmessage = async ({data: {id, name, body}}) => {
   try {
-    const text = calls[name](await simulator, body ?? {}, progress => postMessage({id, progress}));
+    const text = calls[name](await simulator, body ?? {}, progress => postMessage({id, progress}),
+      event => postMessage({id, event: JSON.parse(event)}));
     postMessage({id, answer: JSON.parse(text)});
   } catch (failure) {
     postMessage({id, error: String(failure?.message ?? failure)});

@@ -23,6 +23,16 @@ public final class Gist {
 
     private Gist() {}
 
+    /** Returns the verdict of an assessment in one sentence. */
+    public static String of(AssessmentResult result) {
+        return AssessmentWords.verdict(result);
+    }
+
+    /** Returns the figures and the worst target of an assessment's cell, such as {@code back in 4 s (us-east-1 lost)}. */
+    public static String of(AssessmentResult.MatrixCell cell) {
+        return AssessmentWords.cell(cell);
+    }
+
     /** Such as {@code Writes in us-east-1 were unavailable for 4.14 s. No data was lost.} */
     public static String of(RunResult result) {
         if (WorstOutage.hadNoEffect(result, result.faults())

@@ -89,7 +89,7 @@ public final class DecideCommand implements Callable<Integer> {
     private String workload;
 
     @Option(
-            names = "--client",
+            names = {"--client-libraries", "--client"},
             paramLabel = "A,B",
             split = ",",
             description = "Connector and pool libraries of the clients, such as dsql-jdbc,hikaricp."
@@ -133,10 +133,14 @@ public final class DecideCommand implements Callable<Integer> {
     private ScenarioOptions options;
 
     @Mixin
+    private RepeatOption repeat;
+
+    @Mixin
     private ComparisonFiles files;
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
+        repeat.applyTo(options);
         String text = text();
         Scenario scenario = options.read(DecisionFile.PATH, text);
         List<Fit> fits = new NamedDesigns(options).fits(scenario, architectures);
@@ -225,7 +229,7 @@ public final class DecideCommand implements Callable<Integer> {
         for (String each : client) {
             options.require(
                     ClientLibraries.words().contains(each),
-                    "--client: unknown library or version '" + each + "'; expected one of "
+                    "--client-libraries: unknown library or version '" + each + "'; expected one of "
                             + String.join(", ", ClientLibraries.names()));
         }
         if (rowSize != null) {
@@ -272,7 +276,7 @@ public final class DecideCommand implements Callable<Integer> {
         line.append(workload == null ? "" : " --workload " + Reproduction.quoted(workload));
         line.append(workload != null && load == null ? "" : " --load " + Reproduction.quoted(load().replace(" ", "")));
         line.append(architectures.isEmpty() ? "" : " --architectures " + String.join(",", architectures));
-        line.append(client.isEmpty() ? "" : " --client " + String.join(",", client));
+        line.append(client.isEmpty() ? "" : " --client-libraries " + String.join(",", client));
         line.append(rowSize == null ? "" : " --row-size " + Reproduction.quoted(rowSize));
         line.append(rto == null ? "" : " --rto " + Reproduction.quoted(rto));
         line.append(rpo == null ? "" : " --rpo " + Reproduction.quoted(rpo));

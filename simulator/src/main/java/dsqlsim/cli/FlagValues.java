@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
 final class FlagValues {
     /** Options whose values are keywords, in which letter case does not matter. */
     private static final List<String> KEYWORD_OPTIONS =
-            List.of("--regions", "--architectures", "--architecture", "--budget", "--bug", "--model", "--transaction");
+            List.of("--regions", "--architectures", "--architecture", "--budget", "--bug", "--model", "--sequence-of");
 
     /** More threads than this per core use memory and gain no speed. */
     private static final int THREADS_PER_CORE_MAX = 8;

@@ -30,6 +30,12 @@ class GoverningOptions {
             description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
+    /** Adds a {@code path=value} after those of {@code --set}. */
+    final void override(String setting) {
+        overrides = new ArrayList<>(overrides);
+        overrides.add(setting);
+    }
+
     /** Bad usage, if the options make no sense. */
     void check() {
         require(seed == null || seed >= 0, "--seed: expected a whole number of at least 0, not '" + seed + "'");

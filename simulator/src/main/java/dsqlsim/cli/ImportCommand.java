@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  dsqlsim import pgbench -b tpcb-like -s 10 -c 20 --out tpcb.yaml",
+            "  dsqlsim import pgbench -b tpcb-like -s 10 -c 20 --save tpcb.yaml",
             "  dsqlsim import pgbench --schema schema.sql -f pay.sql@3 -f list.sql -R 50",
             "",
             "pgbench's options for connections, threads, protocol and output, and its database name, are ignored.",
@@ -103,7 +103,7 @@ final class ImportCommand implements Callable<Integer> {
     private Map<String, String> defines = new LinkedHashMap<>();
 
     @Option(
-            names = {"-c", "--client"},
+            names = {"-c", "--connections", "--client"},
             paramLabel = "N",
             description = "Number of connections. Default: 1, or the load of --into.")
     private int clients = 1;
@@ -133,10 +133,13 @@ final class ImportCommand implements Callable<Integer> {
                     "Start from this scenario, and replace its tables and transactions. Regions, clients and routing stay.")
     private String into;
 
-    @Option(names = "--out", paramLabel = "F", description = "Scenario file to write. Default: standard output.")
+    @Option(
+            names = {"--save", "--out"},
+            paramLabel = "F",
+            description = "Scenario file to write. Default: standard output.")
     private Path out;
 
-    @Option(names = "--force", description = "Replace the --out file if it exists.")
+    @Option(names = "--force", description = "Replace the --save file if it exists.")
     private boolean force;
 
     @Option(names = "--partial", description = "Write the scenario even if some statements are unsupported.")
@@ -148,9 +151,10 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException {
         ImportOptions options = options();
-        boolean toFile = out != null && !out.toString().equals(InputFiles.STANDARD_STREAM);
+        boolean toFile = out != null;
         if (toFile) {
-            require(force || !Files.exists(out), out + " already exists; use --force to replace it");
+            boolean empty = Files.isRegularFile(out) && out.toFile().length() == 0;
+            require(force || empty || !Files.exists(out), out + " already exists; use --force to replace it");
             FileOutput.requireWritable(out);
         }
         List<SqlFile> definitions = new ArrayList<>();

@@ -31,6 +31,11 @@ final class LabProgress implements DoubleConsumer {
         heartbeat();
     }
 
+    /** Sends a partial result, which is a JSON value. */
+    void event(String json) {
+        write("{\"event\":" + json + "}");
+    }
+
     /** Writes the answer when it is ready. If the browser disconnects first, the work is interrupted. */
     void await(Future<String> answer, boolean simulates) {
         try {

@@ -6,12 +6,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.json.JsonObject;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.lab.internal.LabAssessment;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -27,7 +30,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.DoubleConsumer;
 
 /**
  * The laboratory's page with the simulator behind it, for this machine alone. A question is a POST of JSON, and its answer is a JSON value a
@@ -43,9 +45,10 @@ final class LabServer implements AutoCloseable {
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
-    private static final Set<String> SIMULATING = Set.of("run", "ranges", "compare", "step");
+    private static final Set<String> SIMULATING = Set.of("run", "ranges", "compare", "assess", "step");
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Tasks ALL_CORES = Parallel.on(Runtime.getRuntime().availableProcessors());
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    private static final Tasks ALL_CORES = Parallel.on(CORES);
 
     private final HttpServer server;
     private final ExecutorService threads;
@@ -139,7 +142,7 @@ final class LabServer implements AutoCloseable {
     }
 
     /** The last line of what a question is answered. */
-    private String answer(String name, JsonNode question, DoubleConsumer progress) {
+    private String answer(String name, JsonNode question, LabProgress progress) {
         try {
             return "{\"answer\":" + ask(name, question, progress) + "}";
         } catch (InvalidScenario e) {
@@ -165,7 +168,7 @@ final class LabServer implements AutoCloseable {
         return new JsonObject().with("error", message).toString();
     }
 
-    private static String ask(String name, JsonNode question, DoubleConsumer progress)
+    private static String ask(String name, JsonNode question, LabProgress progress)
             throws InvalidScenario, InterruptedException {
         String path = question.path("path").asText();
         String text = question.path("text").asText();
@@ -177,6 +180,9 @@ final class LabServer implements AutoCloseable {
             case "run" -> LabEngine.run(path, text, overrides, progress);
             case "ranges" -> LabEngine.ranges(path, text, overrides, ALL_CORES, progress);
             case "compare" -> LabEngine.compare(path, text, overrides, ALL_CORES, progress);
+            case "assess" ->
+                assess(new LabAssessment(
+                        path, text, overrides, question.path("alternative").asText(), progress, progress::event));
             case "step" ->
                 LabEngine.step(
                         path,
@@ -198,6 +204,15 @@ final class LabServer implements AutoCloseable {
             case "regions" -> LabEngine.regions();
             default -> throw new IllegalArgumentException("unknown API route " + name);
         };
+    }
+
+    private static String assess(LabAssessment assessment) throws InterruptedException {
+        try {
+            return assessment.answer(
+                    new SharedRunner(CORES, null, StudyStore.inMemory()).assess(assessment.request(), assessment));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // A store in memory cannot fail, so the browser has disconnected.
+        }
     }
 
     private static void send(HttpExchange exchange, int status, String type, String text) throws IOException {

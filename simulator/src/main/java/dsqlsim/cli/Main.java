@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
@@ -28,14 +29,10 @@ import picocli.CommandLine.RunLast;
         footer = {
             "",
             "Examples:",
+            "  dsqlsim assess shop --html shop.html  assess the bundled shop",
             "  dsqlsim run region-isolation          run a bundled scenario",
-            "  dsqlsim list                          list the bundled scenarios",
-            "  dsqlsim init region-loss mine.yaml    copy one as a starting point",
-            "  dsqlsim check mine.yaml               validate your scenario",
-            "  dsqlsim help check                    show the options of a command",
-            "",
-            "Use 'dsqlsim serve' to run your own application against a simulated cluster",
-            "over the PostgreSQL protocol. 'dsqlsim help serve' shows its options.",
+            "  dsqlsim init shop mine.yaml           copy one as a starting point",
+            "  dsqlsim help assess                   show the options of a command",
             "",
             "The file name '-' means standard input or standard output.",
         })
@@ -48,7 +45,7 @@ public final class Main {
     /** Picocli can't do with less. */
     private static final int NARROWEST = 55;
 
-    /** In the order of the help text. */
+    /** {@link CommandGroup} must list each of them. */
     private static final List<Class<?>> COMMANDS = List.of(
             AssessCommand.class,
             RunCommand.class,
@@ -148,6 +145,8 @@ public final class Main {
         CommandLine command = new CommandLine(alone ? CommandSpec.create().name("dsqlsim") : new Main(), factory);
         known.forEach(command::addSubcommand);
         FlagValues.registerConverters(command);
+        command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::render);
         return command.setOut(out)
                 .setErr(err)
                 .setUsageHelpWidth(Math.max(NARROWEST, Terminal.width()))

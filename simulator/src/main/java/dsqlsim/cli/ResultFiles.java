@@ -245,7 +245,7 @@ final class ResultFiles {
         private CommandSpec spec;
 
         @Option(
-                names = "--transactions",
+                names = {"--transaction-log", "--transactions"},
                 paramLabel = "F",
                 description = "Write one CSV row per transaction and connection attempt, with its start, end and"
                         + " outcome. The RTO can be recomputed from this file.")
@@ -261,7 +261,7 @@ final class ResultFiles {
             if (scenarios.size() > 1 || scenarios.get(0).repeat() > 1 || verify) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--transactions needs a single run: one scenario, no replications (--set repeat=1) and no --verify");
+                        "--transaction-log needs a single run: one scenario, no replications (--set repeat=1) and no --verify");
             }
             FileOutput.requireWritable(file);
         }

@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
             "  dsqlsim run region-loss --set membership.detect=1.5s",
             "  dsqlsim run hot-key --set workload.orders.retry.attempts=10",
             "  dsqlsim run scenarios/*.yaml --out results --quiet   one folder per scenario",
-            "  dsqlsim run region-loss --set repeat=100             100 replications",
+            "  dsqlsim run region-loss --repeat 100                 100 seeds",
             "  dsqlsim run region-loss --ranges                     sensitivity of the RTO",
             "  dsqlsim run region-loss --share answer               image and summary to paste",
             "  dsqlsim run region-loss --without ohio-dark          effect of one fault",
@@ -61,9 +61,9 @@ import picocli.CommandLine.Spec;
             "  dsqlsim run region-loss --baseline main.json         check for regressions",
             "  dsqlsim run region-loss --json -                     JSON on standard output",
             "  dsqlsim run region-loss --history history.edn        history for Elle",
-            "  dsqlsim run region-loss --transactions log.csv       one row per transaction",
+            "  dsqlsim run region-loss --transaction-log log.csv    one row per transaction",
             "  dsqlsim run region-loss --trace t.json --from 24s --to 29s",
-            "  dsqlsim run region-loss --sequence s.mmd --transaction failover",
+            "  dsqlsim run region-loss --sequence s.mmd --sequence-of failover",
             "",
             "Exit status: 0 no expectation or objective failed; 1 an expectation or objective was missed or could not be"
                     + " judged, or a metric regressed against the baseline; 2 usage error or invalid input; 3 a safety check was"
@@ -93,6 +93,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private GoverningOptions governing;
+
+    @Mixin
+    private RepeatOption repeat;
 
     @Option(
             names = "--without",
@@ -167,6 +170,7 @@ public final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
         requireUsage();
+        repeat.applyTo(governing);
         List<Scenario> scenarios = load();
         files.require(scenarios);
         traces.require(scenarios);

@@ -59,7 +59,7 @@ final class TraceFiles {
     private Path sequence;
 
     @Option(
-            names = "--transaction",
+            names = {"--sequence-of", "--transaction"},
             paramLabel = "WHICH",
             description = "Transaction for --sequence: fault (the first one affected by a fault), failover,"
                     + " conflict, several-shards, normal or slowest. Default: the first of these that occurred.")
@@ -72,7 +72,7 @@ final class TraceFiles {
     void require(List<Scenario> scenarios) throws UnwritableOutputException {
         if (transaction != null && !TELLING.contains(transaction)) {
             throw refusal(
-                    "--transaction: expected one of " + String.join(", ", TELLING) + ", not '" + transaction + "'");
+                    "--sequence-of: expected one of " + String.join(", ", TELLING) + ", not '" + transaction + "'");
         }
         if (nanos("--from", from) >= end()) {
             throw refusal("--to: expected a time after --from");

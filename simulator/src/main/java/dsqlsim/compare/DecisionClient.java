@@ -66,7 +66,7 @@ final class DecisionClient {
                 notes.add("the results assume the client " + String.join(" + ", libraries) + ", with " + limits);
             } else if (decision) {
                 notes.add("the results assume a client that retries every error and replaces bad connections promptly,"
-                        + " with " + limits + ". Most libraries do less; name yours with --client");
+                        + " with " + limits + ". Most libraries do less; name yours with --client-libraries");
             }
         }
         return notes;

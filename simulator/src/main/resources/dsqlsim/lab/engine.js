@@ -5,16 +5,17 @@ const served = document.documentElement.dataset.engine === 'server';
 /** Where it runs, in words. */
 export const place = served ? 'on this machine' : 'in this browser';
 
-const RUNS = new Set(['run', 'ranges', 'compare', 'step']);
+const RUNS = new Set(['run', 'ranges', 'compare', 'assess', 'step']);
 /** A link may hold anything, also what takes for ever. */
 const RUN_MAX_MINUTES = 15;
 const CHECK_MAX_SECONDS = 20;
 
 /**
  * Asks the simulator what LabEngine answers, by the name of the method. `body` has path, text and overrides where a scenario is meant. `progress`
- * is told the share that is done, and `signal` ends it; so does the time that it may take at most.
+ * is told the share that is done, and `signal` ends it; so does the time that it may take at most. `onEvent` receives the partial results of
+ * an assessment.
  */
-export async function ask(name, body = {}, progress = () => {}, signal = undefined) {
+export async function ask(name, body = {}, progress = () => {}, signal = undefined, onEvent = () => {}) {
   signal?.throwIfAborted();
   const end = new AbortController();
   const cancel = () => end.abort(signal.reason);
@@ -23,15 +24,15 @@ export async function ask(name, body = {}, progress = () => {}, signal = undefin
   const timer = seconds && setTimeout(() => end.abort(new Error(name === 'check'
     ? 'Validating the scenario took too long.' : `Stopped after ${RUN_MAX_MINUTES} minutes. Use the command line for longer runs.`)), seconds * 1000);
   try {
-    return await (served ? overHttp : inWorker)(name, body, progress, end.signal);
+    return await (served ? overHttp : inWorker)(name, body, progress, end.signal, onEvent);
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', cancel);
   }
 }
 
-/** Each line of the answer is a JSON value: {progress}, and at last {answer} or {error}. */
-async function overHttp(name, body, progress, signal) {
+/** Each line of the answer is a JSON value: {progress} or {event}, and at last {answer} or {error}. */
+async function overHttp(name, body, progress, signal, onEvent) {
   let response;
   try {
     response = await fetch('api/' + name, {method: 'POST', body: JSON.stringify(body), signal});
@@ -52,7 +53,8 @@ async function overHttp(name, body, progress, signal) {
       const said = JSON.parse(line);
       if ('error' in said) throw new Error(said.error);
       if ('answer' in said) return said.answer;
-      progress(said.progress);
+      if ('event' in said) onEvent(said.event);
+      else progress(said.progress);
     }
   }
 }
@@ -65,12 +67,12 @@ export function prepare() {
   if (!served) workers.run ??= started();
 }
 
-function inWorker(name, body, progress, signal) {
+function inWorker(name, body, progress, signal, onEvent) {
   const kind = RUNS.has(name) ? 'run' : 'rest';
   const worker = workers[kind] ??= started();
   const id = ++worker.last;
   return new Promise((resolve, reject) => {
-    worker.waiting.set(id, {resolve, reject, progress});
+    worker.waiting.set(id, {resolve, reject, progress, onEvent});
     signal.addEventListener('abort', () => {
       if (!worker.waiting.has(id)) return;
       worker.terminate();
@@ -89,6 +91,7 @@ function started() {
     const asked = worker.waiting.get(data.id);
     if (!asked) return;
     if ('progress' in data) return asked.progress(data.progress);
+    if ('event' in data) return asked.onEvent(data.event);
     worker.waiting.delete(data.id);
     if ('error' in data) asked.reject(new Error(data.error));
     else asked.resolve(typeof data.answer === 'string' ? JSON.parse(data.answer) : data.answer);

@@ -1,8 +1,10 @@
 // The web UI: opens a scenario, edits it and runs it. The simulator is behind engine.js.
+import {Assessment} from './assessment.js';
 import {ask, place, prepare} from './engine.js';
 import {course, judged} from './course.js';
 import {$, make, unbroken} from './dom.js';
 import {Editor} from './editor.js';
+import {readScenario} from './file.js';
 import {showGallery} from './gallery.js';
 import {modelNotice, named, pack, unpack} from './link.js';
 import {own} from './own.js';
@@ -26,10 +28,11 @@ const editor = new Editor($('editor'), () => {
   return {schema, places: regions};
 });
 let checking;
-/** The request in progress, the run that is displayed, and the request of the displayed comparison. */
+/** The request in progress, the run that is displayed, and the requests of the displayed comparison and assessment. */
 let running = null;
 let shown = null;
 let compared = null;
+let assessed = null;
 
 $('place').textContent = place;
 prepare();
@@ -51,8 +54,33 @@ showGallery(gallery, model);
 /** The question that a text asks, if it has one on a line of its own. */
 const questionOf = text => /^question: ?(.{1,400})/m.exec(text)?.[1].trim().replace(/^(["'])(.*)\1$/, '$2');
 
+/** The name of an opened file keeps its extension, so it never equals the name of a bundled scenario. */
+const EXTENSION = /\.(ya?ml|json)$/i;
+
 /** An experiment that is not of the gallery. */
-const foreign = ({name, text}) => ({name, group: 'From a link', question: questionOf(text) ?? name, path: `${name}.yaml`, text, file: text});
+function foreign({name, text}) {
+  const isFile = EXTENSION.test(name);
+  return {name, group: isFile ? 'File' : 'From a link', question: questionOf(text) ?? name, path: isFile ? name : `${name}.yaml`, text, file: text};
+}
+
+/** Returns the address that opens a scenario text. */
+const linkTo = async (name, text) => '#' + await pack({name, text, overrides: [], model});
+
+$('open').onclick = () => $('file').click();
+$('file').onchange = async () => {
+  const [file] = $('file').files;
+  if (!file) return;
+  try {
+    const address = await linkTo(EXTENSION.test(file.name) ? file.name : file.name + '.yaml', await readScenario(file));
+    $('unopened').hidden = true;
+    history.pushState(null, '', address);
+    await onAddress(check);
+  } catch (e) {
+    $('unopened').textContent = e.message;
+    $('unopened').hidden = false;
+  }
+  $('file').value = ''; // Choosing the same file again must load it again.
+};
 
 /** Opens the scenario in the address and calls `begin` to run it. Without one, shows the start page and the example scenario. */
 async function onAddress(begin = () => run(true)) {
@@ -74,7 +102,9 @@ async function onAddress(begin = () => run(true)) {
   overrides.clear();
   for (const each of of ? experiment.overrides : []) overrides.set(each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1));
   editor.text = of && experiment.text || bundled.text;
-  shown = compared = null;
+  shown = compared = assessed = null;
+  $('unopened').hidden = true;
+  assessment.clear();
   steps.close();
   clearResults();
   sliders.clear();
@@ -127,7 +157,7 @@ function judge(result) {
 const isEdited = () => editor.text !== bundled.text;
 /** Results name the file that they come from. */
 const asked = () => ({
-  path: isEdited() ? bundled.name + '-edited.yaml' : bundled.path,
+  path: isEdited() ? bundled.name.replace(EXTENSION, '') + '-edited.yaml' : bundled.path,
   text: isEdited() ? editor.text : bundled.file,
   overrides: [...overrides].map(each => each.join('=')),
 });
@@ -172,15 +202,16 @@ $('reset').onclick = () => {
 function cancel() {
   clearTimeout(running?.end);
   running?.abort();
+  running?.watcher?.stop();
   running = null;
   $('cancel').hidden = $('progress').hidden = true;
 }
 
 /**
  * Sends a long request, with a progress bar and a Cancel button. Returns undefined if it fails or another request replaces it.
- * A request that a link started (`unasked`) has a time limit.
+ * A request that a link started (`unasked`) has a time limit. A `watcher` has `begin()`, `event(partial)` and `stop()`.
  */
-async function work(name, body, unasked = false) {
+async function work(name, body, unasked = false, watcher = undefined) {
   const what = JSON.stringify([name, body]);
   if (running?.what === what) {
     clearTimeout(running.end);
@@ -188,7 +219,7 @@ async function work(name, body, unasked = false) {
     return; // Whoever asked first is answered.
   }
   cancel();
-  const own = running = Object.assign(new AbortController(), {what, unasked, text: editor.text});
+  const own = running = Object.assign(new AbortController(), {what, unasked, watcher, text: editor.text});
   if (unasked && (isEdited() || overrides.size)) {
     const why = new Error('Stopped after one minute, because a link started this run. Press Run to run it to the end.');
     own.end = setTimeout(() => own.abort(why), UNASKED_MAX_MS);
@@ -206,7 +237,8 @@ async function work(name, body, unasked = false) {
     address();
     if (!await check()) throw new Error('The scenario has errors. They are listed below the editor.');
     if (own !== running) return;
-    answer = await ask(name, body, share => $('progress').value = share, own.signal);
+    watcher?.begin();
+    answer = await ask(name, body, share => $('progress').value = share, own.signal, watcher?.event);
     if (own !== running) return;
     $('state').textContent = 'Done.';
   } catch (e) {
@@ -239,6 +271,30 @@ $('compare').onclick = async () => {
   showStaleness();
 };
 
+const assessment = new Assessment(linkTo);
+
+/** `alternative` names a second architecture to assess. */
+async function assess(alternative = '') {
+  const request = {...asked(), alternative};
+  const found = await work('assess', request, false, {
+    begin: () => {
+      assessed = request;
+      assessment.begin();
+      showStaleness();
+    },
+    event: ({stage, cell}) => cell ? assessment.add(cell) : $('state').textContent = `Simulating: ${stage}`,
+    stop: () => assessment.stop(),
+  });
+  if (found) assessment.show(found, alternative);
+}
+
+$('assess').onclick = () => assess();
+$('alternative').onchange = () => assess($('alternative').value);
+$('close-assessment').onclick = () => {
+  if (running?.watcher) $('cancel').click();
+  assessment.clear();
+};
+
 const steps = new Steps({
   ask: (name, body) => name === 'step' ? work(name, body) : ask(name, body),
   experiment: asked,
@@ -249,11 +305,17 @@ const steps = new Steps({
   moved: () => address(),
 });
 $('step').onclick = () => steps.open();
-$('walk').onclick = async event => {
-  event.preventDefault();
-  history.pushState(null, '', '#' + named($('walk').hash.slice(1), model));
-  await onAddress(() => steps.start('write'));
-};
+
+/** Makes a link of the start page open its scenario with `begin` instead of a run. */
+function startsWith(link, begin) {
+  link.onclick = async event => {
+    event.preventDefault();
+    history.pushState(null, '', '#' + named(link.hash.slice(1), model));
+    await onAddress(begin);
+  };
+}
+startsWith($('walk'), () => steps.start('write'));
+startsWith($('assess-shop'), () => assess());
 
 $('run').onclick = () => run();
 $('cancel').onclick = () => {
@@ -287,7 +349,7 @@ function show(result) {
 function showStaleness() {
   const key = ({text, overrides}) => JSON.stringify([text, overrides]);
   const differs = request => !!request && key(request) !== key(asked());
-  markStale(differs(shown?.wanted), differs(compared));
+  markStale(differs(shown?.wanted), differs(compared), differs(assessed));
 }
 
 // ---- the link

@@ -5,7 +5,7 @@ const PACKED = '~';
 /** A scenario has at most 1 MiB; a link could hold much more in little. */
 const LENGTH_MAX = 2 << 20;
 /** A browser stands still for a minute over a text of a million lines. */
-const LINES_MAX = 10_000;
+export const LINES_MAX = 10_000;
 
 const MODEL = '?model=';
 

@@ -33,17 +33,19 @@ export function clearResults() {
 }
 
 /** Dims the results that do not belong to the scenario in the editor. */
-export function markStale(run, comparison) {
+export function markStale(run, comparison, assessment) {
   $('stale').hidden = !run;
   $('designs-stale').hidden = !comparison;
-  for (const [id, stale] of [['answer', run], ['compared', run], ['full', run], ['designs-result', comparison]]) {
+  $('assessment-stale').hidden = !assessment;
+  const parts = {answer: run, compared: run, full: run, 'designs-result': comparison, 'assessment-result': assessment, document: assessment};
+  for (const [id, stale] of Object.entries(parts)) {
     $(id).classList.toggle('stale', stale);
     $(id).ariaDisabled = stale ? 'true' : null;
   }
   document.querySelector('.top').classList.toggle('outdated', run);
 }
 
-function showBadge(element, {label, tone}) {
+export function showBadge(element, {label, tone}) {
   element.textContent = label;
   element.className = 'outcome-badge ' + tone;
 }
@@ -68,7 +70,7 @@ function card(figure, earlier) {
 }
 
 /** Wraps a table that may be wider than the page, so that the keyboard can scroll it. */
-function scrolled(table, name) {
+export function scrolled(table, name) {
   const around = make('div', '', 'scroll');
   around.tabIndex = 0;
   around.role = 'region';
@@ -164,7 +166,7 @@ export function showComparison(found) {
 // ---- embedded reports
 
 /** Shows a report in a sandboxed frame. */
-function framed(report, title) {
+export function framed(report, title) {
   const frame = make('iframe');
   frame.title = title;
   frame.setAttribute('sandbox', 'allow-scripts');

@@ -3,11 +3,15 @@ package dsqlsim.cli;
 import static dsqlsim.cli.ReferencePage.code;
 import static dsqlsim.cli.ReferencePage.plain;
 
+import dsqlsim.cli.CommandGroup.ListedCommand;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +27,15 @@ final class CommandReference {
             - An output file named `-` is written to standard output. The terminal report then goes to standard error.
             - A command refuses to overwrite one of its inputs or any scenario file. The exceptions are explicit: `--force`, and
               `validate --merge F --json F`, which writes back everything that it read.
+            - `--repeat` runs one scenario with several seeds, and `--runs` counts generated scenarios. `--out` names a folder, and `--save`
+              a scenario file.
+            - Where an option has two long names, prefer the first. The second has another meaning elsewhere, and remains for existing scripts.
+            """;
+
+    /** The module of this command is not on the class path. */
+    private static final String SERVE = """
+            Serve a simulated DSQL cluster to PostgreSQL clients, with one port for each region. The manual describes
+            [its options](../SERVE.md#options), and `dsqlsim help serve` prints them.
             """;
 
     private static final List<List<String>> EXIT_STATUSES = List.of(
@@ -37,24 +50,34 @@ final class CommandReference {
 
     static String page() {
         PrintWriter none = new PrintWriter(Writer.nullWriter());
-        List<CommandSpec> commands = Main.commandLine(none, none).getSubcommands().values().stream()
-                .map(CommandLine::getCommandSpec)
-                .filter(each -> !each.helpCommand())
-                .toList();
+        Map<String, CommandLine> commands = Main.commandLine(none, none).getSubcommands();
         ReferencePage page = new ReferencePage("Commands");
         page.table(
-                List.of("Command", "Purpose"),
-                commands.stream()
-                        .map(each -> List.of(
-                                "[" + code(each.name()) + "](#" + each.name() + ")",
-                                description(each).replaceFirst("(?<=\\.) [A-Z].*", "")))
+                List.of("Task", "Commands"),
+                CommandGroup.ALL.stream()
+                        .map(group -> List.of(
+                                group.task(),
+                                names(group)
+                                        .map(name -> "[" + code(name) + "](#" + name + ")")
+                                        .collect(Collectors.joining(", "))))
                         .toList());
         page.heading("Conventions");
         page.markdown(CONVENTIONS);
         page.heading("Exit statuses");
         page.table(List.of("Status", "Meaning"), EXIT_STATUSES);
-        commands.forEach(each -> command(page, each));
+        CommandGroup.ALL.stream().flatMap(CommandReference::names).forEach(name -> {
+            if (name.equals("serve")) {
+                page.heading(name);
+                page.markdown(SERVE);
+            } else {
+                command(page, commands.get(name).getCommandSpec());
+            }
+        });
         return page.text();
+    }
+
+    private static Stream<String> names(CommandGroup group) {
+        return group.commands().stream().map(ListedCommand::name).filter(name -> !name.equals("help"));
     }
 
     private static void command(ReferencePage page, CommandSpec command) {
@@ -92,7 +115,7 @@ final class CommandReference {
     }
 
     private static String label(OptionSpec option) {
-        return option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
+        return String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
     }
 
     private static List<String> row(String label, ArgSpec argument) {

@@ -16,6 +16,7 @@ public final class BundledTexts implements ResourceSupplier {
             "dsqlsim/ledger/region-sets.yaml",
             "dsqlsim/ledger/round-trips.yaml",
             "dsqlsim/report/page.css",
+            "dsqlsim/report/assessment.css",
             "dsqlsim/report/lens.css",
             "dsqlsim/report/plot.css",
             "dsqlsim/report/page.js",

@@ -1,6 +1,7 @@
 package dsqlsim.lab.browser;
 
 import dsqlsim.lab.LabEngine;
+import dsqlsim.lab.internal.LabAssessment;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import java.util.ArrayList;
@@ -19,6 +20,12 @@ public final class WorkerCalls {
     @JSFunctor
     public interface ProgressCallback extends JSObject {
         void tell(double share);
+    }
+
+    /** A function of the worker that receives a partial result as JSON. */
+    @JSFunctor
+    public interface EventCallback extends JSObject {
+        void send(String event);
     }
 
     /** Nothing happens before the first call. */
@@ -50,6 +57,18 @@ public final class WorkerCalls {
     public static String compare(String path, String text, JSArrayReader<JSString> overrides, ProgressCallback progress)
             throws InvalidScenario, InterruptedException {
         return LabEngine.compare(path, text, list(overrides), Tasks.IN_TURN, progress::tell);
+    }
+
+    @JSExport
+    public static String assess(
+            String path,
+            String text,
+            JSArrayReader<JSString> overrides,
+            String alternative,
+            ProgressCallback progress,
+            EventCallback events)
+            throws InvalidScenario {
+        return new LabAssessment(path, text, list(overrides), alternative, progress::tell, events::send).run();
     }
 
     @JSExport

@@ -1,0 +1,104 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Browser;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+
+/** The way from a scenario file to an assessment, and from its cells to runs, in a real browser. */
+@Tag("external")
+class LabAssessmentPageTest {
+    /** The clients have one endpoint, so the loss of its region misses the objective. */
+    private static final String SCENARIO = """
+            dsqlsim: 1
+            duration: 60s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}
+            workload:
+              - {name: api, arrivals: 2/s, timeout: 2s, transactions: {reads: 1, writes: 1}}
+            objectives:
+              region: {rto: 60s, rpo: 0s}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private ChromeDriver driver;
+
+    @Test
+    void aFileIsAssessedAndACellOpensAsARun() throws IOException {
+        try (Browser browser = Browser.start();
+                LabServer server = new LabServer(0, new PrintWriter(Writer.nullWriter()))) {
+            driver = browser.driver;
+            driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(3));
+            driver.get(server.address().toString());
+            until("$('scenario').value");
+
+            open("empty.yaml", new byte[0]);
+            until("!$('unopened').hidden");
+            assertThat(element("unopened").getText()).isEqualTo("empty.yaml is empty.");
+
+            // The name is that of a bundled scenario, and the encoding is that of Windows PowerShell.
+            open("shop.yaml", ("\uFEFF" + SCENARIO.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE));
+            until("$('group').textContent === 'File: shop.yaml'");
+            assertThat(element("scenario").getDomProperty("value")).isEqualTo(SCENARIO);
+
+            driver.executeScript(
+                    "document.getElementById('assess').click(); document.getElementById('cancel').click()");
+            assertThat(element("state").getText()).isEqualTo("Cancelled.");
+
+            element("assess").click();
+            until("$('cancel').hidden && (!$('document').hidden || $('state').textContent !== 'Done.')");
+            assertThat(element("state").getText()).isEqualTo("Done.");
+            assertThat(element("assessment-badge").getText()).isEqualTo("FAIL");
+            assertThat(element("remedies").getText()).contains("us-east-2");
+            driver.switchTo().frame(driver.findElement(By.cssSelector("#document iframe")));
+            until("$('matrix')");
+            assertThat(driver.findElement(By.tagName("h1")).getText()).contains("misses its objectives");
+            driver.switchTo().defaultContent();
+
+            String missed = cell("region", 1);
+            String remedied = cell("region", 2);
+            assertThat(badgeOf(missed)).isEqualTo("FAIL");
+            assertThat(badgeOf(remedied)).isEqualTo("PASS");
+        }
+    }
+
+    /** Returns the address of a cell. Columns count from 1. */
+    private String cell(String failure, int column) {
+        return driver.findElement(By.xpath("//div[@id='matrix']//tr[th='" + failure + "']/td[" + column + "]/a"))
+                .getDomProperty("href");
+    }
+
+    private String badgeOf(String address) {
+        driver.get("about:blank");
+        driver.get(address);
+        until("$('badge').textContent");
+        return element("badge").getText();
+    }
+
+    private void open(String name, byte[] content) throws IOException {
+        element("file").sendKeys(Files.write(folder.resolve(name), content).toString());
+    }
+
+    private WebElement element(String id) {
+        return driver.findElement(By.id(id));
+    }
+
+    private void until(String condition) {
+        driver.executeAsyncScript(
+                "const done = arguments[0]; const $ = id => document.getElementById(id); const look = () => ("
+                        + condition + ") ? done() : setTimeout(look, 50); look()");
+    }
+}
