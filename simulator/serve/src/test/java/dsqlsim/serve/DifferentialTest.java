@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("campaign")
 class DifferentialTest {
-    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(100, 250);
+    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(100, 500);
     private static final List<String> SETTINGS = List.of(
             "set datestyle = 'SQL, DMY'",
             "set timezone = 'Asia/Kolkata'",
