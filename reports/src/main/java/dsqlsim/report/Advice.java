@@ -282,7 +282,11 @@ final class Advice {
 
     /** The main unpublished assumption behind an outage. If the run recorded which timers fired, only those are named. */
     static Optional<String> unpublished(RunResult result, RecoveryTime time) {
-        return unpublished(result, time.parts(), timers(time), time.seconds(), "the RTO");
+        Map<String, Double> parts = new LinkedHashMap<>(time.parts());
+        if (subject("catch-up", time) != null) {
+            parts.remove("catch-up"); // The named queue set its length, and no parameter of the recovery.
+        }
+        return unpublished(result, parts, timers(time), time.seconds(), "the RTO");
     }
 
     private static Map<String, String> timers(RecoveryTime time) {

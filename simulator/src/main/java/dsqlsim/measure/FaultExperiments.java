@@ -159,8 +159,8 @@ final class FaultExperiments {
                 List<Injection> suspects = timing.suspects(incident);
                 for (Injection own : suspects) {
                     if (own.fault() == fault && outage.to() > own.at()) {
-                        ServiceOutage since =
-                                series.finder(entry).part(outage, Math.max(outage.from(), own.at()), outage.to());
+                        ServiceOutage since = series.finder(entry)
+                                .part(outage, Math.max(run.onset(series, outage, entry), own.at()), outage.to());
                         Charge charge = suspects.size() == 1
                                 ? sole(series, since, own, decisive)
                                 : contested(series, since, incident, own, decisive);

@@ -240,7 +240,7 @@ final class FaultRecovery {
             if (!likeEarlier && (brief || (observed <= entry.rtoNanos() && entry.rtoNanos() != MeasurePlan.NONE))) {
                 doubt = isStale(last)
                         ? silence(series, runEnd - last.outage().lastEvidence()) + " before the run ended"
-                        : endedDuring(last);
+                        : endedDuring(series, last);
                 endedEarly |= ofClients && brief;
                 cutShortFrom = last.outage().from();
             }
@@ -309,10 +309,12 @@ final class FaultRecovery {
         return runEnd - charge.outage().lastEvidence() > RULES.lastingNanos();
     }
 
-    private String endedDuring(Charge charge) {
+    private String endedDuring(RecoverySeries series, Charge charge) {
+        boolean down = series.transaction == null
+                && series.finder(entry).down(charge.outage()).stream().anyMatch(each -> each.to() == NEVER);
         long injected = injections.get(injections.size() - 1).at();
         return injected <= charge.outage().from() && charge.outage().from() - injected <= entry.withinNanos()
-                ? endedAfter(injected) + ", before service recovered"
+                ? endedAfter(injected) + (down ? ", before service recovered" : ", while some requests still failed")
                 : "the run ended " + Figures.duration((runEnd - charge.outage().from()) / 1e9) + " into the outage";
     }
 

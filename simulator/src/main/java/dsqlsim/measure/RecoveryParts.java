@@ -346,8 +346,8 @@ final class RecoveryParts {
                 if (!recovered) {
                     yield impaired(slice.from());
                 }
-                if (slice.state() == WaitState.FAILED && "dns".equals(latest) && all.rerouted(true) != NONE) {
-                    yield "dns"; // Other clients still have the old answer.
+                if (slice.state() == WaitState.FAILED && "dns".equals(latest)) {
+                    yield "dns"; // The name has changed, but clients still have the old answer.
                 }
                 if (slice.state() == WaitState.RETRIED || slice.state() == WaitState.UNANSWERED) {
                     yield slice.state() == WaitState.RETRIED ? "retry" : "dead-connection";

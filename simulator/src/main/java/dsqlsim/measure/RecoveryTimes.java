@@ -416,6 +416,31 @@ final class RecoveryTimes {
         return new Period(from, outage.to());
     }
 
+    /**
+     * The start of an outage. A pool that needs no connection shows nothing, so a connection outage that only an outage of transactions
+     * revealed starts with that one.
+     */
+    long onset(RecoverySeries series, ServiceOutage outage, FaultEntry rules) {
+        long onset = FaultWindows.NEVER;
+        if (series.source == SeriesSource.REGION && series.operation.equals("connect")) {
+            for (int operation : new int[] {READ, WRITE}) {
+                for (ServiceOutage each : origins[SERIES * series.place + operation].outages(rules)) {
+                    if (each.period().overlaps(outage.period())) {
+                        onset = Math.min(onset, each.from());
+                    }
+                }
+            }
+        }
+        boolean revealed = onset != FaultWindows.NEVER
+                && onset - outage.from() > 2 * rules.withinNanos()
+                && series.finder(rules)
+                                .grid()
+                                .sample(new Period(outage.from(), onset - rules.withinNanos()))
+                                .unserved()
+                        == 0;
+        return revealed ? onset : outage.from();
+    }
+
     /** The first fault that is charged with a write outage without an end; -1 if there is none. */
     int unrecoveredFault() {
         for (Injection each : windows.injections()) {

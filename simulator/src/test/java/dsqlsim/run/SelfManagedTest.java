@@ -202,8 +202,10 @@ class SelfManagedTest {
         String second = "{id: again, at: 32.5h, for: 4h, zone-outage: us-east-1a}";
         RunResult twice =
                 Told.run(LIFE, "faults=[{id: burnt, at: 30h, disk: {role: database, lose: true}}, " + second + "]");
-        assertThat(Told.rto(twice, "us-east-1", "write"))
-                .isGreaterThan(Told.rto(once, "us-east-1", "write") + HOUR / 4);
+        RecoveryTime alone = VerdictCases.writes(once, once.faults().get(0).id());
+        RecoveryTime again = VerdictCases.writes(twice, "again");
+        assertThat(again.from() + again.seconds()).isGreaterThan(alone.from() + alone.seconds() + HOUR / 4);
+        assertThat(VerdictCases.writes(twice, "burnt").seconds()).isEqualTo(alone.seconds());
     }
 
     // ---- a standby
