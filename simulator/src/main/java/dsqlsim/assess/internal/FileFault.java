@@ -51,10 +51,13 @@ record FileFault(int index, Fault fault, List<Integer> responses, List<Integer> 
             if (Clusters.ACTIONS.contains(order.action())) {
                 continue;
             }
-            long at = steps.get(i).atNanos();
-            cause = order.action().equals(Restore.NAME)
-                    ? latest(causes, at, true).or(() -> latest(causes, at, false))
-                    : latest(causes, at, false);
+            // A step that waits for another belongs to the same runbook.
+            if (steps.get(i).after() == null) {
+                long at = steps.get(i).atNanos();
+                cause = order.action().equals(Restore.NAME)
+                        ? latest(causes, at, true).or(() -> latest(causes, at, false))
+                        : latest(causes, at, false);
+            }
             if (cause.isPresent()) {
                 cause.get().operations.add(i);
             }
@@ -84,7 +87,7 @@ record FileFault(int index, Fault fault, List<Integer> responses, List<Integer> 
         return fault.atNanos() + (fault.count() - 1L) * fault.everyNanos() + Math.max(0, fault.forNanos());
     }
 
-    /** Returns the times at which the responses take effect, in the order of the file. */
+    /** Returns the times at which the responses take effect, in the order of the file. Steps that wait for others have none. */
     List<Long> responseTimes(Scenario scenario) {
         List<Long> times = new ArrayList<>();
         for (int index : responses) {
@@ -94,8 +97,12 @@ record FileFault(int index, Fault fault, List<Integer> responses, List<Integer> 
                             ? restore.decisionNanos()
                             : ((Operate) order.action()).decisionNanos()));
         }
-        operations.forEach(
-                index -> times.add(scenario.around().operations().get(index).atNanos()));
+        for (int index : operations) {
+            ScheduledOrder step = scenario.around().operations().get(index);
+            if (step.after() == null) {
+                times.add(step.atNanos());
+            }
+        }
         return times;
     }
 

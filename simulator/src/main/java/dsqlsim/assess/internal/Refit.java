@@ -62,7 +62,10 @@ final class Refit {
 
     /** Only a global database can follow these orders. Elsewhere they would be rejected, and leave the objectives unverified. */
     private static void removeRegionalFailovers(YamlMap file) {
-        for (String key : List.of("faults", "operations", "monitoring")) {
+        if (SystemFile.maps(file, "operations").stream().anyMatch(Refit::isRegionalOrder)) {
+            file.remove("operations"); // The other steps of a runbook may wait for such an order.
+        }
+        for (String key : List.of("faults", "monitoring")) {
             if (file.get(key) instanceof YamlList list) {
                 list.elements()
                         .removeIf(each -> each instanceof YamlMap entry
@@ -99,8 +102,7 @@ final class Refit {
         for (YamlMap workload : SystemFile.maps(file, "workload")) {
             SystemFile.section(workload, "routing")
                     .put("home", home)
-                    .remove("failover")
-                    .remove("weights");
+                    .remove("failover").remove("policy").remove("weights");
             if (movesClients) {
                 workload.put("region", home).remove("zone");
             }
