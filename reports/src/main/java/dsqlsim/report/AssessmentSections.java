@@ -84,6 +84,11 @@ final class AssessmentSections {
         for (ParameterMargin each : result.margins()) {
             margins.add(new ReportText(each.architecture() + ": " + AssessmentWords.margin(each)));
         }
+        if (recommendation != null) {
+            recommendation
+                    .margins()
+                    .forEach(each -> margins.add(new ReportText(remediedName() + ": " + AssessmentWords.margin(each))));
+        }
         sections.add(new Section("margins", "Margins", "", margins));
         if (result.architectures().stream().anyMatch(each -> each.annualDowntime() != null)) {
             sections.add(new Section(

@@ -102,7 +102,9 @@ final class Refit {
         for (YamlMap workload : SystemFile.maps(file, "workload")) {
             SystemFile.section(workload, "routing")
                     .put("home", home)
-                    .remove("failover").remove("policy").remove("weights");
+                    .remove("failover")
+                    .remove("policy")
+                    .remove("weights");
             if (movesClients) {
                 workload.put("region", home).remove("zone");
             }
