@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the tokens of a statement, view or routine allow it to do. Each fact is an upper bound: the code cannot do more. */
+/** An upper bound on the actions of a statement, view or routine, read from its tokens. */
 final class CodeFacts {
     private static final int NAME_BYTES_MAX = 63;
     private static final int SET_CHARACTERS_READ = 200;
