@@ -30,7 +30,7 @@ import java.util.function.Function;
 public final class RiskReport {
     private static final double SECONDS = 60;
     private static final double SIX_NINES = 0.999999;
-    private static final double LEAST_MINUTES = 0.1;
+    private static final double LEAST_MINUTES = 0.001;
     private static final int CAUSES_SHOWN = 3;
     private static final String NOT_SEEN = "< ";
 
@@ -228,7 +228,7 @@ public final class RiskReport {
     /** Formats minutes for a column, in which every cell has the same unit. */
     static String minutes(Double minutes) {
         if (minutes > 0 && minutes < LEAST_MINUTES) {
-            return "under 0.1 min";
+            return "under 0.001 min";
         }
         return (minutes < 10 ? Figures.digits(coarse(minutes)) : Figures.count(Math.round(minutes))) + " min";
     }

@@ -414,7 +414,7 @@ public final class DesignRisk {
                         / stratum.samples().size();
                 if (away > 0) {
                     Observed run = kind.observed.get(i);
-                    run.ifLasting(run.episode().length())
+                    run.recovery()
                             .shares(away * stratum.samples().size())
                             .forEach((part, share) -> seconds.merge(part, share * away, Double::sum));
                 }

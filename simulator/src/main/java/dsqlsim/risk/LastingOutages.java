@@ -22,9 +22,17 @@ final class LastingOutages {
                         result.faults().stream().map(ServiceReturn::of).toList())
                 .degradation();
         if (!outage.down() && degradation != null) {
-            return new LastingOutage(degradation.cause().kind(), "service is degraded: " + degradation.text());
+            return new LastingOutage(degradation.cause().kind(), "service is degraded: " + withoutLength(degradation));
         }
         return new LastingOutage(EpisodeOutcome.FAULT, whyDown(result, design));
+    }
+
+    /** The length of a degradation in a run is that of the shortened failure, so the text leaves it out. */
+    private static String withoutLength(Degradation seen) {
+        Degradation open = new Degradation(
+                seen.region(), seen.operation(), seen.workload(), seen.transaction(), seen.from(), seen.seconds(), false,
+                seen.shares(), seen.cause());
+        return open.text().replace(" until the run ended", "");
     }
 
     private static String whyDown(RunResult result, Architecture design) {
@@ -39,9 +47,10 @@ final class LastingOutages {
                 .filter(each -> each.downtime() != null && each.downtime().evidence() != null)
                 .flatMap(each -> each.downtime().evidence().remedies().stream())
                 .toList();
-        if (missing.contains(OutageEvidence.SECOND_REGION)
-                || (missing.contains(OutageEvidence.REGIONAL_FAILOVER)
-                        && !design.span().several())) {
+        boolean needsRegion = missing.contains(OutageEvidence.SECOND_REGION)
+                || missing.contains(OutageEvidence.REGIONAL_FAILOVER)
+                || missing.contains(OutageEvidence.FAILOVER_ROUTING);
+        if (needsRegion && !design.span().several()) {
             return "the database has no second region that could take over";
         }
         if (missing.contains(OutageEvidence.REGIONAL_FAILOVER)) {

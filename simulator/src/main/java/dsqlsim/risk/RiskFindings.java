@@ -79,7 +79,7 @@ record RiskFindings(
                 rto = Math.max(
                         rto == null ? 0 : rto, each.awayIfLasting(seconds).rto());
                 failingLoad |= each.outcome().failingLoad();
-                rpo = Math.max(rpo == null ? 0 : rpo, each.ifLasting(seconds).rpo());
+                rpo = Math.max(rpo == null ? 0 : rpo, each.rpoIfLasting(seconds));
             }
         }
         return new JudgedObjective(

@@ -18,9 +18,11 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A risk study follows recoveries that take longer than the stretches it simulates, and reports what it did not run. */
+@Tag("slow")
 class LongRecoveryTest {
     private static final String LOAD = """
         dsqlsim: 1

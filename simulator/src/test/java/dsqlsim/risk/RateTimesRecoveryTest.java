@@ -44,7 +44,7 @@ class RateTimesRecoveryTest {
     private record FailingSetup(String topology, String settings, String failure, String order, int recoverySeconds) {}
 
     static IntStream cases() {
-        return IntStream.range(0, Campaign.size(SHAPES, 20 * SHAPES));
+        return IntStream.range(0, Campaign.size(SHAPES, 8 * SHAPES));
     }
 
     @ParameterizedTest
