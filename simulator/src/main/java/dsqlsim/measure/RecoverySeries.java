@@ -170,7 +170,8 @@ final class RecoverySeries {
                 log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
         long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
         ServiceGrid grid = new ServiceGrid(origin, clients, before.rate());
-        SearchRules rules = new SearchRules(limits, window, share, source == SeriesSource.SUBSET);
+        SearchRules rules =
+                new SearchRules(limits, window, share, source == SeriesSource.SUBSET, !carriesTransactions());
         return new RequestJudge(log, before.sample(limits), windows, rules, slow, grid, listener);
     }
 

@@ -25,8 +25,10 @@ final class RequestJudge {
      *
      * @param share a window is good if this share of the usual is served
      * @param endsAtEvidence true if an outage ends with its last unserved request instead of the next served one
+     * @param onDemand true for connection attempts, which stop once the pool has enough connections
      */
-    record SearchRules(LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence) {}
+    record SearchRules(
+            LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence, boolean onDemand) {}
 
     private final OperationLog log;
     private final FaultWindows windows;
@@ -192,7 +194,7 @@ final class RequestJudge {
             }
         } else if (in && isGood(number) && (runEnd - start >= rules.windowNanos || lastWindowConvinces(start))) {
             long end = end(number);
-            add(rules.endsAtEvidence ? Math.min(end, evidence()) : end);
+            add(rules.endsAtEvidence || demandEnded(start) ? Math.min(end, evidence()) : end);
             begun = NONE;
         }
         if (in || !isUndecided(number)) {
@@ -203,6 +205,14 @@ final class RequestJudge {
             count(number, -1);
         }
         next++;
+    }
+
+    /** True if the lapse's last attempts included a success, after which the pool needed no connection until {@code nextStart}. */
+    private boolean demandEnded(long nextStart) {
+        return rules.onDemand
+                && nextStart - evidence() > RULES.lastingNanos()
+                && lastServed > begun
+                && evidence() - lastServed < RULES.slowestNanos();
     }
 
     private void tally(long number, boolean in, long now) {

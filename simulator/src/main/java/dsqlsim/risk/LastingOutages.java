@@ -30,8 +30,15 @@ final class LastingOutages {
     /** The length of a degradation in a run is that of the shortened failure, so the text leaves it out. */
     private static String withoutLength(Degradation seen) {
         Degradation open = new Degradation(
-                seen.region(), seen.operation(), seen.workload(), seen.transaction(), seen.from(), seen.seconds(), false,
-                seen.shares(), seen.cause());
+                seen.region(),
+                seen.operation(),
+                seen.workload(),
+                seen.transaction(),
+                seen.from(),
+                seen.seconds(),
+                false,
+                seen.shares(),
+                seen.cause());
         return open.text().replace(" until the run ended", "");
     }
 

@@ -44,7 +44,10 @@ class RateTimesRecoveryTest {
     private record FailingSetup(String topology, String settings, String failure, String order, int recoverySeconds) {}
 
     static IntStream cases() {
-        return IntStream.range(0, Campaign.size(SHAPES, 8 * SHAPES));
+        // In these cases the pool needs no new connection for minutes after the recovery.
+        IntStream idlePools = IntStream.of(34, 46);
+        return IntStream.concat(idlePools, IntStream.range(0, Campaign.size(SHAPES, 12 * SHAPES)))
+                .distinct();
     }
 
     @ParameterizedTest
