@@ -147,6 +147,7 @@ public final class RiskStudy {
                         each.lasts().mean() / 1e9,
                         each.line() == 0))
                 .toList();
+        Fit own = Fit.all(scenario).get(0);
         return new RiskResult(
                 RiskResult.FORMAT,
                 new ScenarioSource(
@@ -158,7 +159,7 @@ public final class RiskStudy {
                 leftOut,
                 scenario.assumed(),
                 Reproduction.of("risk", scenario, seed) + options,
-                scenario.topology().design().name());
+                own.architecture().name());
     }
 
     /** Studies one architecture. An internal error becomes its result, so that it does not affect the others. */

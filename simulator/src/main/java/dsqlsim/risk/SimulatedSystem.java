@@ -26,7 +26,7 @@ import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,7 +100,7 @@ final class SimulatedSystem implements FailingSystem {
 
     /** Returns the runbook steps that follow an alarm. Unlike steps at a fixed time, they respond to any failure. */
     private static List<ScheduledOrder> stepsAfterAlarms(Scenario scenario) {
-        Set<String> triggers = new HashSet<>();
+        Set<String> triggers = new LinkedHashSet<>();
         scenario.around().monitors().forEach(each -> triggers.add(each.name()));
         List<ScheduledOrder> steps;
         do {
