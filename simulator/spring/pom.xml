@@ -59,7 +59,7 @@
             <id>example</id>
             <phase>post-integration-test</phase>
             <goals><goal>test</goal></goals>
-            <configuration><test>ExampleCheck</test></configuration>
+            <configuration><test>ExampleCheck</test><groups>any() | none()</groups></configuration>
           </execution>
         </executions>
       </plugin>

@@ -117,7 +117,7 @@ final class Bank {
                 UUID key = UUID.nameUUIDFromBytes(invoice.getBytes(UTF_8));
                 payments.add(() -> {
                     transact(
-                            30,
+                            100,
                             each -> sql(each, "insert into payment values (?, ?) on conflict do nothing", key, invoice),
                             pool);
                     return null;

@@ -14,6 +14,7 @@ import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,25 @@ class PoolsAndSchedulersTest {
     @MustCover({Situation.CONNECTION_BROKEN, Situation.UNKNOWN_COMMITTED})
     void hikariReplacesBrokenConnectionsWhileItIsExhausted(SimulatedApp app) {
         Bank.pooledPayments(app);
+    }
+
+    @Test
+    void aPoolTimeOutIsVirtualAndRepeats() {
+        List<List<String>> histories = new ArrayList<>();
+        for (int run = 0; run < 2; run++) {
+            try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
+                DataSource pool = Bank.pool(app, 1);
+                app.actor("greedy", () -> {
+ try (Connection held = pool.getConnection()) {
+ Bank.sql(held, "select 1");
+ Bank.sql(pool, "select 2");
+ }
+ });
+                assertThatThrownBy(app::run).hasMessageContaining("request timed out after 30000ms");
+                histories.add(app.history());
+            }
+        }
+        assertThat(histories.get(0)).isEqualTo(histories.get(1));
     }
 
     /** Two schedulers share three tasks. Each task must run, although its scheduler may crash. */

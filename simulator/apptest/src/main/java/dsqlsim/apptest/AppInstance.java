@@ -204,7 +204,7 @@ public final class AppInstance<T> {
                 checks.actorEnded(name, thrown);
             }
         } else if (crashes > 0 && Throwables.getCausalChain(thrown).stream().anyMatch(SQLException.class::isInstance)) {
-            monitor.history.add(name, "fails to start: " + Throwables.getRootCause(thrown));
+            monitor.history.add(name, "fails to start: " + RunHistory.describe(Throwables.getRootCause(thrown)));
             scheduler.after(0, () -> restart(RESTART_NANOS)); // A supervisor would try again.
         } else {
             state = InstanceState.FAILED;

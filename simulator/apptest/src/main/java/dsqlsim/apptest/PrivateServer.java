@@ -51,7 +51,7 @@ final class PrivateServer {
     }
 
     PostgresAddress superuser() {
-        return server.address();
+        return server.fastestAddress();
     }
 
     void giveBack() {

@@ -141,7 +141,7 @@ final class RunChecks {
     }
 
     void actorEnded(String name, @Nullable Throwable thrown) {
-        monitor.history.add(name, thrown == null ? "finishes" : "throws " + thrown);
+        monitor.history.add(name, thrown == null ? "finishes" : "throws " + RunHistory.describe(thrown));
         if (thrown == null) {
             return;
         }
@@ -173,7 +173,7 @@ final class RunChecks {
 
     /** Applications survive the death of a pool thread, so only an error, such as a failed assertion, fails the run. */
     private void threadFailed(Actor actor, Throwable thrown) {
-        monitor.history.add(actor.name(), "ends with an uncaught " + thrown);
+        monitor.history.add(actor.name(), "ends with an uncaught " + RunHistory.describe(thrown));
         Arrays.stream(thrown.getStackTrace())
                 .filter(frame -> !frame.getClassName().matches("(java|jdk|org\\.postgresql)\\..*"))
                 .findFirst()

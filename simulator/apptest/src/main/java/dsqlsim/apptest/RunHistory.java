@@ -6,6 +6,7 @@ import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /** The lines that describe a run: statements, replies, faults and true outcomes. */
 final class RunHistory {
@@ -15,6 +16,8 @@ final class RunHistory {
     private static final int LINE_CHARACTERS = 240;
     private static final int NAME_COLUMNS = 10;
     private static final CharMatcher BLANKS = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
+    /** The ordinal of a pool within the JVM, or an identity hash code. */
+    private static final Pattern JVM_NUMBER = Pattern.compile("(?<=[Pp]ool)-\\d+|@\\p{XDigit}{5,8}\\b");
 
     private final LongSupplier clock;
     private final List<String> lines = new ArrayList<>();
@@ -28,6 +31,11 @@ final class RunHistory {
     static String seconds(long nanos) {
         long millis = nanos / RunMonitor.MILLI;
         return millis / 1000 + "." + Strings.padStart(String.valueOf(millis % 1000), 3, '0');
+    }
+
+    /** Describes an exception without the numbers that differ between repetitions of a run. */
+    static String describe(Throwable thrown) {
+        return JVM_NUMBER.matcher(thrown.toString()).replaceAll("");
     }
 
     void add(String subject, String text) {
