@@ -56,11 +56,11 @@ class PoolsAndSchedulersTest {
             try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1")).schema(Bank.SCHEMA)) {
                 DataSource pool = Bank.pool(app, 1);
                 app.actor("greedy", () -> {
- try (Connection held = pool.getConnection()) {
- Bank.sql(held, "select 1");
- Bank.sql(pool, "select 2");
- }
- });
+                    try (Connection held = pool.getConnection()) {
+                        Bank.sql(held, "select 1");
+                        Bank.sql(pool, "select 2");
+                    }
+                });
                 assertThatThrownBy(app::run).hasMessageContaining("request timed out after 30000ms");
                 histories.add(app.history());
             }

@@ -38,7 +38,7 @@ public final class AppInstance<T> {
         void accept(T service) throws Exception;
     }
 
-    private enum InstanceState {
+    private enum StartPhase {
         NEW,
         STARTING,
         UP,
@@ -65,7 +65,7 @@ public final class AppInstance<T> {
     private final RunChecks checks;
     private final ActorScheduler scheduler;
     private final List<Actor> waiters = new ArrayList<>();
-    private InstanceState state = InstanceState.NEW;
+    private StartPhase state = StartPhase.NEW;
     private @Nullable T service;
     private int crashes;
 
@@ -84,8 +84,8 @@ public final class AppInstance<T> {
      */
     public T get() {
         launchOnce(0);
-        awaitUntil(() -> state != InstanceState.STARTING);
-        checkState(state == InstanceState.UP, "the instance '%s' failed to start", name);
+        awaitUntil(() -> state != StartPhase.STARTING);
+        checkState(state == StartPhase.UP, "the instance '%s' failed to start", name);
         return service;
     }
 
@@ -126,7 +126,7 @@ public final class AppInstance<T> {
     /** Crashes the instance now, and restarts it after a downtime. If the caller belongs to the instance, this never returns. */
     public void crash(Duration downtime) {
         Actor caller = caller();
-        checkState(state != InstanceState.NEW, "the instance '%s' has not started", name);
+        checkState(state != StartPhase.NEW, "the instance '%s' has not started", name);
         kill(nanos(downtime));
         while (caller.hasCrashed()) {
             caller.pause(Actor.FOREVER);
@@ -136,7 +136,7 @@ public final class AppInstance<T> {
     /** Stops all threads of the instance for a time, as a long garbage collection would. Its connections stay open. */
     public void pause(Duration length) {
         Actor caller = caller();
-        checkState(state != InstanceState.NEW, "the instance '%s' has not started", name);
+        checkState(state != StartPhase.NEW, "the instance '%s' has not started", name);
         freeze(nanos(length));
         if (name.equals(caller.instance())) {
             caller.pause(0);
@@ -182,13 +182,13 @@ public final class AppInstance<T> {
     }
 
     void launchOnce(long delayNanos) {
-        if (state == InstanceState.NEW) {
+        if (state == StartPhase.NEW) {
             launch(delayNanos);
         }
     }
 
     private void launch(long delayNanos) {
-        state = InstanceState.STARTING;
+        state = StartPhase.STARTING;
         Callable<T> body = () -> {
             monitor.history.add(name, crashes == 0 ? "starts" : "restarts");
             service = start.call();
@@ -199,7 +199,7 @@ public final class AppInstance<T> {
 
     private void started(@Nullable Throwable thrown) {
         if (job || thrown == null) {
-            state = InstanceState.UP;
+            state = StartPhase.UP;
             if (job) {
                 checks.actorEnded(name, thrown);
             }
@@ -207,7 +207,7 @@ public final class AppInstance<T> {
             monitor.history.add(name, "fails to start: " + RunHistory.describe(Throwables.getRootCause(thrown)));
             scheduler.after(0, () -> restart(RESTART_NANOS)); // A supervisor would try again.
         } else {
-            state = InstanceState.FAILED;
+            state = StartPhase.FAILED;
             checks.fail(
                     "start of " + name,
                     "The instance '" + name + "' failed to start: " + thrown + RunChecks.advice(thrown),
@@ -236,7 +236,7 @@ public final class AppInstance<T> {
 
     /** Closes the service after the test, so that it leaves nothing behind in static state. A failure to close is ignored. */
     void shutDown() {
-        if (state == InstanceState.UP && service instanceof AutoCloseable resource) {
+        if (state == StartPhase.UP && service instanceof AutoCloseable resource) {
             Callable<Void> body = () -> {
                 resource.close();
                 return null;

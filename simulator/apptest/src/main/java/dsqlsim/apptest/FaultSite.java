@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  * @param background true if application code has started the sender
  */
 record FaultSite(String sender, String sql, boolean commit, boolean inInstance, boolean background) {
+    /** The sender of a statement that was under way when its instance crashed. No code sees its result. */
+    static final String CRASHED = "(crashed)";
+
     private static final int SQL_CHARACTERS = 120;
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'|(?<![\\w$])\\d[\\d.]*+");
     private static final Pattern LIST = Pattern.compile("\\?[?, ]*\\?");
@@ -21,8 +24,9 @@ record FaultSite(String sender, String sql, boolean commit, boolean inInstance, 
             Pattern.compile("(?i)(/\\*.*?\\*/ ?)?(select|insert|update|delete|with)\\b");
 
     static FaultSite of(Actor sender, String sql, boolean commit) {
-        return new FaultSite(
-                sender.role(), sql, commit, sender.instance() != null && !sender.hasCrashed(), sender.isAdopted());
+        return sender.hasCrashed()
+                ? new FaultSite(CRASHED, sql, commit, false, true)
+                : new FaultSite(sender.role(), sql, commit, sender.instance() != null, sender.isAdopted());
     }
 
     /** Removes the literals from a statement, because they can differ between runs. */

@@ -149,7 +149,8 @@ final class RunSeries {
     String coverage(Collection<FaultType> types) {
         StringBuilder text = new StringBuilder("Runs by situation: " + (covered.isEmpty() ? "none" : covered));
         List<FaultSite> missed = sites.keySet().stream()
-                .filter(site -> types.stream().anyMatch(site::admits))
+                .filter(site -> !site.sender().equals(FaultSite.CRASHED)
+                        && types.stream().anyMatch(site::admits))
                 .filter(site -> sites.get(site).struck.isEmpty() || unstruck(site) > 0)
                 .toList();
         if (!missed.isEmpty()) {

@@ -68,7 +68,7 @@ public final class Actor {
     /** The permit of {@link LockSupport}. */
     volatile boolean permit;
     /** The reason for its current wait, or null during its turn. */
-    volatile @Nullable WaitKind waiting;
+    volatile @Nullable WaitReason waiting;
     /** The monitor through which it gets its next turn, because its thread must not hold that monitor meanwhile; else null. */
     volatile @Nullable Object turnMonitor;
 
@@ -174,11 +174,11 @@ public final class Actor {
 
     /** Lets simulated time pass, until the given time is over or {@link #wakeAfter} ends the pause. */
     public void pause(long nanos) {
-        await(WaitKind.REPLY, nanos, null);
+        await(WaitReason.REPLY, nanos, null);
     }
 
     /** Ends the turn, and returns in the next one. */
-    void await(WaitKind kind, long nanos, @Nullable Object awaited) {
+    void await(WaitReason kind, long nanos, @Nullable Object awaited) {
         requireLive();
         boolean wasSimulating = simulating;
         simulating = true;
@@ -187,7 +187,7 @@ public final class Actor {
             spins = 0;
             waiting = kind;
             subject = awaited;
-            turnMonitor = kind == WaitKind.NOTIFICATION ? awaited : null;
+            turnMonitor = kind == WaitReason.NOTIFICATION ? awaited : null;
             if (nanos != FOREVER) {
                 wakeAfter(Math.min(nanos, PAUSE_NANOS_MAX));
             }
@@ -278,7 +278,7 @@ public final class Actor {
 
     long readClock() {
         if (++clockReads > (isTest() ? CLOCK_READS_PER_TEST_TURN : CLOCK_READS_PER_TURN)) {
-            await(WaitKind.READY, 1_000_000, null);
+            await(WaitReason.READY, 1_000_000, null);
         }
         return scheduler.now();
     }
@@ -286,7 +286,7 @@ public final class Actor {
     /** Counts an iteration of a busy loop, and ends the turn if the loop may be waiting for another actor. */
     void spin() {
         if (++spins > SPINS_PER_TURN) {
-            await(WaitKind.READY, 1_000_000, null);
+            await(WaitReason.READY, 1_000_000, null);
         }
     }
 

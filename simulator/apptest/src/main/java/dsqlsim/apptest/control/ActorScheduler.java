@@ -128,7 +128,7 @@ public final class ActorScheduler implements AutoCloseable {
     /** Ends an actor's wait. Its turn is scheduled when the current turn ends. */
     void wake(Actor actor) {
         if (actor.waiting != null && !actor.stopped && !woken.contains(actor)) {
-            actor.waiting = WaitKind.READY;
+            actor.waiting = WaitReason.READY;
             woken.add(actor);
         }
     }
@@ -152,7 +152,7 @@ public final class ActorScheduler implements AutoCloseable {
             return;
         }
         if (!actor.isTest() && (suspended || now() < actor.group.pausedUntil)) {
-            actor.waiting = WaitKind.READY;
+            actor.waiting = WaitReason.READY;
             deferred.add(actor);
             return;
         }
@@ -297,7 +297,7 @@ public final class ActorScheduler implements AutoCloseable {
     }
 
     private void resumeDeferred() {
-        deferred.stream().filter(each -> each.waiting == WaitKind.READY).forEach(this::wake);
+        deferred.stream().filter(each -> each.waiting == WaitReason.READY).forEach(this::wake);
         deferred.clear();
         scheduleWoken();
     }

@@ -96,7 +96,7 @@ final class AdoptedThreads {
     private Actor enlist(ActorGroup group, ActorOrigin origin, Thread thread, String name, String role) {
         thread.setDaemon(true); // A thread that cannot be unwound must not keep the JVM alive.
         Actor actor = new Actor(scheduler, group, origin, thread, name, role);
-        actor.waiting = WaitKind.READY;
+        actor.waiting = WaitReason.READY;
         register(actor);
         return actor;
     }
@@ -146,7 +146,7 @@ final class AdoptedThreads {
         if (target.isTest()) {
             caller.scheduler.testInterrupted = true;
         }
-        WaitKind kind = target.waiting;
+        WaitReason kind = target.waiting;
         if (kind != null && kind.interruptible) {
             caller.scheduler.wake(target);
         }

@@ -51,7 +51,7 @@ final class BackgroundWork {
             waits = 0;
         }
 
-        void waited(WaitKind kind, long nanos) {
+        void waited(WaitReason kind, long nanos) {
             if (kind.interruptible && nanos != Actor.FOREVER) {
                 quietWaits++;
                 waits++;
@@ -136,7 +136,7 @@ final class BackgroundWork {
     }
 
     private static boolean isWorking(Actor actor) {
-        return actor.waiting == WaitKind.READY || actor.waiting == WaitKind.REPLY;
+        return actor.waiting == WaitReason.READY || actor.waiting == WaitReason.REPLY;
     }
 
     private static boolean willContinue(Actor actor) {

@@ -81,7 +81,7 @@ final class ForeignThreads {
         }
         if (target.waiting == null) {
             target.permit = true;
-        } else if (target.waiting == WaitKind.PARK && CallerKind.ofThisCall() == CallerKind.APPLICATION) {
+        } else if (target.waiting == WaitReason.PARK && CallerKind.ofThisCall() == CallerKind.APPLICATION) {
             target.scheduler.escaped("The thread '" + Thread.currentThread().getName() + "' wakes '" + target.name()
                     + "', but it was started outside this run." + REMEDY);
         }

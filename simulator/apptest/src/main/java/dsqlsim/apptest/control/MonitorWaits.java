@@ -52,7 +52,7 @@ final class MonitorWaits {
             return;
         }
         while (actor.scheduler.monitors.isHeldByAnother(actor, lock)) {
-            actor.await(WaitKind.MONITOR_ENTRY, Actor.FOREVER, lock);
+            actor.await(WaitReason.MONITOR_ENTRY, Actor.FOREVER, lock);
         }
         track(actor, lock);
     }
@@ -112,7 +112,7 @@ final class MonitorWaits {
         if (lock == null || !isHeldByAnother(actor, lock)) {
             return false;
         }
-        actor.waiting = WaitKind.MONITOR_ENTRY;
+        actor.waiting = WaitReason.MONITOR_ENTRY;
         return true;
     }
 
@@ -132,7 +132,7 @@ final class MonitorWaits {
         actor.simulating = true;
         actor.running = false;
         actor.subject = lock;
-        actor.waiting = WaitKind.MONITOR_ENTRY;
+        actor.waiting = WaitReason.MONITOR_ENTRY;
         actor.turnMonitor = lock;
         replaceOwned(actor);
         return true;
@@ -183,7 +183,7 @@ final class MonitorWaits {
     /** Lets the actors that wait to enter the selected monitors try again. */
     void wakeEntrants(Predicate<Object> selected) {
         for (Actor each : scheduler.actors) {
-            if (each.waiting == WaitKind.MONITOR_ENTRY && selected.test(each.subject)) {
+            if (each.waiting == WaitReason.MONITOR_ENTRY && selected.test(each.subject)) {
                 scheduler.wake(each);
             }
         }
@@ -204,7 +204,7 @@ final class MonitorWaits {
             track(actor, lock);
             waiters.add(actor);
             actor.await(
-                    WaitKind.NOTIFICATION, millis == 0 ? Actor.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis), lock);
+                    WaitReason.NOTIFICATION, millis == 0 ? Actor.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis), lock);
             waiters.remove(actor);
             if (!Thread.interrupted()) {
                 return;
@@ -228,7 +228,7 @@ final class MonitorWaits {
 
     void notifyWaiters(Object lock, int most) {
         waiters.stream()
-                .filter(each -> each.subject == lock && each.waiting == WaitKind.NOTIFICATION)
+                .filter(each -> each.subject == lock && each.waiting == WaitReason.NOTIFICATION)
                 .filter(each -> !each.hasCrashed() && !each.stopped)
                 .limit(most)
                 .forEach(scheduler::wake);

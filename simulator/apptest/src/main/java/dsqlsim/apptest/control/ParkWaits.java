@@ -37,7 +37,7 @@ final class ParkWaits {
         try {
             actor.requireLive();
             if (!actor.permit && nanos > 0 && !actor.thread.isInterrupted()) {
-                actor.await(WaitKind.PARK, nanos == Long.MAX_VALUE ? Actor.FOREVER : nanos, blocker);
+                actor.await(WaitReason.PARK, nanos == Long.MAX_VALUE ? Actor.FOREVER : nanos, blocker);
             }
         } catch (Actor.RunEnded e) {
             if (!actor.activity.idle) {
@@ -66,7 +66,7 @@ final class ParkWaits {
             ForeignThreads.unparkedAfterCrash(current, target);
         } else {
             target.permit = true;
-            if (target.waiting == WaitKind.PARK) {
+            if (target.waiting == WaitReason.PARK) {
                 current.scheduler.wake(target);
             }
         }

@@ -79,7 +79,7 @@ public final class ThreadGuard {
         if (actor == null || actor.scheduler.actors.size() == 1) {
             Thread.yield();
         } else {
-            actor.await(WaitKind.READY, YIELD_NANOS, null);
+            actor.await(WaitReason.READY, YIELD_NANOS, null);
         }
     }
 

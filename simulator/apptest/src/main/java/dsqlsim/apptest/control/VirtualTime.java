@@ -89,7 +89,7 @@ public final class VirtualTime {
         Actor actor = Actor.controlled();
         actor.requireLive();
         if (!actor.thread.isInterrupted()) {
-            actor.await(WaitKind.SLEEP, nanos, null);
+            actor.await(WaitReason.SLEEP, nanos, null);
         }
         if (Thread.interrupted()) {
             throw new InterruptedException("sleep interrupted");

@@ -29,13 +29,13 @@ final class WaitReport {
     }
 
     static String line(Actor actor) {
-        WaitKind kind = actor.waiting;
+        WaitReason kind = actor.waiting;
         Actor holder = holder(actor);
         StringBuilder text = new StringBuilder("'" + actor.name() + "' " + place(actor.thread.getStackTrace()));
         if (kind != null) {
             text.append(", ").append(kind.description);
         }
-        if (actor.subject != null && kind != WaitKind.READY) {
+        if (actor.subject != null && kind != WaitReason.READY) {
             text.append(" (" + actor.subject.getClass().getName() + ")");
         }
         if (holder != null) {
@@ -46,10 +46,10 @@ final class WaitReport {
 
     /** The actor that holds the lock or monitor for which an actor waits, or null. */
     private static @Nullable Actor holder(Actor actor) {
-        if (actor.waiting == WaitKind.MONITOR_ENTRY) {
+        if (actor.waiting == WaitReason.MONITOR_ENTRY) {
             return actor.scheduler.monitors.owner(actor.subject);
         }
-        Thread owner = actor.waiting == WaitKind.PARK ? JdkInternals.exclusiveOwner(actor.subject) : null;
+        Thread owner = actor.waiting == WaitReason.PARK ? JdkInternals.exclusiveOwner(actor.subject) : null;
         return owner == null ? null : actor.scheduler.threads.member(owner);
     }
 

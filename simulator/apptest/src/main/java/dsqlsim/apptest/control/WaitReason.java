@@ -1,7 +1,7 @@
 package dsqlsim.apptest.control;
 
 /** The reasons for which an actor gives up its turn. */
-enum WaitKind {
+enum WaitReason {
     /** The actor can run, and its turn is scheduled or deferred. */
     READY("is ready to run", false),
     REPLY("waits for a reply", false),
@@ -15,7 +15,7 @@ enum WaitKind {
     final String description;
     final boolean interruptible;
 
-    WaitKind(String description, boolean interruptible) {
+    WaitReason(String description, boolean interruptible) {
         this.description = description;
         this.interruptible = interruptible;
     }
