@@ -202,7 +202,7 @@ final class SimulatedSystem implements FailingSystem {
             lost = Math.round(run.writesPerSecond() * run.backupAge().get().meanSeconds());
             rpo = Math.max(rpo, run.backupAge().get().maxSeconds());
         }
-        List<Integer> interrupted = interrupted(episode, begin, run);
+        List<Integer> interrupted = interrupted(episode, begin, run, away);
         return new EpisodeOutcome(
                 episode,
                 away,
@@ -244,13 +244,17 @@ final class SimulatedSystem implements FailingSystem {
                 .orElse(null);
     }
 
-    /** Returns the stretches of an episode that ended during a recovery. */
-    private static List<Integer> interrupted(Episode episode, double begin, ShortRun run) {
+    /** Returns the stretches of an episode that ended during a recovery, or so soon after one that the run cannot tell. */
+    private static List<Integer> interrupted(Episode episode, double begin, ShortRun run, List<AwayTime> away) {
         double[] changes = episode.changes();
         List<Integer> stretches = new ArrayList<>();
         for (int i = 1; i < changes.length; i++) {
             double end = begin + changes[i];
-            if (run.interruptedAtSeconds().stream().anyMatch(each -> Math.abs(each - end) < SAME_TIME_SECONDS)) {
+            double change = changes[i];
+            boolean justRecovered = away.stream()
+                    .anyMatch(each -> each.down() && each.to() >= change - 1 && each.to() < change - SAME_TIME_SECONDS);
+            if (justRecovered
+                    || run.interruptedAtSeconds().stream().anyMatch(each -> Math.abs(each - end) < SAME_TIME_SECONDS)) {
                 stretches.add(i - 1);
             }
         }

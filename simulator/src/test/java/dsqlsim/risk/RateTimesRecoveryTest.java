@@ -44,9 +44,9 @@ class RateTimesRecoveryTest {
     private record FailingSetup(String topology, String settings, String failure, String order, int recoverySeconds) {}
 
     static IntStream cases() {
-        // In these cases the pool needs no new connection for minutes after the recovery.
-        IntStream idlePools = IntStream.of(34, 46);
-        return IntStream.concat(idlePools, IntStream.range(0, Campaign.size(SHAPES, 12 * SHAPES)))
+        // In two cases the pool is idle for minutes after the recovery. In the third, a recovery ends as its run does.
+        IntStream regressions = IntStream.of(34, 46, 96);
+        return IntStream.concat(regressions, IntStream.range(0, Campaign.size(SHAPES, 12 * SHAPES)))
                 .distinct();
     }
 
