@@ -36,7 +36,10 @@ run DSQLSIM_PREPARE=1 "$release/dsqlsim" --version > "$place/out"
 chmod -R a-w "$release" # a run writes nothing there
 
 run "$release/dsqlsim" run adjudicator-leader-crash --html report.html > "$place/out" 2> "$place/said"
-[ ! -s "$place/said" ] || fail "unexpected output on standard error: $(cat "$place/said")"
+# On a busy machine, the run reports its progress on standard error.
+if grep -vE '^adjudicator-leader-crash: [0-9.]+ %, .* left$' "$place/said" > "$place/errors"; then
+    fail "unexpected output on standard error: $(cat "$place/errors")"
+fi
 [ -s "$place/data/report.html" ] || fail "report.html was not written"
 grep -q "^PASS  adjudicator-leader-crash" "$place/out" || fail "unexpected output: $(cat "$place/out")"
 bash -n "$release/completion.sh"
