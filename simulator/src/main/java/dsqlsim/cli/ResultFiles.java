@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,9 +105,12 @@ final class ResultFiles {
                         ? HtmlReport.render(result, exemplars, requirements, link)
                                 .getBytes(StandardCharsets.UTF_8)
                         : format.bytes(result, exemplars, requirements)));
-        for (Map.Entry<Path, byte[]> each : contents.entrySet()) {
-            makeFolder(each.getKey());
-            FileOutput.write(each.getKey(), each.getValue());
+        // The JSON file may be a rolling baseline, so it is replaced only after every other file was written.
+        List<Path> order = new ArrayList<>(contents.keySet());
+        order.sort(Comparator.comparing(target -> target.equals(targets.get(ReportFormat.JSON))));
+        for (Path target : order) {
+            makeFolder(target);
+            FileOutput.write(target, contents.get(target));
         }
         return List.copyOf(contents.keySet());
     }

@@ -368,11 +368,13 @@ public final class RunCommand implements Callable<Integer> {
             throws UnwritableOutputException {
         String address =
                 without.isEmpty() ? LabAddress.link(scenario, result.run().seed()) : null;
+        // The result files come last, so that a failed recording leaves a rolling baseline unchanged.
+        List<Path> recordings = new ArrayList<>(traces.write());
+        recordings.addAll(history.write(scenario.name()));
+        recordings.addAll(transactions.write());
         List<Path> written =
                 new ArrayList<>(files.write(scenario, several, result, traces.exemplars(), requirements, address));
-        written.addAll(traces.write());
-        written.addAll(history.write(scenario.name()));
-        written.addAll(transactions.write());
+        written.addAll(recordings);
         if (!quiet) {
             said.files(written);
         }

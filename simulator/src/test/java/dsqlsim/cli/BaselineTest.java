@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BaselineTest {
@@ -54,6 +56,18 @@ class BaselineTest {
             assertThat(out.toString()).contains("latency.commit.p50: ");
             assertThat(run(slower)).isZero();
             assertThat(out.toString()).contains("the runs are identical");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFailedOutputLeavesARollingBaselineUnchanged() throws IOException {
+        byte[] before = Files.readAllBytes(Path.of(stored));
+        for (String output : new String[] {"--junit", "--history"}) {
+            assertThat(run("run", scenario, "--seed", "2", "--baseline", stored, "--json", stored, output, "/dev/full"))
+                    .isEqualTo(2);
+            assertThat(err.toString()).contains("cannot write /dev/full");
+            assertThat(Path.of(stored)).hasBinaryContent(before);
         }
     }
 
