@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the reports of the example project. Maven runs this after it has built the example. */
+@Tag("campaign")
 class ExampleCheck {
     private static String report(String name) throws IOException {
         return Files.readString(Path.of("target/example/target/surefire-reports/com.example." + name + ".txt"));

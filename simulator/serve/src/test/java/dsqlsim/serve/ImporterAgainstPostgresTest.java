@@ -2,7 +2,6 @@ package dsqlsim.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsqlsim.expression.Evaluator;
 import dsqlsim.expression.ExpressionParser;
@@ -15,9 +14,9 @@ import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.testing.ExternalTool;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlMap;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -190,10 +188,7 @@ class ImporterAgainstPostgresTest {
     @Test
     @Tag("external")
     void expressionsHavePgbenchValues(@TempDir Path folder) throws IOException, InterruptedException, InvalidScenario {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .anyMatch(each -> Files.isExecutable(Path.of(each, "pgbench"))),
-                "pgbench is not installed");
+        ExternalTool.PGBENCH.require(ExternalTool.find("pgbench").isPresent());
         StringBuilder script = new StringBuilder();
         List<String> simulated = new ArrayList<>();
         for (String expression : EXPRESSIONS) {

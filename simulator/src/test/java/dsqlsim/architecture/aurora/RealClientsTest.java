@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pools and drivers that behave as in public bug reports. */
-@Tag("external")
+@Tag("slow")
 class RealClientsTest {
     private static final String MULTI_AZ = "topology: {architecture: aurora-multi-az, regions: [us-east-1]}\n";
 

@@ -1,0 +1,63 @@
+package dsqlsim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** No test is skipped silently, and the tags select the tests as CONTRIBUTING.md describes. */
+class TestSelectionTest {
+    private static final Path ROOT = Path.of("..");
+
+    /** The text of each test class, by its path. */
+    private static final Map<String, String> SOURCES = new TreeMap<>();
+
+    @BeforeAll
+    static void read() throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT)) {
+            for (Path file : files.toList()) {
+                String path = ROOT.relativize(file).toString().replace('\\', '/');
+                if (path.matches("(?!.*/target/|.*/TestSelectionTest).*/src/test/java/.*Test\\.java")) {
+                    SOURCES.put(path, Files.readString(file));
+                }
+            }
+        }
+        assertThat(SOURCES).containsKey("simulator/src/test/java/dsqlsim/TidyTest.java");
+    }
+
+    @Test
+    void noTestSkipsItselfWithAnAssumption() {
+        assertThat(containing("import .*\\.api\\.Assumptions\\b"))
+                .as("Use ExternalTool, which reports the skip and fails in CI")
+                .isEmpty();
+    }
+
+    @Test
+    void campaignsHaveTheirTag() {
+        assertThat(containing("Campaign[.#](size|isFull)|\"dsqlsim\\.full\""))
+                .as(".ci/full selects by @Tag(\"campaign\")")
+                .isSubsetOf(containing("Tag\\(\"campaign\"\\)"));
+    }
+
+    @Test
+    void taggedPropertiesHaveTheTagOfJqwik() {
+        assertThat(containing("(?s)\\A(?=.*@(Property|Example)\\b).*@Tag\\("))
+                .as("jqwik ignores the @Tag of JUnit Jupiter")
+                .isSubsetOf(containing("net\\.jqwik\\.api\\.Tag\\b"));
+    }
+
+    private static List<String> containing(String regex) {
+        Pattern pattern = Pattern.compile(regex);
+        return SOURCES.keySet().stream()
+                .filter(path -> pattern.matcher(SOURCES.get(path)).find())
+                .toList();
+    }
+}
