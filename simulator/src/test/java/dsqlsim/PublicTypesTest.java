@@ -45,6 +45,22 @@ class PublicTypesTest {
                 .isEmpty();
     }
 
+    @Test
+    void guardedTypesHaveNoTypeAnnotations() throws IOException {
+        Set<String> annotated = new TreeSet<>();
+        for (String file : files()) {
+            if (SOURCE.matcher(file).matches() && !file.contains("/internal/")) {
+                String text = Files.readString(ROOT.resolve(file));
+                if (PUBLIC_TYPE.matcher(text).find() && text.contains("org.jspecify")) {
+                    annotated.add(file);
+                }
+            }
+        }
+        assertThat(annotated)
+                .as("sigtest cannot read a class that uses @Nullable. Describe null in a comment instead")
+                .isEmpty();
+    }
+
     private static Set<String> api(String module) throws IOException {
         Set<String> types = new TreeSet<>();
         Path released = ROOT.resolve(module + "/src/test/api/released.sig");

@@ -112,6 +112,10 @@ public final class Recorder implements Observer {
         recoveries.started(attempt);
     }
 
+    /** Records nothing. The API guard requires this released override. */
+    @Override
+    public void sent(Attempt attempt) {}
+
     @Override
     public void answered(Attempt attempt, Operation operation, long from, long now) {
         clients.answered(attempt, operation, from, now);

@@ -4,7 +4,6 @@ import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The downtime and data loss in one simulated episode.
@@ -29,7 +28,7 @@ public record EpisodeOutcome(
         double rpo,
         boolean overwrites,
         List<Integer> interrupted,
-        @Nullable LastingOutage lasting,
+        LastingOutage lasting,
         boolean failingLoad)
         implements Serializable {
     /** Who is served again in the last seconds before a repair is so by the repair: nothing is measured finer. */

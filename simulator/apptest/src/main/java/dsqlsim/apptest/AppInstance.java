@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One process of the application, which can crash, restart and pause. It owns every thread that its code starts. A crash stops those
@@ -49,10 +48,8 @@ public final class AppInstance<T> {
     private static final class RequestResult<R> {
         boolean done;
 
-        @Nullable
         R value;
 
-        @Nullable
         Throwable thrown;
     }
 
@@ -66,7 +63,7 @@ public final class AppInstance<T> {
     private final ActorScheduler scheduler;
     private final List<Actor> waiters = new ArrayList<>();
     private StartPhase state = StartPhase.NEW;
-    private @Nullable T service;
+    private T service;
     private int crashes;
 
     AppInstance(String name, Callable<T> start, boolean job, RunMonitor monitor, RunChecks checks) {
@@ -197,7 +194,7 @@ public final class AppInstance<T> {
         scheduler.startIn(name, job ? name : name + "/main", delayNanos, body, this::started);
     }
 
-    private void started(@Nullable Throwable thrown) {
+    private void started(Throwable thrown) {
         if (job || thrown == null) {
             state = StartPhase.UP;
             if (job) {

@@ -24,7 +24,6 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -59,7 +58,7 @@ public final class SimulatedApp implements AutoCloseable {
         void run(DataSource source) throws Exception;
     }
 
-    private final @Nullable RunSeries series = RunSeries.current();
+    private final RunSeries series = RunSeries.current();
     private final ActorScheduler scheduler;
     private final RunMonitor monitor;
     private final RunChecks checks;
@@ -67,13 +66,13 @@ public final class SimulatedApp implements AutoCloseable {
     private final List<String> overrides = new ArrayList<>();
     private final Map<String, AppCode> actors = new LinkedHashMap<>();
     /** The database whose initial state this run builds, or null for an ordinary run. */
-    private final @Nullable ReusableDatabase migrated;
+    private final ReusableDatabase migrated;
 
     private SqlRules rules = ReusableDatabase.RULES;
     private Duration timeLimit = Duration.ofMinutes(10);
     private ReusableDatabase database;
     private ServedCluster cluster;
-    private @Nullable RuntimeException deployFailure;
+    private RuntimeException deployFailure;
     private boolean started;
     private boolean ended;
     private boolean reported;
@@ -92,7 +91,7 @@ public final class SimulatedApp implements AutoCloseable {
         this(new FaultPlan(0, List.of()), List.of(), migrated);
     }
 
-    private SimulatedApp(FaultPlan plan, List<FaultAim> aims, @Nullable ReusableDatabase migrated) {
+    private SimulatedApp(FaultPlan plan, List<FaultAim> aims, ReusableDatabase migrated) {
         VirtualAgent.attach();
         checkState(Actor.current() == null || Actor.current().isTest(), "an actor cannot create a SimulatedApp");
         if (CURRENT.get() != null) {

@@ -11,7 +11,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A thread that runs only when the simulation gives it a turn. The test's own thread is an actor too: while it waits, it advances the
@@ -68,12 +67,11 @@ public final class Actor {
     /** The permit of {@link LockSupport}. */
     volatile boolean permit;
     /** The reason for its current wait, or null during its turn. */
-    volatile @Nullable WaitReason waiting;
+    volatile WaitReason waiting;
     /** The monitor through which it gets its next turn, because its thread must not hold that monitor meanwhile; else null. */
-    volatile @Nullable Object turnMonitor;
+    volatile Object turnMonitor;
 
     /** The monitor or the blocker of its current wait, or null. */
-    @Nullable
     Object subject;
     /** The simulated time of its next turn, or {@link #FOREVER}. */
     long wakesAt = FOREVER;
@@ -85,7 +83,7 @@ public final class Actor {
     private final String role;
     private final Semaphore turn = new Semaphore(0);
     private final Map<String, Random> randoms = new HashMap<>(); // Looked up, never iterated.
-    private @Nullable Event wakeUp;
+    private Event wakeUp;
     private int clockReads;
     private int spins;
     private int stops;
@@ -106,7 +104,7 @@ public final class Actor {
     }
 
     /** The actor of the calling thread while it executes application code, or null. */
-    static @Nullable Actor controlled() {
+    static Actor controlled() {
         Actor actor = current();
         return actor == null || actor.simulating ? null : actor;
     }
@@ -139,7 +137,7 @@ public final class Actor {
     }
 
     /** The name of the application instance that it belongs to, or null. */
-    public @Nullable String instance() {
+    public String instance() {
         return group.instance;
     }
 
@@ -178,7 +176,7 @@ public final class Actor {
     }
 
     /** Ends the turn, and returns in the next one. */
-    void await(WaitReason kind, long nanos, @Nullable Object awaited) {
+    void await(WaitReason kind, long nanos, Object awaited) {
         requireLive();
         boolean wasSimulating = simulating;
         simulating = true;

@@ -4,7 +4,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** The entry points through which rewritten application classes use monitors, threads and delays. */
 public final class ThreadGuard {
@@ -34,7 +33,7 @@ public final class ThreadGuard {
     }
 
     /** Runs before each synchronized block. */
-    public static void beforeBlock(@Nullable Object lock) {
+    public static void beforeBlock(Object lock) {
         MonitorWaits.beforeBlock(lock);
     }
 

@@ -6,7 +6,6 @@ import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.summary.UnknownCommit;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Hears what happens in a served cluster. Every call is made at the simulated time of its event. */
 public interface ClusterListener {
@@ -20,7 +19,7 @@ public interface ClusterListener {
     default void sending(int session, long attempt) {}
 
     /** A session's commit has lost a conflict to the transaction {@code winner}. {@code row} is null if it is unknown. */
-    default void conflicted(int session, @Nullable String row, long winner) {}
+    default void conflicted(int session, String row, long winner) {}
 
     /** A session commits writes, and no fault is queued for it. The result is the fault to apply, or null. */
     default CommitFault committing(int session, Supplier<String> writes) {

@@ -13,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The server's end of one client connection. It takes bytes and gives bytes, and has no thread, socket or clock of its own. */
 public final class WireSession {
@@ -49,7 +48,7 @@ public final class WireSession {
     private final Deque<SqlStatement> script = new ArrayDeque<>();
 
     /** Null until the startup packet has arrived. */
-    private @Nullable Login login;
+    private Login login;
 
     private volatile SqlBackend backend;
     /** The process id of the backend, or 0 until it is needed. */
