@@ -35,7 +35,7 @@ final class AssessmentWords {
                     + (judged.size() == 1 ? "the failure" : "all " + judged.size() + " failures") + " that they cover.";
         }
         String problem = missed.isEmpty()
-                ? "The objectives of " + name + " could not be verified for " + listed(unknown)
+                ? name + " cannot be verified against its objectives for " + listed(unknown)
                 : name + " misses its objectives in "
                         + (judged.size() == 1
                                 ? "the judged failure"
@@ -144,7 +144,7 @@ final class AssessmentWords {
             return "With it, every failure passes.";
         }
         return remedy.fixes()
-                ? "It fixes this finding, but an objective is still missed (" + remedy.stillFails() + ")."
+                ? "It fixes this finding, but an objective is still not met (" + remedy.stillFails() + ")."
                 : "It does not fix this finding.";
     }
 

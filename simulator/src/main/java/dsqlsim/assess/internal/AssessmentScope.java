@@ -32,6 +32,9 @@ final class AssessmentScope {
                         + " not on the load.");
         sentences.add(
                 "Standard failures last until the end of their run. Clients keep running, even in a failed region.");
+        if (!own.scenario().around().monitors().isEmpty()) {
+            sentences.add("Alarms are silenced during planned maintenance.");
+        }
         sentences.add("Costs are one month at us-east-1 list prices.");
         own.scenario().assumed().forEach(each -> sentences.add(sentence(each)));
         return List.copyOf(sentences);

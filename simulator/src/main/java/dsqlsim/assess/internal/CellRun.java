@@ -64,6 +64,7 @@ public record CellRun(String text, RunStyle style) implements Serializable {
         long limit = endsByItself ? MAX_NANOS : scenario.durationNanos();
         Shortening shortening = firstShortening(scenario, endsByItself);
         long objectiveEnd = objectiveEndNanos(scenario);
+        CellMeasurement longest = null;
         while (true) {
             ShortRun run = ShortRun.of(
                     scenario.lasting(limit),
@@ -77,6 +78,11 @@ public record CellRun(String text, RunStyle style) implements Serializable {
             if (measured.effect() == null || measured.effect().rto() != null || !ShortRun.canExtend(scenario)) {
                 return measured;
             }
+            if (longest != null && simulated <= longest.duration()) {
+                return longest; // The longer try gave up earlier. Every further try must reach beyond the last one.
+            }
+            longest = measured;
+
             boolean open = measured.rtoVerdict() == Verdict.UNKNOWN && simulated * 1e9 < objectiveEnd - SECOND;
             if (open && failure.lasts() && !run.recovering() && isPermanent(run, measured)) {
                 List<FaultResult> judged =

@@ -98,6 +98,8 @@ final class CellScenario {
         file.put("duration", time(durationNanos(system, row, target)));
         if (target.style() == RunStyle.RESTORE) {
             lighten(file, system);
+        } else if (target.style() == RunStyle.MAINTENANCE) {
+            file.remove("monitoring"); // Alarms are silenced, or they would order a failover during the upgrade.
         }
         settings.forEach((id, value) -> file.map("settings").put(id, value));
         target.faults().forEach(each -> file.list("faults").add(each.copy()));

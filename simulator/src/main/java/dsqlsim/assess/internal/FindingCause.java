@@ -46,8 +46,10 @@ record FindingCause(String kind, String title) {
         RunEvidence evidence = symptom.evidence();
         String phase = evidence.cause() == null ? "unexplained" : evidence.cause();
         if (symptom.isContention() && (phase.equals("contention") || evidence.failingByConflicts())) {
-            String row = evidence.subject() == null ? evidence.hotTable() : evidence.subject();
-            return new FindingCause("contention", "Transactions conflict on the hot row " + row);
+            String rows = evidence.subject() == null
+                    ? "hot rows of " + evidence.hotTable()
+                    : "the hot row " + evidence.subject();
+            return new FindingCause("contention", "Transactions conflict on " + rows);
         }
         if (symptom.trial().measured().verdict() == Verdict.UNKNOWN
                 && symptom.effect().unknown() != null) {

@@ -14,7 +14,7 @@ final class LargerPool implements Remedy {
                 .mapToInt(each -> each.connections().pool())
                 .min()
                 .orElseThrow();
-        if (!symptom.clientsSpentOn("saturation", "catch-up")) {
+        if (!symptom.spentOn("saturation", "catch-up")) {
             return List.of();
         }
         List<SystemChange> changes = new ArrayList<>();

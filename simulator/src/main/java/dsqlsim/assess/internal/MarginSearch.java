@@ -100,21 +100,30 @@ final class MarginSearch {
         phases.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
         for (Map.Entry<String, Double> phase : phases) {
             Ledger.all().stream()
-                    .filter(each -> each.part().equals(phase.getKey()))
+                    // Alarms and health checks also detect failures, so only the run's own timers explain that phase.
+                    .filter(each ->
+                            each.part().equals(phase.getKey()) && !each.part().equals("detect"))
                     .map(Assumption::id)
-                    .filter(id -> system.architecture().settings().contains(id.substring(0, id.indexOf('.'))))
                     .forEach(ids::add);
         }
         if (system.is(Family.DSQL) && trial.measured().evidence().leaderChanged()) {
             ids.add("adjudicator.lease");
         }
         return ids.stream()
+                .filter(id -> isOfDatabase(id, system))
                 .flatMap(id -> Ledger.find(RecoveryRanges.coupled(id).get(0)).stream())
                 .filter(each -> each.kind() == Kind.DURATION || each.kind() == Kind.DISTRIBUTION)
                 .filter(each -> !each.part().isEmpty() || each.confidence() == Assumption.Confidence.INFERRED)
                 .filter(each ->
                         !system.settings().text(each.id()).equals("never") && seconds(system.settings(), each) > 0)
                 .findFirst();
+    }
+
+    /** The timers of clients, monitors and operators are the user's own, so they are not unpublished. */
+    private static boolean isOfDatabase(String id, SystemFile system) {
+        String group = id.substring(0, id.indexOf('.'));
+        return id.equals("backup.restore-time") && !system.architecture().selfOperated()
+                || !group.equals("backup") && system.architecture().settings().contains(group);
     }
 
     private static double seconds(Settings settings, Assumption parameter) {

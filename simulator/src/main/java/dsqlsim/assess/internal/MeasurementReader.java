@@ -93,7 +93,9 @@ final class MeasurementReader {
         if (fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED) {
             return null;
         }
-        return fault.rtoUnknown() == null ? fault.findings().whyUnverified() : fault.rtoUnknown();
+        return fault.rtoUnknown() == null && fault.objective() != null
+                ? fault.findings().whyUnverified()
+                : fault.rtoUnknown();
     }
 
     private static double seconds(RecoveryTime time) {
