@@ -62,7 +62,7 @@ class LabAssessmentPageTest {
             until("$('cancel').hidden && (!$('document').hidden || $('state').textContent !== 'Done.')");
             assertThat(element("state").getText()).isEqualTo("Done.");
             assertThat(element("assessment-badge").getText()).isEqualTo("FAIL");
-            assertThat(element("remedies").getText()).contains("us-east-2");
+            assertThat(element("remedies").getText()).contains("routing.failover");
             driver.switchTo().frame(driver.findElement(By.cssSelector("#document iframe")));
             until("$('matrix')");
             assertThat(driver.findElement(By.tagName("h1")).getText()).contains("misses its objectives");
