@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/ARCHITECTURE.md, read from its table and checked. */
+/** The rules of docs/contributors/ARCHITECTURE.md, read from its table and checked. */
 class ArchitectureTest {
     /** The tests, and the test support that the module reports shares. */
     private static final Pattern TEST_CODE =
@@ -42,7 +42,7 @@ class ArchitectureTest {
 
     private static Map<String, Map<String, Set<String>>> table() {
         Map<String, Map<String, Set<String>>> table = new TreeMap<>();
-        ROW.matcher(text("../docs/ARCHITECTURE.md")).results().forEach(row -> {
+        ROW.matcher(text("../docs/contributors/ARCHITECTURE.md")).results().forEach(row -> {
             Map<String, Set<String>> used = new TreeMap<>();
             for (String part : row.group(2).split("; ")) {
                 if (part.startsWith("of ")) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever follows docs/ARCHITECTURE.md through the sources finds every type and method that it names. */
+/** Whoever follows docs/contributors/ARCHITECTURE.md through the sources finds every type and method that it names. */
 class ReadingOrderTest {
     private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z]+)(?:\\.([a-z][A-Za-z]+))?`");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|enum|interface) ([A-Z]\\w*)");
@@ -37,7 +37,7 @@ class ReadingOrderTest {
         }
         List<String> missing = new ArrayList<>();
         int named = 0;
-        Matcher name = NAMED.matcher(Files.readString(Path.of("../docs/ARCHITECTURE.md")));
+        Matcher name = NAMED.matcher(Files.readString(Path.of("../docs/contributors/ARCHITECTURE.md")));
         while (name.find()) {
             String source = sources.get(name.group(1));
             boolean there =

@@ -26,7 +26,7 @@ public final class KillTable {
     private static final String INTRODUCTION = """
             # Planted bugs and the checks that detect them
 
-            Each planted bug (`faults.planted-bug`) disables one protocol rule. `dsqlsim explore --kill-table docs/KILL-TABLE.md --seed %s`
+            Each planted bug (`faults.planted-bug`) disables one protocol rule. `dsqlsim explore --kill-table docs/contributors/KILL-TABLE.md --seed %s`
             generates this table from %s consecutive seeds with at most %s runs each. Delete a row to regenerate it.
 
             A bug is detected when a check fails that passes without the bug. Parentheses show the runs that each seed needed.

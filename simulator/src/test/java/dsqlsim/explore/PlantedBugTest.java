@@ -6,7 +6,7 @@ import dsqlsim.ledger.PlantedBug;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Exploration finds protocols that are wrong on purpose: those that show soon; docs/KILL-TABLE.md has all. */
+/** Exploration finds protocols that are wrong on purpose: those that show soon; docs/contributors/KILL-TABLE.md has all. */
 class PlantedBugTest {
     private static final int RUNS = 120;
 

@@ -7,7 +7,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** The laws that hold of every scenario; docs/TESTING.md shows them to users. */
+/** The laws that hold of every scenario; docs/contributors/TESTING.md shows them to users. */
 class AnyScenarioTest {
     @Provide
     Arbitrary<Dsqlsim> scenarios() {

@@ -4,7 +4,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** The example of docs/TESTING.md. */
+/** The example of docs/contributors/TESTING.md. */
 class DrawnPropertyTest {
     @Property(tries = 15)
     void nothingThatMustHoldBreaks(@ForAll @IntRange(max = 100_000) int number) {

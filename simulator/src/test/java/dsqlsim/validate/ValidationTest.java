@@ -28,9 +28,9 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Tag("campaign")
 class ValidationTest {
-    private static final Path PAGE = Path.of("../docs/VALIDATION.md");
+    private static final Path PAGE = Path.of("../docs/contributors/VALIDATION.md");
     /** What was found at full size. */
-    private static final Path FOUND = Path.of("../docs/validation.json");
+    private static final Path FOUND = Path.of("../docs/contributors/validation.json");
     /** All cells but those between the fourth and the last. */
     private static final String FIXED_CELLS = "^((?:\\| [^|]*){4}).*(\\| [^|]* \\|)$";
 
@@ -77,8 +77,8 @@ class ValidationTest {
             Files.writeString(PAGE, page);
         }
         assertThat(withoutMeasurements(Files.readString(PAGE)))
-                .as("docs/VALIDATION.md; run this test with -Ddsqlsim.update=true, or dsqlsim validate --merge"
-                        + " docs/validation.json --markdown docs/VALIDATION.md")
+                .as("docs/contributors/VALIDATION.md; run this test with -Ddsqlsim.update=true, or dsqlsim validate --merge"
+                        + " docs/contributors/validation.json --markdown docs/contributors/VALIDATION.md")
                 .isEqualTo(withoutMeasurements(page));
     }
 

@@ -18,7 +18,7 @@ class LeadershipTest {
                 }
             }
         }
-        assertThat(Files.readString(Path.of("../docs/ARCHITECTURE.md")).lines())
+        assertThat(Files.readString(Path.of("../docs/contributors/ARCHITECTURE.md")).lines())
                 .containsAll(diagram.toString().lines().toList());
     }
 }
