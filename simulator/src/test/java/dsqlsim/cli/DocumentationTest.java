@@ -57,6 +57,9 @@ class DocumentationTest {
         try (CommandSession session = new CommandSession(folder)) {
             for (DocumentedPage page : DocumentedPage.all()) {
                 session.begin(page);
+                if (page.commands.stream().noneMatch(each -> each.name().equals("init"))) {
+                    session.write(page);
+                }
                 for (DocumentedCommand each : page.commands) {
                     problems.addAll(tried(session, each));
                     if (each.name().equals("init")) {

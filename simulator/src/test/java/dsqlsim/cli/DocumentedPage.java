@@ -26,12 +26,13 @@ final class DocumentedPage {
     /** An output: from its first line, counted from 0, to the one after its last. */
     record Shown(DocumentedCommand command, int from, int to) {}
 
-    /** README.md and the pages of {@code docs}. */
+    /** README.md and the pages of {@code docs}, without the reference, which repeats the help texts. */
     static List<DocumentedPage> all() throws IOException {
         Path root = Path.of("").toAbsolutePath().getParent();
         List<DocumentedPage> all = new ArrayList<>(List.of(new DocumentedPage(root.resolve("README.md"))));
-        try (Stream<Path> files = Files.list(root.resolve("docs"))) {
+        try (Stream<Path> files = Files.walk(root.resolve("docs"))) {
             for (Path each : files.filter(file -> file.toString().endsWith(".md"))
+                    .filter(file -> !file.getParent().endsWith("reference"))
                     .sorted()
                     .toList()) {
                 all.add(new DocumentedPage(each));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures this build against its speed targets, side by side with a baseline build, and prints the table of docs/contributors/PERFORMANCE.md. */
+/** Measures this build against its speed targets, side by side with a baseline build. */
 @Command(
         name = "SpeedTargets",
         description = "Compare the CPU time of whole processes with a baseline build.",
