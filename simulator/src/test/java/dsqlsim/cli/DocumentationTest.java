@@ -57,9 +57,6 @@ class DocumentationTest {
         try (CommandSession session = new CommandSession(folder)) {
             for (DocumentedPage page : DocumentedPage.all()) {
                 session.begin(page);
-                if (page.commands.stream().noneMatch(each -> each.name().equals("init"))) {
-                    session.write(page);
-                }
                 for (DocumentedCommand each : page.commands) {
                     problems.addAll(tried(session, each));
                     if (each.name().equals("init")) {
@@ -81,6 +78,9 @@ class DocumentationTest {
         }
         if (arguments.isEmpty() || !done.add(arguments)) {
             return List.of();
+        }
+        if (command.name().equals("init") && arguments.contains("mine.yaml")) {
+            Files.deleteIfExists(folder.resolve("mine.yaml")); // Several examples create it.
         }
         CommandSession.Outcome outcome = session.run(expanded(arguments));
         return outcome.status() == 0

@@ -77,8 +77,9 @@ class ValidationTest {
             Files.writeString(PAGE, page);
         }
         assertThat(withoutMeasurements(Files.readString(PAGE)))
-                .as("docs/contributors/VALIDATION.md; run this test with -Ddsqlsim.update=true, or dsqlsim validate --merge"
-                        + " docs/contributors/validation.json --markdown docs/contributors/VALIDATION.md")
+                .as(
+                        "docs/contributors/VALIDATION.md; run this test with -Ddsqlsim.update=true, or dsqlsim validate --merge"
+                                + " docs/contributors/validation.json --markdown docs/contributors/VALIDATION.md")
                 .isEqualTo(withoutMeasurements(page));
     }
 

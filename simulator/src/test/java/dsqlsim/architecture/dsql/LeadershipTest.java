@@ -18,7 +18,8 @@ class LeadershipTest {
                 }
             }
         }
-        assertThat(Files.readString(Path.of("../docs/contributors/ARCHITECTURE.md")).lines())
+        assertThat(Files.readString(Path.of("../docs/contributors/ARCHITECTURE.md"))
+                        .lines())
                 .containsAll(diagram.toString().lines().toList());
     }
 }
