@@ -133,7 +133,8 @@ class ReferenceCommandsTest {
     void theListIsInGroupsAndEachOutageInTheWordsOfItsDesign() {
         assertThat(run("list")).isZero();
         assertThat(out.toString())
-                .startsWith("Region failures\n  region-loss  ")
+                .startsWith("A system to assess\n  shop  ")
+                .contains("\n\nRegion failures\n  region-loss  ")
                 .contains("\n\nArchitecture comparisons\n");
         assertThat(run("faults", "region-outage")).isZero();
         assertThat(out.toString()).contains("dsql-single-region  Unavailable until the region recovers.\n");

@@ -3,6 +3,7 @@ package dsqlsim.lab.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.lab.LabEngine;
+import dsqlsim.lab.internal.LabAssessment;
 import dsqlsim.report.Browser;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
@@ -167,6 +168,21 @@ class SimulatorInBrowserTest {
                 "compare",
                 Map.of("path", "a.yaml", "text", text, "overrides", overrides),
                 LabEngine.compare("a.yaml", text, overrides, Tasks.IN_TURN, share -> {}));
+    }
+
+    /** The clients have one endpoint, so the assessment also searches for remedies and margins. */
+    @Test
+    void assessmentsAreTheSame() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                duration: 60s
+                workload: [{name: api, arrivals: 2/s, timeout: 2s, transactions: {reads: 1, writes: 1}}]
+                objectives: {region: {rto: 60s, rpo: 0s}}
+                """;
+        same(
+                "assess",
+                Map.of("path", "a.yaml", "text", text),
+                new LabAssessment("a.yaml", text, List.of(), "", share -> {}, event -> {}).run());
     }
 
     @Test
