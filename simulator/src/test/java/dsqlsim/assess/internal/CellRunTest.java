@@ -1,0 +1,46 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
+import org.junit.jupiter.api.Test;
+
+/** Runs whose RTO objective is far longer than their first try. */
+class CellRunTest {
+    private static final String AURORA = """
+        dsqlsim: 1
+        duration: 1m
+        topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+        workload:
+          - {name: api, arrivals: 1/s, transactions: {writes: 1}, timeout: 2s}
+        objectives: {application: {rto: 2h}, region: {rto: 30m}}
+        """;
+
+    private static TargetTrial trial(String failure, String... overrides) {
+        SystemFile system = Assessments.system(AURORA, overrides);
+        FailureRow row = system.failures().stream()
+                .filter(each -> each.name().equals(failure))
+                .findFirst()
+                .orElseThrow();
+        return new Trials(CellRun::simulate, Tasks.IN_TURN, () -> {})
+                .target(system, row, row.targets().get(0));
+    }
+
+    @Test
+    void anOutageThatCannotEndIsMissedEarlyAndByAFullRun() {
+        TargetTrial trial = trial("endpoint");
+        assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
+        assertThat(trial.measured().effect().observed()).isLessThan(600);
+        assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(Verdict.MISSED);
+    }
+
+    /** A run that waits for a recovery gives up after two hours at full load, which is just before this objective is decided. */
+    @Test
+    void anUpgradeThatOutlastsALongObjectiveIsMissed() {
+        assertThat(trial("maintenance", "aurora.major-upgrade-time=3h")
+                        .measured()
+                        .verdict())
+                .isEqualTo(Verdict.MISSED);
+    }
+}
