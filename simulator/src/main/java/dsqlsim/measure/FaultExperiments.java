@@ -24,6 +24,7 @@ import java.util.function.IntPredicate;
  *   <li>A fault whose outage overlaps a later fault is measured in the run without the later faults.
  *   <li>A fault is not charged with an outage that the run without it has too.
  *   <li>A fault that begins during the outage of another is also run alone, because that outage hides its effect.
+ *   <li>A fault that takes an outage beyond the objectives of all faults involved is charged with the whole outage.
  * </ol>
  */
 final class FaultExperiments {
@@ -164,13 +165,46 @@ final class FaultExperiments {
                         Charge charge = suspects.size() == 1
                                 ? sole(series, since, own, decisive)
                                 : contested(series, since, incident, own, decisive);
-                        if (charge != null) {
+                        Charge joint = decisive ? joint(series, outage, own, suspects, charge != null) : null;
+                        if (joint != null) {
+                            charges.add(joint);
+                        } else if (charge != null) {
                             charges.add(charge);
                         }
                     }
                 }
             }
             return charges;
+        }
+
+        /**
+         * The whole outage if no objective involved allows its length, although each earlier fault meets its own; else null. Earlier
+         * faults are measured without this one, so this one took the outage beyond the limit, however little it added.
+         *
+         * @param prolonged true if the fault is known to have prolonged the outage
+         */
+        private Charge joint(
+                RecoverySeries series, ServiceOutage outage, Injection own, List<Injection> suspects, boolean prolonged) {
+            List<Injection> causes = new ArrayList<>(List.of(own));
+            long allowedNanos = entry.rtoNanos() == MeasurePlan.NONE ? 0 : entry.rtoNanos();
+            for (Injection each : suspects) {
+                long first = firstAt[each.fault()];
+                if (first == firstAt[fault] && each.fault() != fault && !prolonged) {
+                    return null; // A simultaneous fault explains the added time.
+                }
+                if (first < firstAt[fault] && main.of(each.fault()).chargedNanos(series, outage.period()) > 0) {
+                    if (!main.of(each.fault()).isWithinObjective()) {
+                        return null;
+                    }
+                    causes.add(each);
+                    allowedNanos = Math.max(
+                            allowedNanos, plan.faults().get(each.fault()).rtoNanos());
+                }
+            }
+            long from = run.onset(series, outage, entry);
+            return causes.size() > 1 && Math.min(outage.to(), run.runEnd()) - from > allowedNanos
+                    ? new Charge(series.finder(entry).part(outage, from, outage.to()), causes, NEVER)
+                    : null;
         }
 
         /** Conflicts also fail requests in normal operation. If the baseline is too short to rule that out, a control run does. */

@@ -61,6 +61,9 @@ final class FaultRecovery {
     /** For each outage of clients, the faults that are charged with it. */
     private final List<List<Injection>> outageCauses = new ArrayList<>();
 
+    /** The outages that the fault is charged with, for each series of clients. */
+    private final List<SeriesCharges> charged = new ArrayList<>();
+
     private String unknown;
     private boolean endedEarly;
     private boolean writesDown;
@@ -119,6 +122,22 @@ final class FaultRecovery {
 
     List<List<Injection>> outageCauses() {
         return outageCauses;
+    }
+
+    /** True if the RTO is known and no objective forbids it. */
+    boolean isWithinObjective() {
+        return unknown == null && provenNanos <= entry.rtoNanos();
+    }
+
+    /** The length of the fault's longest outage that overlaps a period of a series; 0 without one. The series may be of another run. */
+    long chargedNanos(RecoverySeries series, Period period) {
+        return charged.stream()
+                .filter(each -> each.series().id == series.id)
+                .flatMap(each -> each.charges().stream())
+                .filter(each -> each.outage().period().overlaps(period))
+                .mapToLong(each -> each.outage().nanos())
+                .max()
+                .orElse(0);
     }
 
     /** True if the fault is charged with a write outage that did not end. */
@@ -250,6 +269,7 @@ final class FaultRecovery {
             doubt = withoutRequests(series);
         }
         if (ofClients) {
+            charged.add(found);
             own.forEach(each -> prove(series, each));
             unknown = unknown == null ? doubt : unknown;
         }

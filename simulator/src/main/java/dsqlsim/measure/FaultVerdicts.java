@@ -42,7 +42,7 @@ final class FaultVerdicts {
             return null;
         }
         boolean outage = recovery.outageCauses().stream()
-                .anyMatch(causes -> causes.stream().allMatch(each -> target(each.fault()) == null));
+                .anyMatch(causes -> causes.stream().noneMatch(each -> allows(each.fault(), recovery)));
         if (!outage && loss.rpoSeconds() == 0) {
             return null;
         }
@@ -55,6 +55,12 @@ final class FaultVerdicts {
         return "No objective covers the " + (outage ? "outage" : "data loss") + " caused by '" + entry.id()
                 + "'. Its disruption type is '" + entry.disruption() + "', but the scenario has objectives only for "
                 + stated + ". Add an objective for '" + entry.disruption() + "'" + relabel + ".";
+    }
+
+    /** True if a fault has an objective that allows the downtime of another fault, with which it shares an outage. */
+    private boolean allows(int fault, FaultRecovery other) {
+        ObjectiveTarget target = target(fault);
+        return target != null && (target.rtoSeconds() == null || other.provenSeconds() <= target.rtoSeconds());
     }
 
     /** The result for an outage that no fault caused; null for null. Objectives cover only faults, so none can judge it. */

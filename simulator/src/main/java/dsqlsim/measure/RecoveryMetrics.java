@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.measure.JointOutages.JointOutage;
 import dsqlsim.measure.Metric.Argument;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Restriction;
@@ -38,7 +39,7 @@ final class RecoveryMetrics {
             Metric.of(
                             "rto",
                             Unit.DURATION,
-                            "longest outage that a fault caused for any workload of a client region",
+                            "longest outage that faults caused, alone or together, for any workload of a client region",
                             RecoveryMetrics::rto)
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS)
@@ -99,6 +100,13 @@ final class RecoveryMetrics {
             for (RecoverySeries series : part.recorder.recoveries.of(fault).undetermined) {
                 if (isAsked(part, part.recorder.plan.regions().get(series.place), series.operation)) {
                     return worst != null && worst.isInfinite() ? worst : null;
+                }
+            }
+        }
+        if (worst != null && part.whole()) {
+            for (JointOutage each : JointOutages.of(part.recorder.recoveries)) {
+                if (isAsked(part, part.recorder.plan.regions().get(each.series().place), each.series().operation)) {
+                    worst = Math.max(worst, each.seconds());
                 }
             }
         }

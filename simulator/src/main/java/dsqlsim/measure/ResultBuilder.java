@@ -140,6 +140,7 @@ public final class ResultBuilder {
     /** Warnings to a reader of these numbers; empty as a rule. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(TransactionTypeWarnings.of(recorder.recoveries));
+        warnings.addAll(JointOutages.warnings(recorder.recoveries));
         long dropped = recorder.marks.dropped();
         if (dropped > 0) {
             warnings.add("The event list is truncated: " + dropped + " later events are not listed.");
