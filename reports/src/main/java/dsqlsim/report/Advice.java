@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.Degradation.DegradationCause;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.AssumptionUse;
@@ -141,6 +142,9 @@ final class Advice {
             String name = part.getKey();
             String label = label(name, time);
             String length = Figures.duration(part.getValue());
+            if (isOutlasted(name, time)) {
+                continue;
+            }
             String remedy = isOperatorPhase(name, time.parts())
                     ? MISTAKE_REMEDIES.get(name)
                     : remedy(result, name, subject(name, time), time);
@@ -163,6 +167,14 @@ final class Advice {
                     + (sentences.isEmpty() ? " in the " + outage : "") + ".");
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+    }
+
+    /** True for a recovery step of one fault that another fault outlasted. A faster step would not shorten their outage. */
+    private static boolean isOutlasted(String phase, RecoveryTime time) {
+        List<String> order = new ArrayList<>(time.parts().keySet());
+        return time.downtime() != null
+                && !time.downtime().sharedWith().isEmpty()
+                && order.indexOf(phase) < order.indexOf("fault");
     }
 
     /** True for the detection of a mistake, and for the decision to restore. */
@@ -198,10 +210,32 @@ final class Advice {
                 || (cause != null && !PHASES.containsKey(cause.kind()))) {
             return Optional.empty();
         }
+        String phase = time.downtime().evidence().cause();
+        if (cause == null && PHASES.containsKey(phase) && !phase.equals("fault") && !phase.equals(UNEXPLAINED)) {
+            String remedy = remedy(result, "fault", null, time);
+            String next = remedy != null ? remedy : remedy(result, phase, subject(phase, time), time);
+            return Optional.of("The longest phase until the run ended was " + label(phase, time) + "."
+                    + (next == null ? "" : " To recover sooner, " + next + "."));
+        }
         return cause == null
-                ? Optional.ofNullable(remedy(result, "fault", null, time)).map(each -> "To recover, " + each + ".")
+                ? Optional.ofNullable(remedy(result, "fault", null, time)).map(each -> "To recover, " + each + ".").or(() -> unfinished(result, time))
                 : Optional.ofNullable(remedy(result, cause.kind(), cause.subject(), time))
                         .map(each -> "To end the degradation, " + each + ".");
+    }
+
+    /** Returns a sentence if the last operator action during an outage was accepted, but had not ended it. */
+    private static Optional<String> unfinished(RunResult result, RecoveryTime time) {
+        Double decided = null;
+        for (RunResult.SystemEvent event : result.events()) {
+            if (event.type().equals(EventTypes.OPERATOR_DECIDED) && event.at() >= time.from()) {
+                decided = event.at();
+            } else if (event.type().equals(EventTypes.OPERATION_REFUSED)) {
+                decided = null;
+            }
+        }
+        return Optional.ofNullable(decided)
+                .map(each -> "A recovery was ordered at " + Figures.moment(each) + FigureOverRuns.firstRun(result)
+                        + ", but had not restored service when the run ended. To measure it, raise 'duration'.");
     }
 
     /** The remedy for a phase; null if the scenario already follows it, or if it cannot help. */
@@ -214,7 +248,8 @@ final class Advice {
         List<String> left = evidence.remedies();
         boolean retries = !left.contains(OutageEvidence.RETRY);
         return switch (name) {
-            case "fault", "readmit" -> otherRegion(left, time);
+            case "fault" -> !retries && failsNowAndThen(time) ? "retry failed transactions (retry)" : otherRegion(left, time);
+            case "readmit" -> otherRegion(left, time);
             case "contention" ->
                 "spread the writes to " + (subject == null ? "the hottest rows" : subject) + " over more rows"
                         + (retries ? "" : ", or retry conflicts (retry)");
@@ -225,6 +260,11 @@ final class Advice {
             case "dns" -> dns(result, timers(time).get(name));
             default -> byTimer(result, PHASES.get(name), timers(time).get(name));
         };
+    }
+
+    /** True if most requests succeeded and the others failed outright, so that a second attempt is likely to succeed. */
+    private static boolean failsNowAndThen(RecoveryTime time) {
+        return time.downtime().unserved() < 0.5 && time.downtime().failed() > time.downtime().unserved() / 2;
     }
 
     private static String otherRegion(List<String> left, RecoveryTime time) {

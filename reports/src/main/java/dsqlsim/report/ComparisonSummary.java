@@ -163,11 +163,15 @@ public final class ComparisonSummary {
                 .filter(each -> stated().stream()
                         .allMatch(limit -> limit.rto() == null || each.service().after() <= limit.rto()))
                 .findFirst()
-                .map(each -> " " + each.architecture() + " is back after "
-                        + Figures.duration(each.service().after()) + ", but then fails to serve "
-                        + DegradationLabel.of(each.service().degradation()) + " ("
-                        + DegradationLabel.cause(each.service().degradation()) + ").")
+                .map(ComparisonSummary::backButDegraded)
                 .orElse("");
+    }
+
+    private static String backButDegraded(WorstCase design) {
+        Degradation degradation = design.service().degradation();
+        return " " + design.architecture() + " is back after " + Figures.duration(design.service().after())
+                + ", but then fails to serve " + DegradationLabel.of(degradation) + " ("
+                + DegradationLabel.cause(degradation) + ").";
     }
 
     private String withoutObjectives() {
@@ -183,7 +187,11 @@ public final class ComparisonSummary {
             return "";
         }
         if (intact.isEmpty()) {
-            return "No architecture recovers without data loss.";
+            return tested.stream()
+                    .filter(each -> each.isDegraded() && each.lost() + each.unavailable() + each.overwritten() == 0 && !each.leavesDamage())
+                    .findFirst()
+                    .map(each -> "No architecture recovers fully without data loss." + backButDegraded(each))
+                    .orElse("No architecture recovers without data loss.");
         }
         return intact.size() == 1
                 ? (tested.size() > 1 ? "Only " : "") + intact.get(0) + " recovers without data loss."

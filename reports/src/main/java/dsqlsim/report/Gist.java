@@ -17,6 +17,8 @@ public final class Gist {
 
     /** Without an outage, an abort rate from this share on is part of the outcome. */
     private static final double NOTABLE_ABORT_RATE = 0.01;
+    /** Two shares are about equal if the smaller is this fraction of the greater. */
+    private static final double SAME_SHARE = 0.8;
 
     /** A smaller slowdown is not reported. */
     private static final double SLOWDOWN_MIN = 1.5;
@@ -96,9 +98,24 @@ public final class Gist {
                 .map(FaultResult::failingBefore)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(share -> Figures.coarseShare(share) + " of requests were already failing before the fault"
+                .map(share -> Figures.coarseShare(share) + " of " + (isOfAllRequests(result, share) ? "requests" : "a workload's reads or writes") + " were already failing before the fault"
                         + FigureOverRuns.firstRun(result) + ". ")
                 .orElse("");
+    }
+
+    /** The share of {@code failing-before} is that of the worst workload and operation. True if all requests failed about as often. */
+    private static boolean isOfAllRequests(RunResult result, double share) {
+        long offered = 0;
+        long failed = 0;
+        for (RunResult.PhaseResult phase : result.phases()) {
+            if (phase.name().equals("before")) {
+                for (WorkloadResult each : phase.workloads()) {
+                    offered += each.transactions().offered();
+                    failed += each.transactions().offered() - each.transactions().succeeded();
+                }
+            }
+        }
+        return failed >= SAME_SHARE * share * offered;
     }
 
     /** The same, split into sentences. */

@@ -50,6 +50,11 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** The age of unreplicated commits at which the database blocks further ones; {@code Long.MAX_VALUE} if it never does. */
+    default long backlogLimitNanos() {
+        return Long.MAX_VALUE;
+    }
+
     /** Counts the failovers and restores so far that gave up the {@link #unsafeCommits} of their moment. */
     default long takeovers() {
         return 0;

@@ -72,6 +72,10 @@ public final class OwnWorkload {
         return source.topology();
     }
 
+    boolean hasObjectives() {
+        return !source.objectives().isEmpty();
+    }
+
     private double ownRate() {
         double sum = 0;
         for (WorkloadSpec each : source.workloads()) {

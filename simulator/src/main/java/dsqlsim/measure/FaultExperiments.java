@@ -242,7 +242,7 @@ final class FaultExperiments {
             if (addedNanos > slackNanos(outage)) {
                 return new Charge(meets && decisive ? caused(series, outage, same) : outage, causes, NEVER);
             }
-            if (!meets || !decisive) {
+            if (!meets || !decisive || run.wasRejected(fault)) {
                 return null;
             }
             long aloneNanos = aloneNanos(series);

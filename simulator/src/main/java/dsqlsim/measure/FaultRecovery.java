@@ -316,6 +316,17 @@ final class FaultRecovery {
         if (unknown == null && outage.ended() && proven <= entry.rtoNanos() && outage.nanos() > entry.rtoNanos()) {
             unknown = silence(series, silence) + " after the last failure";
         }
+        long injected = charge.causes().get(0).at();
+        boolean unobserved = series.carriesTransactions()
+                && series.transaction == null
+                && outage.from() > injected
+                && outage.from() <= series.firstRequest(injected);
+        if (unknown == null
+                && unobserved
+                && outage.nanos() <= entry.rtoNanos()
+                && Math.min(outage.to(), runEnd) - injected > entry.rtoNanos()) {
+            unknown = silence(series, outage.from() - injected) + " after the fault began, and the first one was not served";
+        }
     }
 
     /** The length that an outage without an end is known to have. */

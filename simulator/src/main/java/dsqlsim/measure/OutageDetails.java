@@ -244,7 +244,7 @@ final class OutageDetails {
         List<ClientTraits> clients = run.clientsOf(series);
         List<String> remedies = new ArrayList<>();
         boolean lostRegion = entry.kind().equals("region-outage");
-        if (plan.regions().size() == 1) {
+        if (run.hasOneRegion()) {
             if (lostRegion) {
                 remedies.add(OutageEvidence.SECOND_REGION);
             }

@@ -150,7 +150,9 @@ final class OutageFinder {
             }
         }
         Period end = closed.remove(closed.size() - 1);
-        closed.add(isDegradation(new Period(end.to(), outage.to())) ? end : new Period(end.from(), outage.to()));
+        Period rest = new Period(end.to(), outage.to());
+        boolean negligible = rest.nanos() < RULES.reportedShare() * end.nanos();
+        closed.add(!negligible && isDegradation(rest) ? end : new Period(end.from(), outage.to()));
         return closed;
     }
 

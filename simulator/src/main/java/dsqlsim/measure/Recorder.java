@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
@@ -42,6 +44,8 @@ public final class Recorder implements Observer {
     final RecoveryTimes recoveries;
     final DurabilityAudit audit;
     final FaultWindows windows;
+    /** By index in the plan, the time at which an operation was first rejected. */
+    final Map<Integer, Long> rejectedAt = new TreeMap<>();
     /** Null until {@link #blameOn} is called. */
     ContentionCounts contention;
 
@@ -264,6 +268,7 @@ public final class Recorder implements Observer {
             phases.retracted(ordered, now);
             windows.retract();
             audit.retract(ordered);
+            rejectedAt.putIfAbsent(ordered, now);
             ordered = -1;
         }
     }
@@ -312,6 +317,19 @@ public final class Recorder implements Observer {
         return recoveries.injectionsOf(fault).stream()
                 .map(FaultWindows.Injection::at)
                 .toList();
+    }
+
+    /** The time of the injection that started the first write outage which had not ended at a time; -1 without one. */
+    public long outageTrigger(long nanos) {
+        long from = FaultWindows.NEVER;
+        for (RecoverySeries series : recoveries.origins()) {
+            for (ServiceOutage each : series.outages(plan.faults().get(0))) {
+                if (series.operation.equals("write") && each.to() > nanos) {
+                    from = Math.min(from, each.from());
+                }
+            }
+        }
+        return from == FaultWindows.NEVER ? -1 : windows.last(Math.min(from, nanos));
     }
 
     /** True if every outage of the finished run ended, and every RTO is known. */

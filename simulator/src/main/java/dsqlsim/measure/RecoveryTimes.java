@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
@@ -392,6 +393,21 @@ final class RecoveryTimes {
         return windows.injections().stream()
                 .filter(each -> each.fault() == fault)
                 .toList();
+    }
+
+    /** True if the first injection of a fault was an operation that was rejected at once. */
+    boolean wasRejected(int fault) {
+        long at = injectionsOf(fault).get(0).at();
+        String kind = plan.faults().get(fault).kind();
+        return marks.all().stream()
+                .anyMatch(each -> each.at() == at
+                        && each.type().equals(EventTypes.OPERATION_REFUSED)
+                        && each.subject().startsWith(kind));
+    }
+
+    /** True if no second region could take over the database. */
+    boolean hasOneRegion() {
+        return plan.regions().size() == 1 || traits.singleRegion();
     }
 
     Attribution attribution(FaultEntry rules) {

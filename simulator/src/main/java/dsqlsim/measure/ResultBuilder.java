@@ -120,6 +120,18 @@ public final class ResultBuilder {
         return all;
     }
 
+    /** The operations that would have been measured like faults, but were always rejected. A rejected deletion is no failed test. */
+    public List<FaultResult> rejectedOperations(List<ObjectiveTarget> objectives) {
+        List<FaultResult> all = new ArrayList<>();
+        recorder.rejectedAt.forEach((fault, nanos) -> {
+            if (recorder.windows.of(fault).isEmpty()
+                    && !plan.faults().get(fault).kind().equals("delete")) {
+                all.add(fault(fault, List.of(new FaultWindow(nanos / 1e9, nanos / 1e9)), objectives));
+            }
+        });
+        return all;
+    }
+
     /** Every time for which users of any region were away since the first fault. */
     public List<UsersAway> away() {
         return AwayPeriods.of(recorder.recoveries);

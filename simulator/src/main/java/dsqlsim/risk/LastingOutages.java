@@ -1,6 +1,5 @@
 package dsqlsim.risk;
 
-import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.FaultResult;
@@ -17,14 +16,14 @@ final class LastingOutages {
     private LastingOutages() {}
 
     /** {@code outage} is the period that was still open at the repair, or at the end of a run without one. */
-    static LastingOutage explain(RunResult result, AwayTime outage, Architecture design) {
+    static LastingOutage explain(RunResult result, AwayTime outage) {
         Degradation degradation = ServiceReturn.worst(
                         result.faults().stream().map(ServiceReturn::of).toList())
                 .degradation();
         if (!outage.down() && degradation != null) {
             return new LastingOutage(degradation.cause().kind(), "service is degraded: " + withoutLength(degradation));
         }
-        return new LastingOutage(EpisodeOutcome.FAULT, whyDown(result, design));
+        return new LastingOutage(EpisodeOutcome.FAULT, whyDown(result));
     }
 
     /** The length of a degradation in a run is that of the shortened failure, so the text leaves it out. */
@@ -42,7 +41,7 @@ final class LastingOutages {
         return open.text().replace(" until the run ended", "");
     }
 
-    private static String whyDown(RunResult result, Architecture design) {
+    private static String whyDown(RunResult result) {
         for (SystemEvent event : result.events()) {
             if (event.type().equals(EventTypes.OPERATION_REFUSED)) {
                 return "the operation '" + event.subject() + "' is rejected: " + event.detail();
@@ -54,10 +53,7 @@ final class LastingOutages {
                 .filter(each -> each.downtime() != null && each.downtime().evidence() != null)
                 .flatMap(each -> each.downtime().evidence().remedies().stream())
                 .toList();
-        boolean needsRegion = missing.contains(OutageEvidence.SECOND_REGION)
-                || missing.contains(OutageEvidence.REGIONAL_FAILOVER)
-                || missing.contains(OutageEvidence.FAILOVER_ROUTING);
-        if (needsRegion && !design.span().several()) {
+        if (missing.contains(OutageEvidence.SECOND_REGION)) {
             return "the database has no second region that could take over";
         }
         if (missing.contains(OutageEvidence.REGIONAL_FAILOVER)) {

@@ -240,7 +240,7 @@ final class SimulatedSystem implements FailingSystem {
                 .filter(each -> episode.failures().size() == 1)
                 .filter(each -> each.from() < justBeforeRepair && each.to() > justBeforeRepair)
                 .findFirst()
-                .map(each -> LastingOutages.explain(result, each, design))
+                .map(each -> LastingOutages.explain(result, each))
                 .orElse(null);
     }
 

@@ -116,7 +116,7 @@ public final class Experiment {
             listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients));
             listeners.recorder.clocks(places::clockBound);
             listeners.recorder.places(node -> world.node(node).region);
-            listeners.recorder.explainWith(facts.traits(keyspace));
+            listeners.recorder.explainWith(facts.traits(keyspace, architecture));
             if (options.controlRuns()) {
                 listeners.recorder.controlWith(new ScenarioControls(this, given));
             }

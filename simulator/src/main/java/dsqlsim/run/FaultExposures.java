@@ -11,6 +11,7 @@ import dsqlsim.fault.Partition;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,6 +38,10 @@ final class FaultExposures {
     /** The injection that the last operator action responded to; null if none was active. */
     private Occurrence answered;
 
+    /** The time for which a running primary has been cut off from its replicas, up to the last change before a takeover. */
+    private long backlogNanos;
+
+    private long settledAt;
     private long takeovers;
     /** The exposure of a failover that no fault preceded; null without one. */
     private RpoExposure ofFailover;
@@ -51,6 +56,10 @@ final class FaultExposures {
     void settle(long now) {
         boolean takenOver = deployment.takeovers() != takeovers;
         takeovers = deployment.takeovers();
+        if (!takenOver && isCutOff()) {
+            backlogNanos += now - settledAt;
+        }
+        settledAt = now;
         UnsafeCommits current = deployment.unsafeCommits().orElse(null);
         if (takenOver && cause == null && current != null) {
             // The failover itself gave up commits. Like its measured loss, that belongs to the fault that it responds
@@ -66,6 +75,7 @@ final class FaultExposures {
         }
         if (takenOver) {
             cause = null;
+            backlogNanos = 0;
         } else if (current != null && current.lostIf() == LossCondition.ALWAYS) {
             // The first commits may have been acknowledged only after the fault began.
             cause = cause == null ? widestSince(0) : cause;
@@ -100,7 +110,17 @@ final class FaultExposures {
         unsafe = current;
         if (!isDueToFault(current)) {
             cause = null;
+            backlogNanos = 0;
         }
+    }
+
+    /** True if a partition keeps commits from their replica, while clients can still send more. */
+    private boolean isCutOff() {
+        return cause != null
+                && unsafe.gap() == SafetyGap.REPLICATION_LAG
+                && unsafe.lostIf() == LossCondition.TAKEOVER
+                && cause.action instanceof Partition partition
+                && !partition.clients();
     }
 
     private static boolean isDueToFault(UnsafeCommits commits) {
@@ -152,18 +172,40 @@ final class FaultExposures {
             return null;
         }
         String why = commits.gap() == SafetyGap.BACKUP_AGE ? RpoExposure.BACKUP_AGE : RpoExposure.REPLICATION_LAG;
-        return commits.seconds() == 0 ? null : new RpoExposure(commits.seconds(), why, commits.setting());
+        double seconds = Math.max(
+                commits.seconds(),
+                Math.min(commits.seconds() + backlogNanos / 1e9, deployment.backlogLimitNanos() / 1e9));
+        return seconds == 0 ? null : new RpoExposure(seconds, why, commits.setting());
     }
 
+    /** True if existing rows of one table can be changed in two regions. */
     private boolean regionsShareATable() {
         for (WorkloadSpec one : scenario.workloads()) {
             for (WorkloadSpec other : scenario.workloads()) {
-                if (!one.region().equals(other.region())
-                        && one.keys().table().equals(other.keys().table())) {
+                boolean apart = !one.region().equals(other.region())
+                        || !one.routing().home().equals(other.routing().home())
+                        || !one.routing().weights().isEmpty();
+                if (apart && tablesChanged(one).stream().anyMatch(tablesChanged(other)::contains)) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    /** The tables in which a workload writes rows by key. New rows without a key cannot conflict. */
+    private static List<String> tablesChanged(WorkloadSpec workload) {
+        List<String> tables = new ArrayList<>();
+        for (TransactionSpec transaction : workload.transactions()) {
+            if (transaction.script() != null) {
+                transaction.script().steps().stream()
+                        .flatMap(step -> step.rows().stream())
+                        .filter(row -> row.verb().writes() && !row.key().isEmpty())
+                        .forEach(row -> tables.add(row.table().name()));
+            } else if (transaction.writes() > 0) {
+                tables.add(workload.keys().table());
+            }
+        }
+        return tables;
     }
 }

@@ -3,6 +3,7 @@ package dsqlsim.run;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
+import dsqlsim.fault.Restore;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultDetail.FailingLoad;
@@ -51,6 +52,11 @@ final class QualifiedVerdicts {
         return Judge.qualified(measured.toBuilder().detail(detail).build());
     }
 
+    /** Returns an operation that was rejected at once. Its RTO is unknown. */
+    FaultResult rejected(FaultResult operation) {
+        return operation.notStarted(failedOrder(operation.kind(), operation.at()));
+    }
+
     private RpoExposure exposure(int index, FaultResult measured) {
         if (run.listeners.audit().examined() == 0) {
             return null;
@@ -65,6 +71,9 @@ final class QualifiedVerdicts {
         Fault fault = index < 0 ? null : scenario.faults().get(index);
         if (fault != null && fault.action() instanceof Operate order) {
             return failedOrder(measured.kind(), measured.at() + order.decisionNanos() / 1e9);
+        }
+        if (fault != null && fault.action() instanceof Restore restore) {
+            return failedOrder(measured.kind(), measured.at() + restore.decisionNanos() / 1e9);
         }
         return fault == null
                 ? failedOrder(measured.kind(), measured.at())

@@ -80,11 +80,15 @@ final class ResultOfRun {
                 of.world.geography().regionName(0));
         Measures measures = new Measures(of.listeners.recorder, safety, cost == null ? null : (Double) cost.total());
         QualifiedVerdicts qualified = new QualifiedVerdicts(of, builder::events);
-        List<FaultResult> measured = builder.faults(objectives()).stream()
+        List<FaultResult> measured = new ArrayList<>(builder.faults(objectives()).stream()
                 .map(each -> of.restores == null ? each : each.withMistake(of.restores.result(each.id())))
                 .map(of.faults::markIfIdle)
                 .map(qualified::fault)
-                .toList();
+                .toList());
+        // The operations were written for the scenario's own architecture. Another one may simply not have them.
+        if (of.architecture.name().equals(scenario.topology().design().name())) {
+            builder.rejectedOperations(objectives()).forEach(each -> measured.add(qualified.rejected(each)));
+        }
         List<FaultResult> faults = standsAlone ? Judge.withoutUntested(measured) : measured;
         List<ExpectationResult> expectations =
                 qualified.expectations(new ExpectationEvaluator(measures).evaluate(expected), faults);

@@ -141,14 +141,16 @@ final class ScenarioControls implements ControlRunner {
         return all;
     }
 
-    /** The fault that a response answers: the earliest of those that call for it most; -1 without one. */
+    /** The fault that a response answers: of those that call for it most, the one that stopped writes, else the earliest; -1 without one. */
     private int causeOf(Response response, List<String> answered) {
         int cause = -1;
         int best = -1;
+        long trigger = main.listeners.recorder.outageTrigger(response.atNanos);
         for (int index = 0; index < scenario.faults().size(); index++) {
             Fault fault = scenario.faults().get(index);
             if (isDisruption(index) && fault.atNanos() <= response.atNanos) {
-                int rank = rank(fault, response, answered.contains(index + response.kind));
+                int rank = 2 * rank(fault, response, answered.contains(index + response.kind))
+                        + (fault.atNanos() == trigger ? 1 : 0);
                 if (rank > best
                         || (rank == best
                                 && fault.atNanos()

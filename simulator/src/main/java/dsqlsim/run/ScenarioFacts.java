@@ -122,7 +122,7 @@ final class ScenarioFacts {
         };
     }
 
-    ScenarioTraits traits(Keyspace keyspace) {
+    ScenarioTraits traits(Keyspace keyspace, Architecture architecture) {
         List<ClientTraits> clients = scenario.workloads().stream()
                 .map(each -> new ClientTraits(
                         geography.regionIndex(each.routing().home()),
@@ -131,7 +131,7 @@ final class ScenarioFacts {
                         each.connections().policy().keepsReadOnly()))
                 .toList();
         return new ScenarioTraits(
-                clients, scenario.faults().stream().map(this::onlyRegion).toList(), keyspace::label);
+                clients, scenario.faults().stream().map(this::onlyRegion).toList(), keyspace::label, !architecture.span().several());
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -26,6 +26,8 @@ final class Link {
     /** The {@linkplain Event#kind kind} of the event that breaks a connection. */
     private static final int BREAKS = 49;
 
+    private static final int ADDED_DELAY_SAMPLES = 100;
+
     private static final LinkRule[] UNIMPAIRED = {};
 
     final Node from;
@@ -68,6 +70,19 @@ final class Link {
 
     long nominalDelay() {
         return delay.median();
+    }
+
+    /** The 99th percentile of the delay that the active impairments add, estimated from fixed samples. */
+    long addedDelay() {
+        long longest = 0;
+        for (int sample = 0; sample < ADDED_DELAY_SAMPLES && !isCut(); sample++) {
+            long sum = 0;
+            for (LinkRule rule : impairments) {
+                sum += rule.addedDelay(Randomness.mix(sample + 1));
+            }
+            longest = Math.max(longest, sum);
+        }
+        return longest;
     }
 
     boolean isCut() {

@@ -194,6 +194,11 @@ public final class World {
         return link(from, to).nominalDelay();
     }
 
+    /** The delay that impairments add between two nodes now, in nanoseconds. Nearly all messages have less. */
+    public long addedDelay(Node from, Node to) {
+        return link(from, to).addedDelay();
+    }
+
     /** The law of the one-way delay between two nodes. */
     public Distribution delayBetween(Node from, Node to) {
         return latency.oneWay(from, to);

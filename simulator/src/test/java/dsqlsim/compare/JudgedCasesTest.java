@@ -276,4 +276,13 @@ class JudgedCasesTest {
 
         assertThat(decision.topology()).isEqualTo(source.topology());
     }
+
+    @Test
+    void decideSaysThatItIgnoresTheObjectivesOfTheWorkloadFile() {
+        OwnWorkload own = new OwnWorkload(Tiny.scenario("objectives={region: {rto: 60s}}"), null);
+        List<String> regions = List.of("us-east-1", "us-east-2");
+
+        assertThat(new DecisionFile(regions, 5, null, null).text(own)).contains("are not used");
+        assertThat(new DecisionFile(regions, 5, "60s", null).text(own)).doesNotContain("are not used");
+    }
 }

@@ -67,6 +67,7 @@ class OutagePropertiesTest {
                 phasesAddUpAndHappened(both);
                 if (scenario.strict) {
                     theOracleAgrees(one);
+                    noPassHidesALongOutage(both);
                 }
             } catch (AssertionError e) {
                 failures.add("seed " + seed + ": " + e.getMessage() + "\n" + scenario.withBothFaults());
@@ -91,6 +92,26 @@ class OutagePropertiesTest {
         }
         if (first.rto().stream().anyMatch(each -> each.downtime() != null && !isOfThisRun(each))) {
             controlled++;
+        }
+    }
+
+    /** All objectives of a generated scenario are equal, so none allows a longer outage than the first fault's. */
+    private static void noPassHidesALongOutage(ObservedRun run) {
+        RunResult result = run.trial.result();
+        long[] injections = result.faults().stream()
+                .filter(each -> !each.kind().equals("failover"))
+                .mapToLong(each -> Math.round(each.at() * 1e9))
+                .sorted()
+                .toArray();
+        List<Op> measured =
+                run.ops().stream().filter(each -> each.start() >= 1_000 * MS).toList();
+        OutageOracle oracle = new OutageOracle(measured, injections, 1_000 * MS, END);
+        if (result.verdict() == RunResult.RunVerdict.MET && oracle.servedAllBeforeTheFault()) {
+            for (Outage each : oracle.outages()) {
+                assertThat((Math.min(each.to(), END) - each.from()) / 1e9)
+                        .as("length of %s in a run that passed", each)
+                        .isLessThanOrEqualTo(result.faults().get(0).objective().rto() + EDGE_SECONDS);
+            }
         }
     }
 

@@ -160,16 +160,23 @@ final class AuroraDeployment implements Deployment, Survivors {
         AuroraCluster primary = global.primary();
         boolean readable = primary.volume.holds(0, false);
         LossCondition lostIf = readable ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
-        long lagNanos = config.lag.quantile(UnsafeCommits.LAG_QUANTILE);
+        long usualNanos = config.lag.quantile(UnsafeCommits.LAG_QUANTILE);
+        long lagNanos = usualNanos;
         for (AuroraCluster each : clusters) {
             if (each != primary) {
-                lagNanos = Math.max(lagNanos, world.nominalDelay(primary.server, each.agent));
+                long ownNanos = Math.max(usualNanos, world.nominalDelay(primary.server, each.agent));
+                lagNanos = Math.max(lagNanos, ownNanos + world.addedDelay(primary.server, each.agent));
                 if (primary.control.closing().underWay() || (readable && replicates(primary.server, each.agent))) {
                     lostIf = LossCondition.FORCED_FAILOVER;
                 }
             }
         }
         return Optional.of(new UnsafeCommits(SafetyGap.REPLICATION_LAG, lagNanos / 1e9, "aurora-global.lag", lostIf));
+    }
+
+    @Override
+    public long backlogLimitNanos() {
+        return config.dbRpo;
     }
 
     private boolean replicates(Node from, Node to) {

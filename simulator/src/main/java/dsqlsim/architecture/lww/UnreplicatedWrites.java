@@ -39,7 +39,8 @@ record UnreplicatedWrites(World world, Placement layout) {
                 othersServe = true;
                 othersWrite |= hasWritten(other.region);
                 connected |= serving.stream().anyMatch(each -> world.reachable(each, other));
-                delayNanos = Math.max(delayNanos, world.nominalDelay(layout.regions[region][0], other));
+                Replica source = layout.regions[region][0];
+                delayNanos = Math.max(delayNanos, world.nominalDelay(source, other) + world.addedDelay(source, other));
             }
         }
         double lag = (layout.config.lag.quantile(UnsafeCommits.LAG_QUANTILE) + delayNanos) / 1e9;

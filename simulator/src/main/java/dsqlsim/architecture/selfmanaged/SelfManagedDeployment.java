@@ -82,6 +82,7 @@ final class SelfManagedDeployment implements Deployment, Survivors {
         LossCondition lostIf = running ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
         if (repair.standbyFit()) {
             long lagNanos = world.nominalDelay(site.primary, site.standby)
+                    + world.addedDelay(site.primary, site.standby)
                     + config.persist.quantile(UnsafeCommits.LAG_QUANTILE);
             return Optional.of(
                     new UnsafeCommits(SafetyGap.REPLICATION_LAG, lagNanos / 1e9, "self-managed.standby", lostIf));

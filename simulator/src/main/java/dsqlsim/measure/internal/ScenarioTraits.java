@@ -9,9 +9,10 @@ import java.util.function.IntFunction;
  * @param clients by workload; empty if they are unknown
  * @param faultRegions by fault, the index of the only region that it affects, or -1
  * @param rowNames the name of a row, such as {@code promotion(1)}
+ * @param singleRegion true if the architecture runs in one region, however many the scenario lists
  */
-public record ScenarioTraits(List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames) {
-    public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row);
+public record ScenarioTraits(List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames, boolean singleRegion) {
+    public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false);
 
     /**
      * The behaviour of a workload's clients.
