@@ -218,7 +218,9 @@ final class Advice {
                     + (next == null ? "" : " To recover sooner, " + next + "."));
         }
         return cause == null
-                ? Optional.ofNullable(remedy(result, "fault", null, time)).map(each -> "To recover, " + each + ".").or(() -> unfinished(result, time))
+                ? Optional.ofNullable(remedy(result, "fault", null, time))
+                        .map(each -> "To recover, " + each + ".")
+                        .or(() -> unfinished(result, time))
                 : Optional.ofNullable(remedy(result, cause.kind(), cause.subject(), time))
                         .map(each -> "To end the degradation, " + each + ".");
     }
@@ -248,7 +250,8 @@ final class Advice {
         List<String> left = evidence.remedies();
         boolean retries = !left.contains(OutageEvidence.RETRY);
         return switch (name) {
-            case "fault" -> !retries && failsNowAndThen(time) ? "retry failed transactions (retry)" : otherRegion(left, time);
+            case "fault" ->
+                !retries && failsNowAndThen(time) ? "retry failed transactions (retry)" : otherRegion(left, time);
             case "readmit" -> otherRegion(left, time);
             case "contention" ->
                 "spread the writes to " + (subject == null ? "the hottest rows" : subject) + " over more rows"
@@ -264,7 +267,8 @@ final class Advice {
 
     /** True if most requests succeeded and the others failed outright, so that a second attempt is likely to succeed. */
     private static boolean failsNowAndThen(RecoveryTime time) {
-        return time.downtime().unserved() < 0.5 && time.downtime().failed() > time.downtime().unserved() / 2;
+        return time.downtime().unserved() < 0.5
+                && time.downtime().failed() > time.downtime().unserved() / 2;
     }
 
     private static String otherRegion(List<String> left, RecoveryTime time) {

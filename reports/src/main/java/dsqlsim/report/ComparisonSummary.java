@@ -169,7 +169,8 @@ public final class ComparisonSummary {
 
     private static String backButDegraded(WorstCase design) {
         Degradation degradation = design.service().degradation();
-        return " " + design.architecture() + " is back after " + Figures.duration(design.service().after())
+        return " " + design.architecture() + " is back after "
+                + Figures.duration(design.service().after())
                 + ", but then fails to serve " + DegradationLabel.of(degradation) + " ("
                 + DegradationLabel.cause(degradation) + ").";
     }
@@ -188,7 +189,9 @@ public final class ComparisonSummary {
         }
         if (intact.isEmpty()) {
             return tested.stream()
-                    .filter(each -> each.isDegraded() && each.lost() + each.unavailable() + each.overwritten() == 0 && !each.leavesDamage())
+                    .filter(each -> each.isDegraded()
+                            && each.lost() + each.unavailable() + each.overwritten() == 0
+                            && !each.leavesDamage())
                     .findFirst()
                     .map(each -> "No architecture recovers fully without data loss." + backButDegraded(each))
                     .orElse("No architecture recovers without data loss.");

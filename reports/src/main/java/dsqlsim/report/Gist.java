@@ -98,8 +98,9 @@ public final class Gist {
                 .map(FaultResult::failingBefore)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(share -> Figures.coarseShare(share) + " of " + (isOfAllRequests(result, share) ? "requests" : "a workload's reads or writes") + " were already failing before the fault"
-                        + FigureOverRuns.firstRun(result) + ". ")
+                .map(share -> Figures.coarseShare(share) + " of "
+                        + (isOfAllRequests(result, share) ? "requests" : "a workload's reads or writes")
+                        + " were already failing before the fault" + FigureOverRuns.firstRun(result) + ". ")
                 .orElse("");
     }
 
@@ -111,7 +112,8 @@ public final class Gist {
             if (phase.name().equals("before")) {
                 for (WorkloadResult each : phase.workloads()) {
                     offered += each.transactions().offered();
-                    failed += each.transactions().offered() - each.transactions().succeeded();
+                    failed +=
+                            each.transactions().offered() - each.transactions().succeeded();
                 }
             }
         }

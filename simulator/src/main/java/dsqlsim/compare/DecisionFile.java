@@ -67,7 +67,8 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
         }
         YamlMap sections = own == null ? builtInWorkload(settings) : own.sections(regions, pool(), settings, client);
         if (own != null && own.hasObjectives() && rto == null && rpo == null) {
-            sections.list("caveats").add("The objectives in the workload file are not used. State them with --rto and --rpo.");
+            sections.list("caveats")
+                    .add("The objectives in the workload file are not used. State them with --rto and --rpo.");
         }
         sections.get(sections.keys().get(0)).blankLine();
         YamlMap fault = new YamlMap().put("id", "dark").put("at", "40s").put("region-outage", regions.get(0));

@@ -184,7 +184,11 @@ final class FaultExperiments {
          * @param prolonged true if the fault is known to have prolonged the outage
          */
         private Charge joint(
-                RecoverySeries series, ServiceOutage outage, Injection own, List<Injection> suspects, boolean prolonged) {
+                RecoverySeries series,
+                ServiceOutage outage,
+                Injection own,
+                List<Injection> suspects,
+                boolean prolonged) {
             List<Injection> causes = new ArrayList<>(List.of(own));
             long allowedNanos = entry.rtoNanos() == MeasurePlan.NONE ? 0 : entry.rtoNanos();
             for (Injection each : suspects) {

@@ -325,7 +325,8 @@ final class FaultRecovery {
                 && unobserved
                 && outage.nanos() <= entry.rtoNanos()
                 && Math.min(outage.to(), runEnd) - injected > entry.rtoNanos()) {
-            unknown = silence(series, outage.from() - injected) + " after the fault began, and the first one was not served";
+            unknown = silence(series, outage.from() - injected)
+                    + " after the fault began, and the first one was not served";
         }
     }
 

@@ -86,7 +86,8 @@ final class ResultOfRun {
                 .map(qualified::fault)
                 .toList());
         // The operations were written for the scenario's own architecture. Another one may simply not have them.
-        if (of.architecture.name().equals(scenario.topology().design().name())) {
+        boolean own = of.architecture.name().equals(scenario.topology().design().name());
+        if (own && !(expected.isEmpty() && scenario.objectives().isEmpty())) {
             builder.rejectedOperations(objectives()).forEach(each -> measured.add(qualified.rejected(each)));
         }
         List<FaultResult> faults = standsAlone ? Judge.withoutUntested(measured) : measured;

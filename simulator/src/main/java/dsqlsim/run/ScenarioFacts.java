@@ -131,7 +131,10 @@ final class ScenarioFacts {
                         each.connections().policy().keepsReadOnly()))
                 .toList();
         return new ScenarioTraits(
-                clients, scenario.faults().stream().map(this::onlyRegion).toList(), keyspace::label, !architecture.span().several());
+                clients,
+                scenario.faults().stream().map(this::onlyRegion).toList(),
+                keyspace::label,
+                !architecture.span().several());
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -26,7 +26,8 @@ class MisleadingVerdictsTest {
     private static final String GLOBAL = "topology={architecture: aurora-global, regions: [us-east-1, us-east-2]}";
     private static final String LWW = "topology={architecture: active-active-lww, regions: [us-east-1, us-east-2]}";
     private static final String FAILS_OVER = "workload.orders.routing={failover: [us-east-2]}";
-    private static final String SPLIT = "{id: split, at: 20s, for: 45s, partition: {between: [[us-east-1], [us-east-2]]}}";
+    private static final String SPLIT =
+            "{id: split, at: 20s, for: 45s, partition: {between: [[us-east-1], [us-east-2]]}}";
     private static final String REGION_LOST = "{id: dark, at: 60s, region-outage: us-east-1},"
             + " {id: over, at: 60s, failover: {to: us-east-2, decision-time: 10s}}";
 
@@ -77,15 +78,17 @@ class MisleadingVerdictsTest {
                 "expect=[rto < 30s, rto < 30s during b]");
 
         assertThat(result.faults()).allMatch(each -> each.objective().verdict() == Verdict.MET);
-        assertThat(result.expectations()).extracting(each -> each.verdict()).containsExactly(Verdict.MISSED, Verdict.MET);
+        assertThat(result.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.MISSED, Verdict.MET);
         assertThat(result.warnings()).anyMatch(each -> each.contains("Together they caused an outage of 35"));
     }
 
     @Test
     void aFaultWithoutAnObjectiveCannotProlongAnOutageUnnoticed() throws InvalidScenario {
         for (int at : new int[] {15, 30}) {
-            RunResult result =
-                    run(faults(cut("a", 15, 20, "region"), cut("b", at, 50, "zone")), "objectives={region: {rto: 30s}}");
+            RunResult result = run(
+                    faults(cut("a", 15, 20, "region"), cut("b", at, 50, "zone")), "objectives={region: {rto: 30s}}");
 
             assertThat(fault(result, "a").objective().verdict()).isEqualTo(Verdict.MET);
             assertThat(fault(result, "b").unjudged()).contains("No objective covers the outage");
@@ -102,10 +105,13 @@ class MisleadingVerdictsTest {
 
     @Test
     void aStepThatAnotherFaultOutlastsGetsNoAdvice() throws InvalidScenario {
-        RunResult result = run(faults("{id: zone, at: 10s, for: 10s, zone-outage: us-east-1a}", cut("cut", 10, 70, "region")));
+        RunResult result =
+                run(faults("{id: zone, at: 10s, for: 10s, zone-outage: us-east-1a}", cut("cut", 10, 70, "region")));
 
         assertThat(advice(result, "zone")).contains("topology-aware driver");
-        assertThat(advice(result, "cut")).contains("aiting for the fault to end").doesNotContain("driver");
+        assertThat(advice(result, "cut"))
+                .contains("aiting for the fault to end")
+                .doesNotContain("driver");
     }
 
     // ---- thin evidence
@@ -157,8 +163,8 @@ class MisleadingVerdictsTest {
 
     @Test
     void aRejectedUpgradeIsNotChargedWithTheOutageOfAControlRun() throws InvalidScenario {
-        RunResult result =
-                run(faults("{id: dark, at: 20s, for: 40s, region-outage: us-east-1}", "{id: up, at: 30s, upgrade: minor}"));
+        RunResult result = run(
+                faults("{id: dark, at: 20s, for: 40s, region-outage: us-east-1}", "{id: up, at: 30s, upgrade: minor}"));
 
         assertThat(fault(result, "up").rto()).allMatch(each -> each.seconds() == 0);
         assertThat(fault(result, "up").rtoUnknown()).contains("was rejected");
@@ -203,7 +209,8 @@ class MisleadingVerdictsTest {
     @Test
     void aSingleRegionArchitectureIsNotToldToFailOver() throws InvalidScenario {
         RunResult result = run(
-                "topology.regions=[us-east-1, us-east-2]", faults("{id: dark, at: 10s, for: 30s, region-outage: us-east-1}"));
+                "topology.regions=[us-east-1, us-east-2]",
+                faults("{id: dark, at: 10s, for: 30s, region-outage: us-east-1}"));
 
         assertThat(advice(result, "dark")).contains("an architecture with a second region");
     }
@@ -212,7 +219,8 @@ class MisleadingVerdictsTest {
     void anUnfinishedRecoveryCallsForALongerRun() throws InvalidScenario {
         RunResult result = run(GLOBAL, "duration=200s", faults(REGION_LOST.replace("10s", "120s")));
 
-        assertThat(new String(ReportFormat.HTML.bytes(result), StandardCharsets.UTF_8)).contains("A recovery was ordered at 180");
+        assertThat(new String(ReportFormat.HTML.bytes(result), StandardCharsets.UTF_8))
+                .contains("A recovery was ordered at 180");
     }
 
     @Test

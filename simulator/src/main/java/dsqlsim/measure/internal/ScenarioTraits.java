@@ -11,7 +11,8 @@ import java.util.function.IntFunction;
  * @param rowNames the name of a row, such as {@code promotion(1)}
  * @param singleRegion true if the architecture runs in one region, however many the scenario lists
  */
-public record ScenarioTraits(List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames, boolean singleRegion) {
+public record ScenarioTraits(
+        List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames, boolean singleRegion) {
     public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false);
 
     /**
