@@ -68,7 +68,7 @@ final class BaselineOptions {
             return Optional.empty();
         }
         Regressions regressions = Regressions.between(baseline, result, share());
-        boolean same = baseline.run().fingerprint().equals(result.run().fingerprint());
+        boolean same = baseline.run().fingerprint().equals(result.run().fingerprint()) && runs(baseline) == runs(result);
         String name = "no regression of more than " + Figures.share(share()) + " against " + file + " ("
                 + regressions.compared() + " metrics and verdicts compared"
                 + (same ? "; the runs are identical)" : ")");
@@ -76,6 +76,11 @@ final class BaselineOptions {
         warning.ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each));
         return Optional.of(
                 new Requirement(name + warning.map(each -> ". " + each).orElse(""), regressions.found()));
+    }
+
+    /** The number of replications, which the fingerprint does not cover. */
+    private static int runs(RunResult result) {
+        return result.replications() == null ? 1 : result.replications().count();
     }
 
     /** A percentage may exceed 100 %. Without the percent sign only a fraction below 1 is unambiguous. */

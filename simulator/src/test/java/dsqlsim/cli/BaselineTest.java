@@ -45,6 +45,12 @@ class BaselineTest {
     }
 
     @Test
+    void moreReplicationsAreNotAnIdenticalRun() {
+        run("run", scenario, "--set", "repeat=2", "--baseline", stored);
+        assertThat(out.toString()).contains("no regression of more than 10 %").doesNotContain("identical");
+    }
+
+    @Test
     void aRollingBaselineIsComparedAndThenReplaced() {
         String results = folder.resolve("results").toString();
         String inFolder = folder.resolve("results/result.json").toString();
