@@ -68,7 +68,8 @@ final class BaselineOptions {
             return Optional.empty();
         }
         Regressions regressions = Regressions.between(baseline, result, share());
-        boolean same = baseline.run().fingerprint().equals(result.run().fingerprint()) && runs(baseline) == runs(result);
+        boolean same =
+                baseline.run().fingerprint().equals(result.run().fingerprint()) && runs(baseline) == runs(result);
         String name = "no regression of more than " + Figures.share(share()) + " against " + file + " ("
                 + regressions.compared() + " metrics and verdicts compared"
                 + (same ? "; the runs are identical)" : ")");

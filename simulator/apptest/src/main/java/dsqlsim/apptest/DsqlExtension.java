@@ -35,7 +35,7 @@ final class DsqlExtension implements ParameterResolver, InvocationInterceptor {
         DsqlTest test = AnnotationSupport.findAnnotation(method, DsqlTest.class).orElseThrow();
         int runs = Integer.getInteger("dsqlsim.runs", test.runs());
         checkArgument(
-                (runs > 0 || runs == DsqlTest.AUTOMATIC) && test.maxFaults() >= 0,
+                (runs > 0 || runs == FaultSearch.AUTOMATIC) && test.maxFaults() >= 0,
                 "runs must be positive, and maxFaults must not be negative");
         int appIndex = List.of(method.getParameterTypes()).indexOf(SimulatedApp.class);
         checkArgument(appIndex >= 0, "a @DsqlTest method needs a parameter of type SimulatedApp");

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("dsqlsim")
 @ExtendWith(DsqlExtension.class)
 public @interface DsqlTest {
-    /** The value of {@link #runs} that tries every single fault, up to 2,000, and makes 100 other runs. */
-    int AUTOMATIC = -1;
-
-    /** The number of runs. The system property {@code dsqlsim.runs} overrides it. */
-    int runs() default AUTOMATIC;
+    /**
+     * The number of runs. The system property {@code dsqlsim.runs} overrides it. Default: one run for each single fault, up to 2,000,
+     * and 100 other runs.
+     */
+    int runs() default FaultSearch.AUTOMATIC;
 
     /** The faults to inject. Default: all but {@link FaultType#SCHEMA_CONFLICT}. With an empty list, only the timing varies. */
     FaultType[] faults() default {

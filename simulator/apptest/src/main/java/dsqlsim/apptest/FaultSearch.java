@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * combinations. Each run has its own seed, so the timing varies throughout.
  */
 final class FaultSearch {
+    /** The default of {@link DsqlTest#runs}, with which the search chooses the number of runs. */
+    static final int AUTOMATIC = -1;
+
     /** The number of runs beside the single faults, if the test sets no number of runs. */
     private static final int OTHER_RUNS = 100;
     /** The most single faults, if the test sets no number of runs. */
@@ -54,7 +57,7 @@ final class FaultSearch {
     /** True if other timing made the current single fault miss, so that it is repeated with the first seed. */
     private boolean repeating;
 
-    /** {@code requestedRuns} is a positive number or {@link DsqlTest#AUTOMATIC}. */
+    /** {@code requestedRuns} is a positive number or {@link #AUTOMATIC}. */
     FaultSearch(List<FaultType> types, int maxFaults, int requestedRuns, long firstSeed) {
         this.types = maxFaults == 0 ? List.of() : types;
         this.maxFaults = maxFaults;
@@ -72,7 +75,7 @@ final class FaultSearch {
     }
 
     boolean isFinished() {
-        return requestedRuns == DsqlTest.AUTOMATIC ? steps >= stepLimit && !repeating : runs >= requestedRuns;
+        return requestedRuns == AUTOMATIC ? steps >= stepLimit && !repeating : runs >= requestedRuns;
     }
 
     /** Returns the next run. After the search is finished, it returns further combinations. */
@@ -134,7 +137,7 @@ final class FaultSearch {
             }
         }
         singlesTotal = singles.size();
-        if (requestedRuns == DsqlTest.AUTOMATIC) {
+        if (requestedRuns == AUTOMATIC) {
             singleLimit = Math.min(singlesTotal, SINGLE_FAULTS_MAX);
             stepLimit = singleLimit + OTHER_RUNS;
         } else {
