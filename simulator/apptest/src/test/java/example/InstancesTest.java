@@ -67,9 +67,10 @@ class InstancesTest {
                 assertThatThrownBy(() -> shop.run(source -> Bank.sql(source, "select 1 / 0")))
                         .isInstanceOf(SQLException.class);
                 Thread.sleep(5_200);
+                assertThat(tickers).map(AtomicInteger::get).containsExactly(3, 5);
             });
             app.run();
-            assertThat(tickers).map(AtomicInteger::get).containsExactly(3, 5);
+            assertThat(tickers.get(0)).hasValue(3);
         }
     }
 

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Timer;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -92,6 +94,13 @@ class SearchTest {
     }
 
     static class LongJobs {
+        @DsqlTest(runs = 1)
+        @SuppressWarnings("FutureReturnValueIgnored")
+        void leavesAnHourlyTask(SimulatedApp app) {
+            Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.HOURS);
+            job(app, 1, 0);
+        }
+
         /** Inserts rows one by one, and wrongly ignores an error in the given insert. */
         static void job(SimulatedApp app, int rows, int careless) {
             app.schema(Bank.SCHEMA).tolerate("08", "XX000", "40001");
@@ -236,7 +245,7 @@ class SearchTest {
         Map<String, Throwable> failures;
         System.setOut(new PrintStream(printed, true, UTF_8));
         try {
-            failures = failures(LongJobs.class, 4);
+            failures = failures(LongJobs.class, 5);
         } finally {
             System.setOut(console);
         }
@@ -251,6 +260,7 @@ class SearchTest {
                 .contains(
                         "hasTooFewRuns passed 4 runs: 1 without faults, 3 of 10 single faults",
                         "allow more than 10 runs",
+                        "could have waited longer for a task that was scheduled at example.SearchTest$LongJobs.leaves",
                         "job: the commit of insert into payment (invoice) values (?) (7 of 10 executions)");
     }
 

@@ -139,7 +139,7 @@ class ThreadsTest {
     }
 
     @Test
-    void pollingDoesNotKeepARunGoingButASleepingTaskDoes() throws Exception {
+    void aRunEndsWithTheFirstPollAfterItsLastCommit() throws Exception {
         String history = repeat(app -> {
             ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(3);
             scheduler.scheduleWithFixedDelay(() -> app.query(PAYMENTS), 0, 1, TimeUnit.SECONDS);
@@ -159,7 +159,7 @@ class ThreadsTest {
             app.run();
             assertThat(app.queryLong(PAYMENTS)).isEqualTo(1);
         });
-        assertThat(history).contains("  25.").doesNotContain("  30.");
+        assertThat(history).contains("  25.", "  30.").doesNotContain("  40.");
     }
 
     @Test

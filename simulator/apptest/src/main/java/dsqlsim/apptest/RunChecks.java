@@ -60,6 +60,7 @@ final class RunChecks {
             }
         };
         scheduler.onUncaught(this::threadFailed);
+        scheduler.onTaskFailure(this::taskFailed);
     }
 
     @Nullable
@@ -121,6 +122,10 @@ final class RunChecks {
         return invariant.mustBeTrue ? !rows.isEmpty() && rows.stream().allMatch(List.of("t")::equals) : rows.isEmpty();
     }
 
+    boolean hasConditions() {
+        return !conditions.isEmpty();
+    }
+
     /** The name of the first condition of {@link SimulatedApp#eventually} that does not hold, or null. */
     @Nullable
     String unmetCondition() {
@@ -147,7 +152,10 @@ final class RunChecks {
         }
         List<String> states = states(thrown);
         if (states.stream().noneMatch(state -> toleratedStates.stream().anyMatch(state::startsWith))) {
-            fail(thrown.getClass().getName() + states, "Actor '" + name + "' threw " + thrown + advice(thrown), thrown);
+            fail(
+                    thrown.getClass().getName() + states,
+                    "Actor '" + name + "' threw " + RunHistory.describe(thrown) + advice(thrown),
+                    thrown);
         }
     }
 
@@ -180,6 +188,18 @@ final class RunChecks {
                 .ifPresent(frame -> monitor.history.add(actor.name(), "-> thrown at " + frame));
         monitor.remarks.add("'" + actor.role() + "' ended with an uncaught "
                 + thrown.getClass().getName());
+        failOnError(actor, thrown);
+    }
+
+    /** The application may never read a task's future, so its exception is treated as an uncaught one. */
+    private void taskFailed(Actor actor, Throwable thrown) {
+        monitor.history.add(actor.name(), "fails a task with " + RunHistory.describe(thrown));
+        monitor.remarks.add("a task of '" + actor.role() + "' failed with "
+                + thrown.getClass().getName());
+        failOnError(actor, thrown);
+    }
+
+    private void failOnError(Actor actor, Throwable thrown) {
         if (thrown instanceof Error) {
             fail(thrown.getClass().getName(), "The thread '" + actor.name() + "' threw " + thrown, thrown);
         }

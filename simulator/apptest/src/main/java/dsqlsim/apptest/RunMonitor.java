@@ -157,6 +157,7 @@ final class RunMonitor implements ClusterListener {
         history.add(
                 socket.user.name(), sql.isBlank() ? "(empty statement)" : sql + (values.isEmpty() ? "" : " " + values));
         socket.replies.executing(sql);
+        socket.user.noteStatement();
         String template = FaultSite.template(sql);
         if (socket.lastWrite.isEmpty() || !READ.matcher(template).lookingAt()) {
             socket.lastWrite = template;

@@ -79,6 +79,11 @@ final class RunPhases {
             checks.fail(unmet, "The condition '" + unmet + "' did not come true within " + limit() + ".", null);
         }
         scheduler.undoneWork().forEach(each -> monitor.remarks.add("the run's limit cut off " + each));
+        if (!checks.hasConditions()) {
+            scheduler
+                    .standingWork()
+                    .forEach(each -> monitor.remarks.add("app.eventually(...) could have waited longer for " + each));
+        }
     }
 
     /** Lets delayed and undecided commits reach their outcome. */

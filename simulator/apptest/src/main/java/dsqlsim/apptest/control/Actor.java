@@ -54,7 +54,7 @@ public final class Actor {
     final ActorGroup group;
     final ActorOrigin origin;
     final Thread thread;
-    final BackgroundWork.ThreadActivity activity = new BackgroundWork.ThreadActivity();
+    final ThreadActivity activity = new ThreadActivity();
     /** The monitors that it has entered. Some may have been released since its last wait. */
     final List<Object> monitors = new ArrayList<>();
 
@@ -160,6 +160,12 @@ public final class Actor {
         return group.crashed;
     }
 
+    /** Records that it has sent a statement. */
+    public void noteStatement() {
+        activity.sentStatement();
+        scheduler.background.countStatement();
+    }
+
     /** Records that it has sent a commit, and so does more than poll. */
     public void noteCommit() {
         activity.committed();
@@ -167,7 +173,7 @@ public final class Actor {
 
     /** Records that it has received an error, and so may be about to retry. */
     public void noteError() {
-        activity.failed();
+        activity.receivedError();
     }
 
     /** Lets simulated time pass, until the given time is over or {@link #wakeAfter} ends the pause. */
@@ -195,7 +201,7 @@ public final class Actor {
                 scheduler.endTurn(this);
                 awaitTurn();
             }
-            activity.waited(kind, nanos);
+            activity.waited(kind, nanos, scheduler.now());
         } finally {
             simulating = wasSimulating;
         }

@@ -113,6 +113,11 @@ public final class ActorScheduler implements AutoCloseable {
         threads.uncaughtReceiver = receiver;
     }
 
+    /** Sets the receiver of exceptions that end a task, and that a future or a framework then catches. */
+    public void onTaskFailure(BiConsumer<Actor, Throwable> receiver) {
+        threads.taskFailureReceiver = receiver;
+    }
+
     /** The {@linkplain Actor#role roles} of all threads that application code has started. */
     public Set<String> adoptedRoles() {
         return threads.adoptedRoles();
@@ -322,14 +327,16 @@ public final class ActorScheduler implements AutoCloseable {
         return WaitReport.of(actors);
     }
 
-    /** Returns true if some threads wait for each other's locks without a time-out. */
+    /** Returns true if some threads wait for locks or queued tasks without a time-out, and nothing can end their waits. */
     public boolean hasDeadlock() {
-        return !WaitReport.cycle(actors).isEmpty();
+        return !WaitReport.cycle(actors).isEmpty()
+                || actors.stream().anyMatch(WaitReport::awaitsAbandonedLock)
+                || background.hasStarvedExecutor();
     }
 
     /** Fires events until the application's own threads are at rest and the condition is false, or until a simulated time. */
     public void drain(BooleanSupplier mayContinue, BooleanSupplier condition, long deadline) {
-        background.beginDraining();
+        background.beginDraining(deadline);
         advanceWhile(
                 () -> mayContinue.getAsBoolean()
                         && (hasUnfinished() || background.isBusy(deadline) || condition.getAsBoolean()),
@@ -340,6 +347,11 @@ public final class ActorScheduler implements AutoCloseable {
     /** Describes the delayed tasks and the work of the application's threads that are left. */
     public List<String> undoneWork() {
         return background.undone();
+    }
+
+    /** Describes the work of the application's threads that repeats, or waits without a time-out. */
+    public List<String> standingWork() {
+        return background.standing();
     }
 
     /** The first way in which code left the simulation's control, or null. */

@@ -1,6 +1,7 @@
 package dsqlsim.apptest.control;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.Sets;
 import dsqlsim.apptest.control.Actor.ActorOrigin;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -27,6 +30,11 @@ final class AdoptedThreads {
     private static final Map<Thread, Actor> ACTORS = new ConcurrentHashMap<>(); // Looked up, never iterated.
 
     BiConsumer<Actor, Throwable> uncaughtReceiver = (actor, thrown) -> {};
+
+    BiConsumer<Actor, Throwable> taskFailureReceiver = (actor, thrown) -> {};
+
+    /** The failures of tasks so far. One failure passes through every dependent stage of a future. */
+    private final Set<Throwable> taskFailures = Sets.newIdentityHashSet(); // Looked up, never iterated.
 
     private final ActorScheduler scheduler;
     private final List<Actor> registered = new ArrayList<>();
@@ -166,6 +174,27 @@ final class AdoptedThreads {
                 && Thread.getDefaultUncaughtExceptionHandler() == null;
         if (unwinding || onlyPrints) { // The history shows the exception, so hundreds of runs need not print it.
             actor.thread.setUncaughtExceptionHandler((thread, ignored) -> {});
+        }
+    }
+
+    /** Runs when a future stores the exception of its task, or a framework logs it. */
+    static void taskFailed(Throwable thrown) {
+        Actor actor = CallerKind.waitingActor();
+        if (actor == null) {
+            return;
+        }
+        if (!actor.isTest() && (actor.stopped || actor.scheduler.stopped)) {
+            actor.thread.setUncaughtExceptionHandler(
+                    (thread, ignored) -> {}); // A fork-join pool would print the unwinding.
+            return;
+        }
+        Throwable cause = thrown;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        if (actor.scheduler.threads.taskFailures.add(cause)) {
+            actor.scheduler.threads.taskFailureReceiver.accept(actor, cause);
         }
     }
 

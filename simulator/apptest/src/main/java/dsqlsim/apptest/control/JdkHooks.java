@@ -110,6 +110,7 @@ final class JdkHooks {
         if (actor != null) {
             actor.requireLive();
             ForeignThreads.submitting(actor, executor, false);
+            actor.scheduler.background.using(executor);
         }
     }
 
@@ -120,6 +121,17 @@ final class JdkHooks {
             ForeignThreads.submitting(actor, executor, true);
             actor.scheduler.background.scheduled(actor, executor, task);
         }
+    }
+
+    static void repeating(RunnableScheduledFuture<?> task) {
+        Actor actor = Actor.controlled();
+        if (actor != null && !actor.stopped) {
+            actor.scheduler.background.repeating(actor, task);
+        }
+    }
+
+    static void taskFailed(Throwable thrown) {
+        AdoptedThreads.taskFailed(thrown);
     }
 
     static void timing(Thread timerThread) {
@@ -137,10 +149,10 @@ final class JdkHooks {
         }
     }
 
-    static void beginningTask() {
+    static void beginningTask(@Nullable Runnable task) {
         Actor actor = Actor.controlled();
         if (actor != null) {
-            actor.activity.beginTask();
+            actor.activity.beginTask(task, actor.scheduler.now());
         }
     }
 

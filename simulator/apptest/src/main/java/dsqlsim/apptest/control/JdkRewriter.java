@@ -117,6 +117,14 @@ final class JdkRewriter extends MethodVisitor {
             case "java/lang/ThreadBuilders.newVirtualThread" -> returnPlatformThread();
             case CONCURRENT + "ThreadPoolExecutor.execute" -> hook("executing", 0);
             case CONCURRENT + "ScheduledThreadPoolExecutor.delayedExecute" -> hook("scheduling", 0, 1);
+            case CONCURRENT + "ScheduledThreadPoolExecutor.reExecutePeriodic" -> hook("repeating", 1);
+            case CONCURRENT + "FutureTask.setException", CONCURRENT + "ForkJoinTask.trySetThrown" ->
+                hook("taskFailed", 1);
+            case CONCURRENT + "CompletableFuture.encodeThrowable" -> {
+                if (descriptor.startsWith("(Ljava/lang/Throwable;)")) { // The other form passes on an earlier failure.
+                    hook("taskFailed", 0);
+                }
+            }
             case "java/util/Timer.sched" -> {
                 mv.visitVarInsn(Opcodes.ALOAD, 0);
                 mv.visitFieldInsn(Opcodes.GETFIELD, type, "thread", "Ljava/util/TimerThread;");
@@ -222,6 +230,7 @@ final class JdkRewriter extends MethodVisitor {
     @Override
     public void visitInsn(int opcode) {
         if (opcode == Opcodes.ARETURN && method.equals(GET_TASK)) {
+            mv.visitInsn(Opcodes.DUP);
             hook("beginningTask");
         } else if (opcode == Opcodes.ARETURN && method.equals("java/time/Clock.currentInstant")) {
             hook("instant");

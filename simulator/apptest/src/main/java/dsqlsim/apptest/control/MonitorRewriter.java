@@ -1,18 +1,24 @@
 package dsqlsim.apptest.control;
 
+import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Rewrites a method of the application so that it tells {@link ThreadGuard} when it enters a monitor or starts to run as a thread. */
+/** Rewrites a method of the application so that it tells {@link ThreadGuard} when it enters a monitor, starts to run as a thread, or logs a task's exception. */
 final class MonitorRewriter extends MethodVisitor {
     private static final String GUARD = Type.getInternalName(ThreadGuard.class);
     private static final int VERSION_OFFSET = 6;
+    /** The classes in which Spring handles an exception of a {@code @Scheduled} or {@code @Async} method. */
+    private static final Set<String> ERROR_HANDLERS = Set.of(
+            "org/springframework/scheduling/support/TaskUtils$LoggingErrorHandler",
+            "org/springframework/aop/interceptor/AsyncExecutionAspectSupport");
 
     private final ClassReader type;
     private final int access;
     private final boolean mayRunThread;
+    private final boolean handlesErrors;
     private final Runnable changed;
 
     MonitorRewriter(MethodVisitor next, ClassReader type, int access, String signature, Runnable changed) {
@@ -20,6 +26,8 @@ final class MonitorRewriter extends MethodVisitor {
         this.type = type;
         this.access = access;
         this.changed = changed;
+        handlesErrors = signature.startsWith("handleError(Ljava/lang/Throwable;")
+                && ERROR_HANDLERS.contains(type.getClassName());
         mayRunThread = signature.equals("run()V") && !"java/lang/Object".equals(type.getSuperName());
     }
 
@@ -30,6 +38,10 @@ final class MonitorRewriter extends MethodVisitor {
         if (mayRunThread && !isStatic) {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             guard("entering");
+        }
+        if (handlesErrors) {
+            super.visitVarInsn(Opcodes.ALOAD, 1);
+            guard("taskFailed");
         }
         if ((access & Opcodes.ACC_SYNCHRONIZED) == 0) {
             return;

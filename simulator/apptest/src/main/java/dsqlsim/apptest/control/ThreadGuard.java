@@ -32,6 +32,11 @@ public final class ThreadGuard {
         AdoptedThreads.entering(receiver);
     }
 
+    /** Runs when a framework logs the exception of a task. */
+    public static void taskFailed(Object thrown) {
+        AdoptedThreads.taskFailed((Throwable) thrown);
+    }
+
     /** Runs before each synchronized block. */
     public static void beforeBlock(Object lock) {
         MonitorWaits.beforeBlock(lock);

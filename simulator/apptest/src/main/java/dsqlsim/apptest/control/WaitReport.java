@@ -39,9 +39,22 @@ final class WaitReport {
             text.append(" (" + actor.subject.getClass().getName() + ")");
         }
         if (holder != null) {
-            text.append(", held by '" + holder.name() + (holder.hasCrashed() ? "', which has crashed" : "'"));
+            text.append(", held by '" + holder.name() + "'" + fate(holder));
         }
         return text.toString();
+    }
+
+    private static String fate(Actor holder) {
+        if (holder.hasCrashed()) {
+            return ", which has crashed";
+        }
+        return holder.finished || holder.activity.idle ? ", which has ended its work without releasing it" : "";
+    }
+
+    /** Returns true if an actor waits without a time-out for a lock whose holder will never release it. */
+    static boolean awaitsAbandonedLock(Actor actor) {
+        Actor holder = actor.wakesAt == Actor.FOREVER && !actor.hasCrashed() ? holder(actor) : null;
+        return holder != null && !fate(holder).isEmpty();
     }
 
     /** The actor that holds the lock or monitor for which an actor waits, or null. */
