@@ -25,6 +25,9 @@ final class ServiceGrid {
         /** The mean number of waiting clients; set by {@link #finish}. */
         double waiting;
 
+        /** True if no request began here, and none of the preceding cell with requests was served; set by {@link #finish}. */
+        boolean afterFailures;
+
         void add(CellCounts other) {
             requests += other.requests;
             unserved += other.unserved;
@@ -83,9 +86,12 @@ final class ServiceGrid {
     void finish(long end) {
         at(Math.max(origin, end - 1));
         long carried = 0;
+        boolean failing = false;
         for (int i = 0; i < size && clients > 0; i++) {
             CellCounts cell = cells[i];
             cell.waiting = carried + (double) (cell.waits * from(i + 1) - cell.waitTimes) / width;
+            failing = cell.requests == 0 ? failing : cell.unserved == cell.requests;
+            cell.afterFailures = failing && cell.requests == 0;
             cell.first = carried > 0 ? from(i) : cell.first;
             carried += cell.waits;
             cell.last = carried > 0 ? Math.min(end, from(i + 1)) : cell.last;
@@ -122,7 +128,8 @@ final class ServiceGrid {
             return counted;
         }
         double requests = Math.max((double) cell.requests, usualRate * width / 1e9);
-        return new Sample(requests, waitingShare * requests);
+        // Clients that only think between two failures are no evidence of service.
+        return new Sample(cell.afterFailures ? waitingShare * requests : requests, waitingShare * requests);
     }
 
     /** The sum over the cells from {@code first} to {@code last}, inclusive. */
