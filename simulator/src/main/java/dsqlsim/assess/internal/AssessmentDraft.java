@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Collects the result records of an assessment, and gives a path to each scenario that they refer to. */
 final class AssessmentDraft {
@@ -167,10 +168,14 @@ final class AssessmentDraft {
                 trial.shown().measured().effect(),
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
-                trial.changes().stream()
-                        .map(SystemChange::caveat)
-                        .filter(Objects::nonNull)
-                        .toList());
+                caveats(before, trial));
+    }
+
+    private static List<String> caveats(SystemFile before, RemedyTrial trial) {
+        return Stream.concat(
+                        trial.changes().stream().map(SystemChange::caveat).filter(Objects::nonNull),
+                        Refit.omissions(before, trial.system()).stream())
+                .toList();
     }
 
     private static Double difference(Double after, Double before) {
@@ -193,12 +198,17 @@ final class AssessmentDraft {
     }
 
     void recommend(
-            SystemFile remedied, List<SystemChange> changes, List<List<TargetTrial>> column, List<FoundMargin> found) {
+            SystemFile own,
+            SystemFile remedied,
+            List<SystemChange> changes,
+            List<List<TargetTrial>> column,
+            List<FoundMargin> found) {
         List<MatrixCell> after =
                 column.stream().map(row -> cell(row, "remedied")).toList();
         AssessedArchitecture system = architecture(remedied, List.of(), after);
         YamlMap file = remedied.file().footer("Changed by dsqlsim assess:");
         changes.forEach(each -> file.footer("- " + each.text() + "."));
+        Refit.omissions(own, remedied).ifPresent(file::footer);
         scenarios.put(AssessmentFiles.REMEDIED, file.toString());
         recommendation = new RecommendedChanges(
                 changes.stream().map(SystemChange::text).toList(),

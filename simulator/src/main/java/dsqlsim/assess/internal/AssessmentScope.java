@@ -57,6 +57,14 @@ final class AssessmentScope {
         sentences.add("Overlapping failures, and the return of a failed region. The command 'risk' covers both.");
         sentences.add("Slow nodes, packet loss, clock faults and load surges, unless the file lists them as faults.");
         sentences.add("Failures of the application, and of the services that it uses beside the database.");
+        int answering = FileFault.of(own.scenario()).stream()
+                .mapToInt(each -> each.operations().size())
+                .sum();
+        if (answering < own.scenario().around().operations().size()) {
+            sentences.add(
+                    "The file's 'operations' that respond to none of its faults. To test a planned failover or switchover,"
+                            + " list it under 'faults'.");
+        }
         if (!own.scenario().expectations().isEmpty()) {
             sentences.add("The file's 'expect' list. The command 'run' checks it.");
         }

@@ -121,6 +121,6 @@ public final class Assessor {
         List<TargetTrial> newlyPassing = ofPassingRows(column).stream()
                 .filter(each -> !passedBefore.contains(each.row().name()))
                 .toList();
-        draft.recommend(remedied, changes, column, MarginSearch.of(trials, newlyPassing));
+        draft.recommend(own, remedied, changes, column, MarginSearch.of(trials, newlyPassing));
     }
 }

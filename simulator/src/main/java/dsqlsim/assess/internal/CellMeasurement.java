@@ -42,6 +42,7 @@ public record CellMeasurement(
      * @param hotTable the table with the most conflicts; null without conflicts
      * @param failingByConflicts true if too many requests already failed before the failure, most of them after a conflict
      * @param partlyFailed true if some requests failed after service had returned, even a tolerated share
+     * @param alarmed true if a monitor raised its alarm
      * @param usualP99 the highest p99 latency of a workload before the failure
      */
     public record RunEvidence(
@@ -56,6 +57,7 @@ public record CellMeasurement(
             boolean failingByConflicts,
             boolean partlyFailed,
             boolean leaderChanged,
+            boolean alarmed,
             double usualP99) {}
 
     /**

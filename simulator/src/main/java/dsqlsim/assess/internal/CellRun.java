@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.fault.ClockFault;
@@ -59,11 +60,43 @@ public record CellRun(String text, RunStyle style) implements Serializable {
             return MeasurementReader.ofBaseline(result, tally.types());
         }
 
+        boolean endsByItself =
+                style == RunStyle.RESTORE || scenario.faults().get(0).action() instanceof MaintenanceAction;
+        CellMeasurement first = measure(
+                scenario, endsByItself ? MAX_NANOS : scenario.durationNanos(), firstShortening(scenario, endsByItself));
+        boolean mayTurn = first.verdict() == Verdict.MET && !endsByItself && ShortRun.canExtend(scenario);
+        return mayTurn ? withDelayedEffects(scenario, first) : first;
+    }
+
+    /** Repeats a passing run until its slow timers have expired: a limit on the replication lag, and alarms with their actions. */
+    private static CellMeasurement withDelayedEffects(Scenario scenario, CellMeasurement first) {
+        boolean answered = first.effect().parts().containsKey("decide");
+        long detection = answered ? 0 : DelayedEffects.detectionNanos(scenario);
+        long delay = Math.max(detection, DelayedEffects.lagLimitNanos(scenario));
+        if (delay == 0) {
+            return first;
+        }
+
+        // A promoted region begins to lag only after the recovery.
+        double recovered = scenario.faults().get(0).atNanos() + first.harm(ObjectivePart.RTO) * 1e9;
+        long end = (long) Math.min(
+                recovered + delay + 3 * CellScenario.CONFIRMATION_NANOS,
+                Math.min(MAX_NANOS, JUDGING_TRANSACTIONS / CellScenario.rate(scenario) * 1e9));
+        CellMeasurement later = end > first.duration() * 1e9 ? measure(scenario, end, Shortening.WAITS) : first;
+        if (detection == 0
+                || later.verdict() != Verdict.MET
+                || !later.evidence().alarmed()) {
+            return later;
+        }
+        CellMeasurement acted = measure(scenario, MAX_NANOS, Shortening.UNTIL_RECOVERED);
+        return acted.duration() > later.duration() ? acted : later;
+    }
+
+    /** Runs a scenario for a first length, and again for longer while its outage has not ended. */
+    private static CellMeasurement measure(Scenario scenario, long firstLimit, Shortening firstShortening) {
         Fault failure = scenario.faults().get(0);
-        boolean endsByItself = style == RunStyle.RESTORE || failure.action() instanceof MaintenanceAction;
-        long limit = endsByItself ? MAX_NANOS : scenario.durationNanos();
-        Shortening shortening = firstShortening(scenario, endsByItself);
-        long objectiveEnd = objectiveEndNanos(scenario);
+        long limit = firstLimit;
+        Shortening shortening = firstShortening;
         CellMeasurement longest = null;
         while (true) {
             ShortRun run = ShortRun.of(
@@ -83,6 +116,7 @@ public record CellRun(String text, RunStyle style) implements Serializable {
             }
             longest = measured;
 
+            long objectiveEnd = objectiveEndNanos(scenario, result);
             boolean open = measured.rtoVerdict() == Verdict.UNKNOWN && simulated * 1e9 < objectiveEnd - SECOND;
             if (open && failure.lasts() && !run.recovering() && isPermanent(run, measured)) {
                 List<FaultResult> judged =
@@ -117,6 +151,7 @@ public record CellRun(String text, RunStyle style) implements Serializable {
         RunEvidence evidence = measured.evidence();
         return run.down()
                 || "fault".equals(evidence.cause())
+                || DelayedEffects.LAG_LIMIT_CAUSE.equals(evidence.cause())
                 || "contention".equals(evidence.cause()) && evidence.unserved() >= PERSISTENT_SHARE;
     }
 
@@ -151,13 +186,25 @@ public record CellRun(String text, RunStyle style) implements Serializable {
     }
 
     /** Returns the time by which a run has shown whether the RTO objective is met; 0 without one. */
-    private static long objectiveEndNanos(Scenario scenario) {
+    private static long objectiveEndNanos(Scenario scenario, RunResult result) {
         Fault failure = scenario.faults().get(0);
+        long began = Math.max(failure.atNanos(), openOutageNanos(result, failure));
         return scenario.objectives().stream()
                 .filter(each -> each.disruption() == failure.disruption() && each.rtoNanos() >= 0)
-                .mapToLong(each -> failure.atNanos() + each.rtoNanos() + 3 * CellScenario.CONFIRMATION_NANOS)
+                .mapToLong(each -> began + each.rtoNanos() + 3 * CellScenario.CONFIRMATION_NANOS)
                 .map(each -> Math.min(MAX_NANOS, each))
                 .findFirst()
+                .orElse(0);
+    }
+
+    /** Returns the whole second at which the first outage without an end began; 0 without one. It can be long after the failure. */
+    private static long openOutageNanos(RunResult result, Fault failure) {
+        return result.faults().stream()
+                .filter(each -> each.id().equals(failure.id()))
+                .flatMap(each -> each.rto().stream())
+                .filter(each -> each.seconds() == null && each.from() != null)
+                .mapToLong(each -> (long) Math.floor(each.from()) * SECOND)
+                .min()
                 .orElse(0);
     }
 

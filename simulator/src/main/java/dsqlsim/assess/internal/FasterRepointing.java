@@ -14,7 +14,7 @@ final class FasterRepointing implements Remedy {
         boolean matters = symptom.losesData()
                 ? symptom.followsMistake()
                 : symptom.spentOn("repoint")
-                        || symptom.system().is(Family.SELF_MANAGED) && symptom.spentOn("reroute", "rebuild");
+                        || symptom.system().is(Family.SELF_MANAGED) && symptom.spentOn("dns", "reroute", "rebuild");
         return matters && symptom.system().settings().distribution(id).mean() > SECONDS * 1e9
                 ? List.of(SystemChange.ofSetting(
                         "Automate the change of the database endpoint", ChangeEffort.PROCESS, id, SECONDS + "s"))

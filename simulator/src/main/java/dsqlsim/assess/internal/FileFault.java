@@ -1,8 +1,12 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.fault.Crash;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Mistake;
 import dsqlsim.fault.Operate;
+import dsqlsim.fault.Outage;
+import dsqlsim.fault.Partition;
 import dsqlsim.fault.Restore;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
@@ -80,6 +84,16 @@ record FileFault(int index, Fault fault, List<Integer> responses, List<Integer> 
 
     boolean isMistake() {
         return fault.action() instanceof Mistake;
+    }
+
+    /** Returns true if the effect can grow while the fault lasts, as when a backlog builds up or connections expire. */
+    boolean canWorsen() {
+        return !(isMistake()
+                || isOrder(fault)
+                || fault.action() instanceof Outage
+                || fault.action() instanceof Crash
+                || fault.action() instanceof Partition
+                || fault.action() instanceof MaintenanceAction);
     }
 
     /** Returns the time of the fault's last injection or healing. */

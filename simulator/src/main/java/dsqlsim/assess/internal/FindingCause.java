@@ -39,6 +39,10 @@ record FindingCause(String kind, String title) {
         if (symptom.lostOnlyRegion() || lacksStandby(system)) {
             return new FindingCause("backup-age", "The data is only as recent as the last backup");
         }
+        if (symptom.evidence().alarmed()
+                && symptom.trial().target().faults().get(0).has("partition")) {
+            return new FindingCause("false-alarm", "An alarm fails over to a region that a partition has left behind");
+        }
         return new FindingCause("asynchronous-replication", "Asynchronous replication can lose acknowledged commits");
     }
 
@@ -57,6 +61,12 @@ record FindingCause(String kind, String title) {
         }
         if (symptom.followsMistake()) {
             return new FindingCause("restore-time", "A restore after a mistake takes too long");
+        }
+        if (phase.equals(DelayedEffects.LAG_LIMIT_CAUSE)) {
+            return new FindingCause(phase, "The lag limit db-rpo blocks commits while no secondary is up to date");
+        }
+        if (phase.equals("dns") && symptom.system().is(Family.SELF_MANAGED)) {
+            return new FindingCause("repoint", "Clients are pointed to the new server too late");
         }
         if (FailoverEndpoint.isMissing(symptom) && symptom.effect().rto() == null) {
             return new FindingCause("no-failover-endpoint", "Clients have no failover endpoint");

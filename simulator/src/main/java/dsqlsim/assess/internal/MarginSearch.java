@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Assumption;
@@ -29,6 +30,12 @@ final class MarginSearch {
 
     /** If the objective allows more than this multiple of the plausible maximum, the search tests only twice that maximum. */
     private static final double FAR_BEYOND_PLAUSIBLE = 10;
+
+    /** A timer has an effect if at least this share of its increase is added to the outage. */
+    private static final double EFFECTIVE_SHARE = 0.05;
+
+    /** The assumptions that are tried for one target. */
+    private static final int MAX_ASSUMPTIONS = 4;
 
     private final Trials trials;
     private final TargetTrial trial;
@@ -78,21 +85,46 @@ final class MarginSearch {
             if (trial.measured().rtoVerdict() != Verdict.MET) {
                 continue;
             }
-            mainAssumption(trial)
+            assumptions(trial).stream()
+                    .findFirst()
                     .ifPresent(parameter -> searches.merge(
                             trial.row().disruption() + " " + parameter.id(),
                             new MarginSearch(trials, trial, parameter),
                             (one, other) -> other.rto() > one.rto() ? other : one));
         }
-        return trials.each(List.copyOf(searches.values()), MarginSearch::search);
+        Map<String, FoundMargin> margins = new LinkedHashMap<>();
+        for (Optional<FoundMargin> found : trials.each(List.copyOf(searches.values()), MarginSearch::firstEffective)) {
+            found.ifPresent(each ->
+                    margins.merge(each.search.key(), each, (one, other) -> other.limit < one.limit ? other : one));
+        }
+        return List.copyOf(margins.values());
+    }
+
+    private String key() {
+        return trial.row().disruption() + " " + parameter.id();
+    }
+
+    /** Returns the margin of the first assumption that changes the outage. A file can replace a default, which then has no effect. */
+    private Optional<FoundMargin> firstEffective() {
+        for (Assumption each : assumptions(trial)) {
+            FoundMargin found = new MarginSearch(trials, trial, each).search();
+            if (found.reversed || found.search.lengthensOutage(found.limit, found.atLimit)) {
+                return Optional.of(found);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean lengthensOutage(double value, TargetTrial tried) {
+        return tried.measured().harm(ObjectivePart.RTO) - rto() > EFFECTIVE_SHARE * (value - assumed);
     }
 
     private double rto() {
         return trial.measured().harm(ObjectivePart.RTO);
     }
 
-    /** Returns the unpublished duration behind the longest phase that has one. A leader change without an outage rests on the lease. */
-    private static Optional<Assumption> mainAssumption(TargetTrial trial) {
+    /** Returns the unpublished durations behind the phases, the longest phase first. A leader change without an outage rests on the lease. */
+    private static List<Assumption> assumptions(TargetTrial trial) {
         SystemFile system = trial.system();
         List<String> ids = new ArrayList<>(trial.measured().evidence().timers());
         List<Map.Entry<String, Double>> phases =
@@ -116,7 +148,10 @@ final class MarginSearch {
                 .filter(each -> !each.part().isEmpty() || each.confidence() == Assumption.Confidence.INFERRED)
                 .filter(each ->
                         !system.settings().text(each.id()).equals("never") && seconds(system.settings(), each) > 0)
-                .findFirst();
+                .filter(each -> !each.id().startsWith("monitoring.")) // The user configures these.
+                .distinct()
+                .limit(MAX_ASSUMPTIONS)
+                .toList();
     }
 
     /** The timers of clients, monitors and operators are the user's own, so they are not unpublished. */
@@ -146,6 +181,9 @@ final class MarginSearch {
         double ceiling = assumed + objective - rto() > FAR_BEYOND_PLAUSIBLE * plausibleSeconds()
                 ? Math.max(2 * plausibleSeconds(), 2 * assumed)
                 : Double.POSITIVE_INFINITY;
+        if (trial.target().style() == RunStyle.RESTORE) {
+            ceiling = Math.max(plausibleSeconds(), 2 * assumed); // A longer restore needs hours of simulated time.
+        }
         MarginProbe passed = new MarginProbe(assumed, rto());
         MarginProbe failed = new MarginProbe(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY);
         TargetTrial atLimit = trial;
@@ -160,6 +198,9 @@ final class MarginSearch {
             if (tried.get().passes()) {
                 passed = probe;
                 atLimit = tried.get();
+                if (run == 0 && !lengthensOutage(value, atLimit)) {
+                    break;
+                }
             } else {
                 failed = probe;
             }

@@ -146,6 +146,11 @@ final class MeasurementReader {
                 && result.warnings().stream().anyMatch(each -> each.contains("on dead connections"))) {
             cause = "dead-connection";
         }
+        if (!down
+                && fault.rto().stream().anyMatch(each -> each.seconds() == null)
+                && result.warnings().stream().anyMatch(each -> each.contains("db-rpo blocks commits"))) {
+            cause = DelayedEffects.LAG_LIMIT_CAUSE;
+        }
         double unserved = downtime == null ? 0 : downtime.unserved();
 
         Set<String> errors = new LinkedHashSet<>();
@@ -156,9 +161,7 @@ final class MeasurementReader {
                 cause,
                 subject,
                 outage(result, fault, service),
-                fault.findings().exposure() == null
-                        ? Story.loss(fault)
-                        : fault.findings().exposure().sentence(),
+                loss(fault),
                 degraded ? degradation.shares().unserved() : unserved,
                 downtime == null ? List.of() : List.copyOf(downtime.timers().values()),
                 List.copyOf(errors),
@@ -168,7 +171,15 @@ final class MeasurementReader {
                 fault.findings().failingLoad() != null && mostlyConflicts(result),
                 degradation != null || !fault.degraded().isEmpty(),
                 !result.failoverGaps().isEmpty(),
+                DelayedEffects.raisedAlarm(result),
                 usualP99(result));
+    }
+
+    /** Returns the worst-case exposure in sentences, or the loss of the run if that is larger. */
+    private static String loss(FaultResult fault) {
+        RpoExposure exposure = fault.findings().exposure();
+        Double lost = fault.rpo().seconds();
+        return exposure == null || lost != null && lost > exposure.seconds() ? Story.loss(fault) : exposure.sentence();
     }
 
     private static boolean mostlyConflicts(RunResult result) {

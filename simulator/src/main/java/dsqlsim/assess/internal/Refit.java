@@ -5,6 +5,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.compare.Fit;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,6 +43,26 @@ final class Refit {
             }
         }
         return fitted;
+    }
+
+    /** Returns a sentence that names the sections and faults of a file that a changed copy has lost, if there are any. */
+    static Optional<String> omissions(SystemFile before, SystemFile after) {
+        YamlMap kept = after.file();
+        List<String> lost = new ArrayList<>();
+        for (String key : before.file().keys()) {
+            if (!key.equals("faults") && !kept.has(key)) {
+                lost.add("'" + key + "'");
+            }
+        }
+        int faults =
+                before.scenario().faults().size() - after.scenario().faults().size();
+        if (faults > 0) {
+            lost.add(faults + " of its faults");
+        }
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Left out of the file, because it does not fit "
+                        + after.architecture().name() + ": " + String.join(", ", lost) + ".");
     }
 
     /** Returns the changes that an alternative needed, a sentence each without its subject. */

@@ -26,6 +26,7 @@ final class Remedies {
             new ReplicationLagLimit(),
             new StandbyServer(),
             new AutomaticPromotion(),
+            new FasterHealthCheck(),
             new LargerInstance(),
             new NearerWitness(),
             new WorkingAlarm(),

@@ -38,6 +38,12 @@ final class StandardFailures {
     /** In a rolling restart, each node is down for this long, and the next follows after the same time. */
     private static final long RESTART_SECONDS = 2;
 
+    /** The number of shards whose leaders are crashed. */
+    private static final int MAX_SHARDS = 8;
+
+    /** A fault of the file whose effect can grow is watched for as long as the file watches it, up to this time. */
+    private static final long MAX_WATCHED_NANOS = 3_600 * SECOND;
+
     private final SystemFile system;
     private final Geography places;
     private final String home;
@@ -122,18 +128,32 @@ final class StandardFailures {
     private void addInstance() {
         List<String> roles = system.architecture().roles();
         String role = WRITER_ROLES.stream().filter(roles::contains).findFirst().orElse(roles.get(0));
-        String zone = places.zoneNames(home).get(0);
-        YamlMap nodes = new YamlMap().put("role", role);
         if (system.is(Family.DSQL)) {
-            nodes.put("shard", 0);
-        } else {
-            nodes.put("zone", zone);
+            List<FailureTarget> leaders = shardLeaders(role);
+            add("instance", Disruption.INFRASTRUCTURE, leaders, leaders.get(0));
+            return;
         }
-        YamlMap crash = fault("instance", "crash", nodes);
+        String zone = places.zoneNames(home).get(0);
+        YamlMap crash =
+                fault("instance", "crash", new YamlMap().put("role", role).put("zone", zone));
         // The operator of a self-managed database must replace the machine, as after the loss of its zone.
         Fault seen = parsed(system.architecture().selfOperated() ? fault("instance", "zone-outage", zone) : crash);
-        String name = system.is(Family.DSQL) ? "shard leader" : role;
-        add("instance", Disruption.INFRASTRUCTURE, target(name + " crashed", crash, seen));
+        add("instance", Disruption.INFRASTRUCTURE, target(role + " crashed", crash, seen));
+    }
+
+    /** Shards differ in their load, so a judged row crashes the leader of each. */
+    private List<FailureTarget> shardLeaders(String role) {
+        int shards = system.objective(Disruption.INFRASTRUCTURE).isPresent()
+                ? Math.min(MAX_SHARDS, system.scenario().topology().shards())
+                : 1;
+        List<FailureTarget> targets = new ArrayList<>();
+        for (int shard = 0; shard < shards; shard++) {
+            YamlMap crash =
+                    fault("instance", "crash", new YamlMap().put("role", role).put("shard", shard));
+            String leader = shards == 1 ? "shard leader" : "leader of shard " + shard;
+            targets.add(target(leader + " crashed", crash, parsed(crash)));
+        }
+        return targets;
     }
 
     /** The first zone of a region holds its leader or writer, and the second holds the first reader or standby. Others hold less. */
@@ -271,13 +291,15 @@ final class StandardFailures {
         if (fault.everyNanos() > 0) {
             faults.get(0).put("count", fault.count());
         } else if (fault.action() instanceof RandomFaults && fault.lasts()) {
-            long span = Math.min(scenario.durationNanos() - fault.atNanos(), 3_600 * SECOND);
+            long span = Math.min(scenario.durationNanos() - fault.atNanos(), MAX_WATCHED_NANOS);
             faults.get(0).put("for", time(span));
             last += span;
         } else if (fault.action() instanceof RollingRestart restart) {
             last += (restart.downNanos() + restart.gapNanos())
                     * restart.nodes()
                     * places.placeNames().size();
+        } else if (fault.lasts() && own.canWorsen()) {
+            last += Math.min(scenario.durationNanos() - fault.atNanos(), MAX_WATCHED_NANOS);
         }
         for (int index : own.responses()) {
             faults.add(written.get(index)

@@ -37,7 +37,7 @@ class TrialsTest {
         FailureEffect effect =
                 new FailureEffect(rto, rto, null, 100, 0.0, Map.of(), null, new ServiceCurve(0, 1, List.of()));
         RunEvidence evidence =
-                new RunEvidence(null, null, "", "", 1, List.of(), List.of(), null, false, false, false, 0);
+                new RunEvidence(null, null, "", "", 1, List.of(), List.of(), null, false, false, false, false, 0);
         return new CellMeasurement(verdict, verdict, Verdict.MET, effect, evidence, 100, null);
     }
 

@@ -1,0 +1,52 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.report.RunResult;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.surroundings.MonitorSpec;
+
+/** The timers that can turn a harmless failure into an outage or a loss, long after the first run of a cell has ended. */
+final class DelayedEffects {
+    /** The cause of an outage in which the limit on the replication lag blocks commits. */
+    static final String LAG_LIMIT_CAUSE = "lag-limit";
+
+    private static final String LAG_LIMIT = "aurora-global.db-rpo";
+
+    private static final String ALARM_RAISED = "alarm-raised";
+
+    /** The quantile of a random delay that counts as its upper bound. */
+    private static final double BOUND = 0.9999;
+
+    private DelayedEffects() {}
+
+    /** Returns the time after which a lagging secondary region blocks commits; 0 if it never does. */
+    static long lagLimitNanos(Scenario scenario) {
+        Architecture architecture = scenario.topology().design();
+        long limit = scenario.settings().nanos(LAG_LIMIT);
+        boolean applies =
+                architecture.family() == Family.AURORA && architecture.span().several();
+        return applies && limit != Long.MAX_VALUE ? limit : 0;
+    }
+
+    /** Returns the longest time from a failure to an alarm that has an action; 0 without one. */
+    static long detectionNanos(Scenario scenario) {
+        return scenario.around().monitors().stream()
+                .filter(each -> each.order() != null)
+                .mapToLong(DelayedEffects::detectionNanos)
+                .max()
+                .orElse(0);
+    }
+
+    private static long detectionNanos(MonitorSpec monitor) {
+        return (long) ((double) monitor.everyNanos() * (1 + monitor.alarm().of())
+                + monitor.lateness().quantile(BOUND)
+                + (double) monitor.alarm().periodNanos() * (1 + monitor.alarm().range())
+                + monitor.alarm().delayNanos()
+                + monitor.alarm().evaluationNanos());
+    }
+
+    static boolean raisedAlarm(RunResult result) {
+        return result.events().stream().anyMatch(each -> each.type().equals(ALARM_RAISED));
+    }
+}

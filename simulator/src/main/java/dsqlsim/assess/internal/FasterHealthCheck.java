@@ -1,0 +1,23 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import java.util.List;
+
+/** Checks a self-managed database more often, so that its failover or repair begins sooner. */
+final class FasterHealthCheck implements Remedy {
+    private static final String ID = "self-managed.check-every";
+
+    private static final long SECONDS = 5;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        boolean applies = symptom.system().is(Family.SELF_MANAGED)
+                && symptom.spentOn("detect")
+                && symptom.system().settings().nanos(ID) > SECONDS * 1_000_000_000L;
+        return applies
+                ? List.of(SystemChange.ofSetting(
+                        "Check the database more often", ChangeEffort.CONFIGURATION, ID, SECONDS + "s"))
+                : List.of();
+    }
+}

@@ -1,0 +1,78 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** An assessment tests every part of a file, or names the part that it leaves out. */
+class AssessmentCoverageTest {
+    private static final String GLOBAL = Assessments.resource("asynchronous");
+
+    @Test
+    void everyShardLeaderIsCrashedIfAnObjectiveJudgesIt() {
+        SystemFile system = Assessments.system(
+                Assessments.resource("no-endpoint"), "topology.shards=3", "objectives.infrastructure={rto: 5s}");
+
+        assertThat(system.failures().get(0).targets())
+                .extracting(FailureTarget::label)
+                .containsExactly("leader of shard 0 crashed", "leader of shard 1 crashed", "leader of shard 2 crashed");
+    }
+
+    @Test
+    void anOperationWithoutAFaultIsListedAsNotTested() {
+        SystemFile system = Assessments.system(GLOBAL + "operations: [{at: 20s, switchover: {to: us-east-2}}]");
+
+        assertThat(AssessmentScope.notTested(system)).anyMatch(each -> each.contains("'operations'"));
+        assertThat(AssessmentScope.notTested(Assessments.system(GLOBAL)))
+                .noneMatch(each -> each.contains("'operations'"));
+    }
+
+    @Test
+    void aMigrationNamesThePartsOfTheFileThatItDrops() {
+        SystemFile before = Assessments.system(
+                GLOBAL + "faults: [{at: 20s, crash: {role: writer}}]\nexpect: ['availability >= 1%']");
+        SystemFile after = Refit.to(before, Architectures.of(Family.DSQL, true), before.regions())
+                .orElseThrow();
+
+        assertThat(Refit.omissions(before, after).orElseThrow()).contains("'expect'", "1 of its faults");
+        assertThat(Refit.omissions(before, before)).isEmpty();
+    }
+
+    @Test
+    void thinkingClientsAreNoSignThatALostDatabaseIsBack() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: aurora-multi-az, regions: [eu-central-1]}
+                workload:
+                  - {clients: {count: 5, think: 1s}, timeout: 3s, retry: none, transactions: {reads: 2, writes: 1}}
+                """);
+        FailureRow region = system.failures().stream()
+                .filter(each -> each.name().equals("region"))
+                .findFirst()
+                .orElseThrow();
+
+        FailureEffect effect = CellScenario.of(system, region, region.targets().get(0), 0, Map.of())
+                .simulate()
+                .effect();
+
+        assertThat(effect.back()).isNull();
+        assertThat(effect.degradation()).isNull();
+    }
+
+    @Test
+    void aSlowChangeOfAddressIsFixedWithoutAMigration() {
+        AssessmentResult result = Assessments.assess(
+                        Assessments.resource("one-server").replace("10m", "3m")
+                                + "settings: {self-managed.standby: async, self-managed.failover: automatic}")
+                .result();
+
+        assertThat(result.findings().get(0).kind()).isEqualTo("repoint");
+        assertThat(result.recommendation().changes()).singleElement().asString().contains("self-managed.repoint");
+    }
+}

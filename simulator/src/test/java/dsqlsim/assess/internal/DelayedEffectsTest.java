@@ -1,0 +1,93 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Failures that look harmless at first, and that a long run shows to miss their objective. */
+class DelayedEffectsTest {
+    private static final String GLOBAL = """
+            dsqlsim: 1
+            duration: 10m
+            topology: {architecture: aurora-global, regions: [us-east-1, us-west-2]}
+            workload:
+              - name: api
+                arrivals: 2/s
+                timeout: 2s
+                connections: {pool: 3, max-age: 4m}
+                routing: {failover: [us-west-2]}
+                transactions: {reads: 1, writes: 1}
+            objectives:
+              region: {rto: 1m, rpo: 1m}
+            """;
+
+    private final Trials trials = new Trials(CellRun::simulate, Tasks.IN_TURN, () -> {});
+
+    private TargetTrial firstTarget(String text, String failure) {
+        SystemFile system = Assessments.system(text);
+        FailureRow row = system.failures().stream()
+                .filter(each -> each.name().equals(failure))
+                .findFirst()
+                .orElseThrow();
+        return trials.target(system, row, row.targets().get(0));
+    }
+
+    private static String kindOfMiss(TargetTrial trial) {
+        assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
+        assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(Verdict.MISSED);
+        return SymptomGroup.of(List.of(trial)).get(0).cause().kind();
+    }
+
+    @Test
+    void aPartitionAloneIsHarmless() {
+        assertThat(firstTarget(GLOBAL, "partition").measured().verdict()).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void aLagLimitBlocksCommitsLongAfterAPartition() {
+        TargetTrial trial = firstTarget(GLOBAL + "settings: {aurora-global.db-rpo: 4m}", "partition");
+
+        assertThat(kindOfMiss(trial)).isEqualTo("lag-limit");
+    }
+
+    @Test
+    void aSlowAlarmFailsOverLongAfterAPartition() {
+        String monitor = """
+                monitoring:
+                  - region: us-west-2
+                    watches: us-east-1
+                    probe: read
+                    every: 1m
+                    alarm: {period: 1m, breaching: 2 of 2}
+                    reaction: 6m
+                    action: {failover: {to: us-west-2}}
+                """;
+        TargetTrial trial = firstTarget(GLOBAL + monitor, "partition");
+
+        assertThat(kindOfMiss(trial)).isEqualTo("false-alarm");
+    }
+
+    @Test
+    void aLastingFaultOfTheFileIsWatchedUntilConnectionsExpire() {
+        String fault = "faults: [{id: names, at: 20s, dns: {what: empty}, disruption: region}]";
+        TargetTrial trial = firstTarget(GLOBAL.replace("pool: 3,", "pool: 3, fill: full,") + fault, "names");
+
+        assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
+    }
+
+    @Test
+    void aMarginIgnoresADefaultThatTheFileReplaces() {
+        String monitor = """
+                monitoring:
+                  - {region: us-west-2, watches: us-east-1, probe: read, reaction: 5m, action: {failover: {to: us-west-2}}}
+                """;
+        TargetTrial trial = firstTarget(GLOBAL.replace("rto: 1m", "rto: 1h") + monitor, "region");
+
+        assertThat(MarginSearch.of(trials, List.of(trial)))
+                .extracting(each -> each.written("").parameter())
+                .containsExactly("aurora-global.failover-time");
+    }
+}
