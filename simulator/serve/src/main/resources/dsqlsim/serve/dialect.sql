@@ -112,7 +112,7 @@ begin
       (select string_agg(pg_get_indexdef(indexrelid, n, false), ', ' order by n) from generate_series(1, indnkeyatts) n) as key,
       (select string_agg('k' || n, ', ' order by n) from generate_series(1, indnkeyatts) n) as names
     from pg_catalog.pg_index join pg_catalog.pg_class c on c.oid = indexrelid
-    where indrelid = tab and indisunique and not indisready and has_table_privilege(tab, 'select') order by indexrelid
+    where indrelid = tab and indisunique and not indisready order by indexrelid
   loop
     execute format($q$select count(*) > 1 from (select %1$s from only %2$s where %3$s) t (%4$s)
       where exists (select from (

@@ -13,8 +13,25 @@ begin
     raise assert_failure using message = 'dsqlsim: ddl';
   end if;
 end $$;
-create function dsqlsim.guard_ddl() returns event_trigger language plpgsql as 'begin perform dsqlsim.guard(); end';
-create function dsqlsim.guard_truncate() returns trigger language plpgsql as 'begin perform dsqlsim.guard(); return null; end';
+
+-- These triggers also report the call stack, from which the class RoutineDdl reads the statement.
+create function dsqlsim.guard_ddl() returns event_trigger language plpgsql as $$
+declare
+  stack text;
+begin
+  perform dsqlsim.guard();
+  get diagnostics stack = pg_context;
+  perform dsqlsim.request('ddl', stack, '');
+end $$;
+create function dsqlsim.guard_truncate() returns trigger language plpgsql as $$
+declare
+  stack text;
+begin
+  perform dsqlsim.guard();
+  get diagnostics stack = pg_context;
+  perform dsqlsim.request('ddl', stack, 'truncate');
+  return null;
+end $$;
 
 -- Deferrable foreign keys. Each statement is a PostgreSQL transaction, so the session checks the deferred ones.
 -- PostgreSQL checks a key that is initially immediate, unless the transaction has deferred such a key.

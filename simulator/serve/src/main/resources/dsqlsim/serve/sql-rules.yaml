@@ -193,6 +193,13 @@ rules:
     match: ' (?<name>pg_(try_)?advisory_(xact_)?lock(_shared)?) \('
     needs: [advisory]
     source: floci
+  - id: advisory-locks
+    sqlstate: "0A000"
+    message: function {name} not supported
+    text: own
+    part: body
+    match: ' (?<name>pg_(try_)?advisory_(xact_)?lock(_shared)?) \('
+    source: floci
   - id: lock-table
     sqlstate: "0A000"
     message: 'unsupported statement: Lock'
@@ -240,6 +247,12 @@ rules:
     message: 'unsupported statement type: MERGE'
     match: '^(with .*\) )?merge into '
     source: recordings
+  - id: merge
+    sqlstate: "0A000"
+    message: 'unsupported statement type: MERGE'
+    part: body
+    match: '(^|[;)] |\b(begin|then|else|loop) )merge into '
+    source: recordings
   - id: vacuum
     sqlstate: "0A000"
     message: unsupported VACUUM statement
@@ -256,10 +269,22 @@ rules:
     message: TABLESAMPLE clause not supported
     match: ' tablesample '
     source: recordings
+  - id: tablesample
+    sqlstate: "0A000"
+    message: TABLESAMPLE clause not supported
+    part: body
+    match: ' tablesample (system|bernoulli) '
+    source: recordings
   - id: lock-modes
     sqlstate: "0A000"
     message: locking clauses other than FOR UPDATE/FOR KEY SHARE are not supported
     match: ' for (share|no key update) '
+    source: recordings
+  - id: lock-modes
+    sqlstate: "0A000"
+    message: locking clauses other than FOR UPDATE/FOR KEY SHARE are not supported
+    part: body
+    match: ' for (share (?!in |, )|no key update )'
     source: recordings
   - id: english-text-search
     sqlstate: "42704"
@@ -270,7 +295,7 @@ rules:
   - id: geometry
     sqlstate: "0A000"
     message: datatype {name} not supported
-    match: '^select.*?(?<=select|[,(:]) (?<name>box|circle|line|lseg|path|polygon) ((?<=: : \w{3,7} )|(?=\( ))(?!\( [^()]*\) as \()'
+    match: '^select.*?(?<=select|[,(:]) (?<name>box|circle|line|lseg|path|polygon) ((?<=: : \w{3,7} )|(?=\( ))(?!\( [^()]*\) as (not )?(materialized )?\()'
     needs: [box, circle, line, lseg, path, polygon]
     source: recordings
   # dsqlsim 0.1.0 documented this call, so it only causes a warning by default.
@@ -477,6 +502,12 @@ rules:
     text: own
     match: '^copy (?!.* (stdin|stdout) ).* (from|to) (program )?\x27'
     source: lint
+  - id: statements
+    sqlstate: "0A000"
+    message: CREATE SCHEMA can contain only CREATE SEQUENCE and GRANT
+    text: own
+    match: '^create schema .* create (table|(unique )?index|(or replace )?(recursive )?view|trigger) '
+    source: guide
   # ---- columns and sequences
   - id: numeric-default
     sqlstate: "00000"
@@ -500,7 +531,7 @@ rules:
   - id: sequence-cache
     sqlstate: "0A000"
     message: CREATE SEQUENCE is not supported without an explicit cache size. please define CACHE greater than or equal to 65536 or equal to 1
-    match: '^create sequence (?!.* cache )'
+    match: '^(create schema .* )?create sequence (?!((?! create sequence ).)* cache )'
     source: recordings
   - id: sequence-cache
     sqlstate: "0A000"
@@ -876,6 +907,14 @@ rules:
     catalog: >-
       select count(*) from pg_constraint where oid >= 16384 and contype = 'f' and condeferrable
       and exists (select from pg_class c where c.oid in (conrelid, confrelid) and relkind = 'p')
+    source: dsqlsim
+  - id: no-set-constraints-in-routines
+    sqlstate: "0A000"
+    message: dsqlsim cannot simulate SET CONSTRAINTS inside a routine here; run it as a statement of its own
+    source: dsqlsim
+  - id: no-untyped-dates
+    sqlstate: "0A000"
+    message: dsqlsim cannot give this date the time of the transaction; use now()
     source: dsqlsim
   - id: no-computed-settings
     sqlstate: "0A000"

@@ -35,6 +35,16 @@ class SqlRulesTest {
     private static final String EXAMPLES = """
             ddl-with-dml | | create table a (id int); insert into a values (1)
             multiple-ddl | | create table a (id int); create table b (id int)
+            multiple-ddl | | do 'begin create table a (id int); execute ''create table b (id int)''; end'
+            truncate | | do 'begin execute ''truncate t, notes''; end'
+            synchronous-index | | do 'begin execute concat(''create index on '', ''t (n)''); end'
+            settings | | do 'begin set local statement_timeout = 0; end'
+            lock-modes | | create function a() returns int language sql as 'select id from t for share'
+            advisory-locks | | do 'begin perform pg_advisory_xact_lock(1); end'
+            tablesample | | do 'begin perform from t tablesample system (1); end'
+            merge | | do 'begin merge into t using notes on false when matched then delete; end'
+            statements | | create schema a create table b (id int)
+            sequence-cache | | create schema a create sequence b create sequence c cache 1
             isolation-levels | | begin isolation level read committed
             set-transaction | | set transaction read only
             settings | | set local statement_timeout = 0
@@ -105,9 +115,9 @@ class SqlRulesTest {
             key-columns | | create index async on t (n, n, n, n, n, n, n, n, n)
             index-count | | create table a (%s)
             column-count | | create table a (%s)
-            schema-count | | do 'begin for i in 1 .. 11 loop execute ''create schema s'' || i; end loop; end'
+            schema-count | | select dsqlsim.allow('multiple-ddl'); do 'begin for i in 1 .. 11 loop execute ''create schema s'' || i; end loop; end'
             | no-exclusion-constraints | create table a (id int, exclude (id with =))
-            triggers | no-replica-triggers | do 'begin create trigger a before insert on t execute function nothing(); alter table t enable always trigger a; end'
+            triggers | no-replica-triggers | select dsqlsim.allow('multiple-ddl'); do 'begin create trigger a before insert on t execute function nothing(); alter table t enable always trigger a; end'
             | not-simulated | prepare transaction 'a'
             """.formatted(columns(25, "int unique"), columns(257, "int"));
 
@@ -187,6 +197,10 @@ class SqlRulesTest {
                 "alter table t add column unique_code text",
                 "alter table async t validate constraint positive",
                 "drop table t",
+                "create schema a create sequence b cache 1 grant usage on sequence b to public",
+                "do 'declare share int; begin for share in 1..2 loop update t set n = share; end loop; end'",
+                "do 'begin if false then create table a (id int); else create table b (id int unique); end if; end'",
+                "select exists (with a as (select 1), path (n) as materialized (select 1) table path)",
                 "set default_transaction_isolation to default; set disable_sync_create_index = on",
                 "create index async on t using btree_index (n nulls first, (n + 1), abs(n)) include (id) where n > 0",
                 "alter table t rename n to \"set\"",
@@ -228,6 +242,23 @@ class SqlRulesTest {
         assertThat(client.sql("select dsqlsim.allow('savepoints')")).isEqualTo("ok");
         assertThat(failure("truncate t")).startsWith("0A000");
         assertThat(failure("set work_mem = 100")).contains("parameter \"work_mem\" not supported");
+    }
+
+    @Test
+    void anInitialScriptIsCheckedAgainstTheLimitsOnSizes() {
+        try (VirtualCluster own = new VirtualCluster("")) {
+            List<String> warnings = new ArrayList<>();
+            String script = """
+                    create table a (t text primary key); insert into a values (repeat('k', 1000)), (repeat('k', 2200));
+                    create table b (v bytea); insert into b values (repeat('v', 1048577)::bytea);
+                    create table c (v text); insert into c values (repeat('v', 1048577));
+                    """;
+            InitScript.run(own.database, "a.sql", script, RULES, warnings::add);
+            assertThat(warnings)
+                    .containsExactly(
+                            "a.sql: DSQL would refuse a row of public.a: key size too large",
+                            "a.sql: DSQL would refuse a row of public.b: datatype limit greater than 1048576 bytes not supported for bytea");
+        }
     }
 
     @Test

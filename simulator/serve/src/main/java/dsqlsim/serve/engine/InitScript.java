@@ -2,6 +2,7 @@ package dsqlsim.serve.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dsqlsim.serve.engine.internal.StorageLayout;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.sql.AllowedSettings;
@@ -16,6 +17,14 @@ import java.util.function.Consumer;
 
 /** Loads the initial schema and data before the simulation starts. DSQL's limits on transactions do not apply. */
 public final class InitScript {
+    private static final String FILLED_TABLES = "select oid, dsqlsim.qualified(oid) from pg_class"
+            + " where oid in (select dsqlsim.client_tables()) and pg_relation_size(oid) > 0"
+            + " and has_table_privilege(oid, 'select') and has_schema_privilege(relnamespace, 'usage') order by 2";
+    private static final String SIZE = "dsqlsim_size";
+
+    /** The number of a table's longest rows whose sizes are checked. Each costs several queries. */
+    private static final int MEASURED_ROWS_MAX = 20;
+
     private InitScript() {}
 
     /**
@@ -50,12 +59,42 @@ public final class InitScript {
                     warnings.accept(file + ": DSQL would refuse this schema: " + rule.message());
                 }
             }
+            checkSizes(backend, rules, warning -> warnings.accept(file + ": " + warning));
             // An unfinished transaction is committed. Only the client's tables are analyzed.
             backend.script(
                     "commit; do $$ declare t regclass; begin for t in select oid from pg_class where oid >= 16384"
                             + " and relkind = 'r' and pg_relation_size(oid) > 0 and pg_has_role(relowner, 'usage')"
                             + " loop execute 'analyze ' || t; end loop; end $$");
         }
+    }
+
+    /** Warns once for each table in which a long row breaks a limit on sizes. */
+    private static void checkSizes(SqlBackend backend, SqlRules rules, Consumer<String> warnings) {
+        for (List<String> table : backend.query(FILLED_TABLES)) {
+            String rows = "select t.ctid from only " + table.get(1) + " t, octet_length(concat(t.*)) as " + SIZE
+                    + " where " + SIZE + " >= " + StorageLayout.MEASURED_CHARACTERS_MIN
+                    + " order by " + SIZE + " desc, 1 limit " + MEASURED_ROWS_MAX;
+            backend.query(rows).stream()
+                    .flatMap(row -> brokenByRow(backend, rules, table.get(0), table.get(1), row.get(0)).stream())
+                    .filter(rules::isEnforced)
+                    .findFirst()
+                    .ifPresent(rule ->
+                            warnings.accept("DSQL would refuse a row of " + table.get(1) + ": " + rule.message()));
+        }
+    }
+
+    private static List<SqlRule> brokenByRow(
+            SqlBackend backend, SqlRules rules, String oid, String table, String place) {
+        String image = backend.query("select concat(t.*) from only " + table + " t where t.ctid = $1", place)
+                .get(0)
+                .get(0);
+        return new StorageLayout(backend, Long.parseLong(oid))
+                .brokenBy(
+                        image,
+                        rules,
+                        () -> backend.query(StorageLayout.KEY_BYTES, oid, image)
+                                .get(0)
+                                .get(0));
     }
 
     private static List<String> census(SqlBackend backend, SqlRules rules) {

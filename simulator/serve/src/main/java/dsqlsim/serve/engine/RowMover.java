@@ -95,16 +95,16 @@ final class RowMover {
                 : TextArrays.read(rows.get(rows.size() - 1).get(0));
     }
 
-    /** Runs a check of foreign keys whatever the privileges on their tables. Its error is thrown. */
-    void checkKeys(Collection<Long> tables, List<PgMessage> check) {
+    /** Runs a check of some tables whatever their privileges, and returns its rows. Its error is thrown. */
+    List<List<String>> inspect(Collection<Long> tables, List<PgMessage> check) {
         try {
-            exchange(tables, check, false);
+            return exchange(tables, check, false);
         } catch (SqlError e) {
             if (e.state().equals(FOREIGN_KEY_VIOLATION)) {
                 throw e;
             }
             session = e.isFatal() ? null : session;
-            exchange(tables, check, true);
+            return exchange(tables, check, true);
         }
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.serve.engine;
 
+import com.google.common.collect.ObjectArrays;
 import dsqlsim.serve.engine.internal.ReachGraph;
 import dsqlsim.serve.engine.internal.StatementReach;
 import dsqlsim.serve.protocol.PgMessage;
@@ -265,7 +266,15 @@ public final class SqlEngine {
         if (!unusable.isEmpty()) {
             throw unusable(unusable);
         }
-        mover.checkKeys(tables, check);
+        mover.inspect(tables, check);
+    }
+
+    /** Returns the only value of a query about a table, whose OID is its first parameter. It needs no privileges. */
+    public String inspect(long table, String query, String... furtherParameters) {
+        String[] parameters = ObjectArrays.concat(String.valueOf(table), furtherParameters);
+        return mover.inspect(List.of(table), SqlBackend.statement(query, parameters))
+                .get(0)
+                .get(0);
     }
 
     /**

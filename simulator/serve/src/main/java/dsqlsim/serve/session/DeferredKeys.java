@@ -58,6 +58,11 @@ final class DeferredKeys {
         }
     }
 
+    /** Returns true if PostgreSQL alone gives SET CONSTRAINTS in a routine its whole effect. */
+    boolean canBeSetByRoutine(boolean inBlock) {
+        return cluster.schema.deferrableKeys(backend.sql).stream().noneMatch(key -> inBlock || key.initiallyDeferred());
+    }
+
     /** Executes SET CONSTRAINTS. It has no effect after DDL, where all keys are immediate. */
     void setMode(SqlStatement sql) {
         SqlTransaction transaction = link.transaction();

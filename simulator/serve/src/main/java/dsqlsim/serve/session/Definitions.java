@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -76,6 +77,18 @@ final class Definitions {
         return draft.inside(() -> cluster.engine.runDirect(backend, messages));
     }
 
+    /** Has PostgreSQL parse a text with the transaction's DDL, and returns its error. */
+    Optional<SqlError> parseError(String sql) {
+        PgMessage error = runDirect(List.of(
+                        PgMessage.of('C', 'S', SqlBackend.OWN_STATEMENT),
+                        PgMessage.parse(SqlBackend.OWN_STATEMENT, sql)))
+                .error;
+        if (error != null && areOpen()) { // The error has aborted the draft.
+            cluster.drafts.rollBack();
+        }
+        return Optional.ofNullable(error).map(SqlError::new);
+    }
+
     /** The value of a setting in the draft. It is lost when the draft closes. */
     String settingInDraft(String name) {
         return draft.inside(() ->
@@ -94,9 +107,14 @@ final class Definitions {
             }
             String files = mayFill ? draft.tableFiles() : null;
             List<String> before = census(statement, rules);
-            return ClusterErrors.checked(draft.execute(messages, true, routine), () -> {
+            Evaluation result = draft.execute(messages, true, routine);
+            RoutineDdl nested = new RoutineDdl(result);
+            return ClusterErrors.checked(result, () -> {
                 List<String> after = census(statement, rules);
                 cluster.enforcer.enforce(rules.brokenBy(statement, before, after), statement);
+                if (routine) {
+                    nested.check(cluster.enforcer);
+                }
                 List<JournalEntry> journal = routine ? draft.drainJournal() : List.of();
                 journal.forEach(this::claim);
                 recordDdl(statement, routine, mayFill ? draft.filledSince(files) : List.of());

@@ -4,8 +4,10 @@ import dsqlsim.serve.engine.RowChange;
 import dsqlsim.serve.engine.RowImage;
 import dsqlsim.serve.engine.RowSlot;
 import dsqlsim.serve.engine.SqlBackend;
+import dsqlsim.serve.engine.SqlEngine;
+import dsqlsim.serve.engine.internal.StorageLayout;
+import dsqlsim.serve.engine.internal.StorageLayout.StoredValue;
 import dsqlsim.serve.protocol.SqlError;
-import dsqlsim.serve.session.StorageLayout.StoredValue;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,15 +18,6 @@ import java.util.Set;
 /** Checks written rows for what DSQL refuses and PostgreSQL does not: sizes, and duplicates in a failed unique index. */
 final class RowLimits {
     private static final int MIB = 1 << 20;
-    private static final int ROW_BYTES_MAX = 2 * MIB;
-    private static final int KEY_BYTES_MAX = 1981;
-    private static final Map<String, Integer> VALUE_BYTES_MAX =
-            Map.of("bpchar", 4096, "varchar", 65_535, "text", MIB, "bytea", MIB, "json", MIB, "jsonb", MIB);
-
-    /** A row with a shorter text is not measured. It could exceed a limit only by repeating a value in a key. */
-    private static final int MEASURED_CHARACTERS_MIN = 300;
-    /** A key can hold a value twice: as a column of the index and of the primary key. */
-    private static final int MEASURED_KEY_BYTES_MIN = 900;
 
     // The overheads in a transaction's size. They are fitted to AWS's three published measurements.
     private static final int ROW_OVERHEAD_BYTES = 128;
@@ -47,18 +40,25 @@ final class RowLimits {
     }
 
     /** Checks the changes of the statement that a backend has just run. */
-    void check(List<RowChange> changes, SqlBackend backend) {
+    void check(List<RowChange> changes, SqlBackend backend, SqlEngine engine) {
         for (RowChange change : changes) {
             if (change.after() == null) {
                 continue;
             }
             refresh(backend);
             long table = change.slot().table();
-            if (change.after().text().length() >= MEASURED_CHARACTERS_MIN) {
-                checkSizes(table, change.after().text(), backend);
+            String image = change.after().text();
+            if (image.length() >= StorageLayout.MEASURED_CHARACTERS_MIN) {
+                enforcer.enforce(
+                        layout(table, backend)
+                                .brokenBy(
+                                        image,
+                                        enforcer.rules,
+                                        () -> engine.inspect(table, StorageLayout.KEY_BYTES, image)),
+                        null);
             }
             if (withFailedIndex.contains(table)) {
-                checkFailedIndexes(change, backend);
+                checkFailedIndexes(change, engine);
             }
         }
     }
@@ -73,45 +73,16 @@ final class RowLimits {
         }
     }
 
-    private List<StoredValue> measure(long table, String image, SqlBackend backend) {
-        return layouts.computeIfAbsent(table, oid -> new StorageLayout(backend, oid))
-                .measure(image);
+    private StorageLayout layout(long table, SqlBackend backend) {
+        return layouts.computeIfAbsent(table, oid -> new StorageLayout(backend, oid));
     }
 
-    private void checkSizes(long table, String image, SqlBackend backend) {
-        long rowBytes = 0;
-        long indexedBytes = 0;
-        for (StoredValue value : measure(table, image, backend)) {
-            int limit = VALUE_BYTES_MAX.getOrDefault(value.type(), Integer.MAX_VALUE);
-            if (value.bytes() > limit) {
-                enforcer.enforce("value-size", limit + " bytes not supported for " + value.type());
-            }
-            rowBytes += value.bytes();
-            if (value.indexed()) {
-                indexedBytes += value.bytes();
-            }
-        }
-        if (rowBytes > ROW_BYTES_MAX) {
-            enforcer.enforce("row-size");
-        }
-        if (indexedBytes >= MEASURED_KEY_BYTES_MIN) {
-            String bytes = backend.query("select dsqlsim.key_bytes($1, $2)", String.valueOf(table), image)
-                    .get(0)
-                    .get(0);
-            if (Integer.parseInt(bytes) > KEY_BYTES_MAX) {
-                enforcer.enforce("key-size");
-            }
-        }
-    }
-
-    private void checkFailedIndexes(RowChange change, SqlBackend backend) {
-        String index = backend.query(
-                        "select dsqlsim.duplicated_key($1, $2, $3)",
-                        String.valueOf(change.slot().table()),
-                        change.before() == null ? "" : change.before().text(),
-                        change.after().text())
-                .get(0)
-                .get(0);
+    private void checkFailedIndexes(RowChange change, SqlEngine engine) {
+        String index = engine.inspect(
+                change.slot().table(),
+                "select dsqlsim.duplicated_key($1, $2, $3)",
+                change.before() == null ? "" : change.before().text(),
+                change.after().text());
         if (index != null) {
             enforcer.enforce("failed-unique-index", index);
         }
@@ -132,7 +103,7 @@ final class RowLimits {
                 continue;
             }
             bytes += (countsOverhead ? ROW_OVERHEAD_BYTES : 0) - image.bytes();
-            for (StoredValue value : measure(write.getKey().table(), image.text(), backend)) {
+            for (StoredValue value : layout(write.getKey().table(), backend).measure(image.text())) {
                 long entry = ENTRY_OVERHEAD_BYTES + (value.fixedWidth() ? 1L : TEXT_KEY_FACTOR) * value.bytes();
                 bytes += value.bytes() + (countsOverhead ? value.entries() * entry : 0);
             }

@@ -37,6 +37,12 @@ final class RowStatements {
         if (reach.computesSettingName() && block.status() == 'T') {
             cluster.enforcer.enforce("no-computed-settings");
         }
+        if (reach.settings().contains("constraints") && !keys.canBeSetByRoutine(block.status() == 'T')) {
+            cluster.enforcer.enforce("no-set-constraints-in-routines");
+        }
+        if (block.isReadOnly() && sql.word(0).equals("select") && sql.lock() != null && sql.has("from")) {
+            block.requireWritable("SELECT FOR UPDATE");
+        }
         SqlTransaction transaction = link.transaction();
         transaction.readOnly = block.isReadOnly();
         BoundStatement bound = new BoundStatement(sql, portal.query.types, portal.binding, reach.locks());
@@ -64,7 +70,7 @@ final class RowStatements {
         return ClusterErrors.checked(result, () -> {
             block.requireWritable(result.changes.isEmpty() ? "SELECT FOR UPDATE" : "a write");
             transaction.requireRowsAtMost(cluster.rowLimit);
-            cluster.limits.check(result.changes, backend.sql);
+            cluster.limits.check(result.changes, backend.sql, cluster.engine);
             keys.checkImmediate(result.changes);
         });
     }

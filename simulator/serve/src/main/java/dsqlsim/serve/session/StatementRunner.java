@@ -77,7 +77,12 @@ final class StatementRunner {
         if (definitions.areOpen() && sql.writes()) {
             cluster.enforcer.enforce("ddl-with-dml");
         }
-        return cluster.enforcer.rules.adapt(sql);
+        return cluster.enforcer
+                .rules
+                .adapt(sql)
+                .withResolvedDates(definitions::parseError)
+                .orElseThrow(
+                        () -> cluster.enforcer.rules.get("no-untyped-dates").refusal(sql));
     }
 
     /** Has PostgreSQL answer the queued messages. They read only the catalog, so they need no view. */

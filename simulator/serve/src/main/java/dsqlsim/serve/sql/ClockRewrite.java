@@ -60,7 +60,8 @@ final class ClockRewrite {
         return isTimeType(tokens, type) ? value : null;
     }
 
-    private static String dateAt(List<SqlToken> tokens, int index) {
+    /** Returns the expression for a string such as {@code 'now'} at an index, or null if the token is none. */
+    static String dateAt(List<SqlToken> tokens, int index) {
         if (index >= tokens.size() || tokens.get(index).type() != TokenType.STRING) {
             return null;
         }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the PL/pgSQL inside DO, CREATE FUNCTION and CREATE PROCEDURE. */
+/** Reads the code inside DO, CREATE FUNCTION and CREATE PROCEDURE. */
 final class RoutineBodies {
     private static final Pattern ROUTINE = Pattern.compile("^create (or replace )?(function|procedure) ");
     private static final Set<String> BEFORE_STATEMENT = Set.of(";", "begin", "then", "else", "loop");
@@ -25,28 +25,34 @@ final class RoutineBodies {
             "merge",
             "notify",
             "revoke",
+            "set",
             "truncate");
 
     private RoutineBodies() {}
 
     /** Returns the string that holds a statement's PL/pgSQL, or null if it has none. */
     static @Nullable SqlToken plpgsqlOf(SqlStatement statement) {
+        return codeOf(statement, "plpgsql");
+    }
+
+    /** Returns the string that holds a statement's code in a language, or null if it has none. */
+    static @Nullable SqlToken codeOf(SqlStatement statement, String language) {
         boolean block = statement.word(0).equals("do");
         if (!block && !ROUTINE.matcher(statement.normalized()).lookingAt()) {
             return null;
         }
-        boolean plpgsql = block;
+        boolean matches = block && language.equals("plpgsql");
         SqlToken body = null;
         for (int i = 1; i < statement.length(); i++) {
             SqlToken previous = statement.tokens().get(i - 1);
             SqlToken token = statement.tokens().get(i);
             if (previous.is("language")) {
-                plpgsql |= token.value().equals("plpgsql");
+                matches |= token.value().equals(language);
             } else if (token.type() == TokenType.STRING && (block || previous.is("as"))) {
                 body = token;
             }
         }
-        return plpgsql ? body : null;
+        return matches ? body : null;
     }
 
     static List<SqlToken> tokens(String text) {

@@ -7,12 +7,15 @@ import dsqlsim.sql.internal.SqlToken;
 import dsqlsim.sql.internal.SqlToken.TokenType;
 import dsqlsim.txn.Verb;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** One SQL statement, classified by its tokens. */
@@ -55,6 +58,21 @@ public final class SqlStatement {
 
     SqlStatement withEdits(Map<Integer, String> replacements) {
         return new SqlStatement(this, kind, replacements);
+    }
+
+    SqlStatement plusEdits(Map<Integer, String> replacements) {
+        Map<Integer, String> all = new LinkedHashMap<>(edits);
+        all.putAll(replacements);
+        return withEdits(all);
+    }
+
+    /**
+     * Returns a copy in which strings such as {@code 'now'} follow the transaction's clock, or nothing if that is impossible.
+     *
+     * @param parser has PostgreSQL parse a text, and returns its error
+     */
+    public Optional<SqlStatement> withResolvedDates(Function<String, Optional<SqlError>> parser) {
+        return kind == SqlKind.DML && !word(0).equals("do") ? UntypedDates.resolve(this, parser) : Optional.of(this);
     }
 
     /** Returns a copy that is acknowledged without any effect. */

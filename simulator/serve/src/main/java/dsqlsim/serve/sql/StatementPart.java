@@ -20,7 +20,9 @@ enum StatementPart {
     /** The outline of each key of CREATE INDEX. */
     KEY,
     /** The body of a PL/pgSQL routine or DO block, with short strings in lower case. */
-    PLPGSQL;
+    PLPGSQL,
+    /** The same for a body in PL/pgSQL or SQL. */
+    BODY;
 
     private static final Pattern ALTER_TABLE =
             Pattern.compile("^alter table (async )?(if exists )?(only )?\\S+ (\\. \\S+ )*(\\* )?");
@@ -39,11 +41,17 @@ enum StatementPart {
             case OUTLINE -> text.startsWith("create ") ? List.of(String.join(", ", items(text, 0))) : List.of();
             case ACTION -> itemsAfter(ALTER_TABLE, text);
             case KEY -> itemsAfter(CREATE_INDEX, text);
-            case PLPGSQL -> {
-                SqlToken body = RoutineBodies.plpgsqlOf(statement);
-                yield body == null ? List.of() : List.of(spelled(RoutineBodies.tokens(body.value())));
+            case PLPGSQL -> body(statement, "plpgsql");
+            case BODY -> {
+                List<String> plpgsql = body(statement, "plpgsql");
+                yield plpgsql.isEmpty() ? body(statement, "sql") : plpgsql;
             }
         };
+    }
+
+    private static List<String> body(SqlStatement statement, String language) {
+        SqlToken body = RoutineBodies.codeOf(statement, language);
+        return body == null ? List.of() : List.of(spelled(RoutineBodies.tokens(body.value())));
     }
 
     private static String spelled(List<SqlToken> tokens) {

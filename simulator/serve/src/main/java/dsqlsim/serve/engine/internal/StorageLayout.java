@@ -1,13 +1,32 @@
-package dsqlsim.serve.session;
+package dsqlsim.serve.engine.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dsqlsim.serve.engine.SqlBackend;
+import dsqlsim.serve.sql.SqlRule;
+import dsqlsim.serve.sql.SqlRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** The columns of a table, as far as they decide how many bytes DSQL stores for a row. */
-final class StorageLayout {
+public final class StorageLayout {
+    /** A row with a shorter text is not measured. It could exceed a limit only by repeating a value in a key. */
+    public static final int MEASURED_CHARACTERS_MIN = 300;
+
+    /** The query for the size of a row's largest key, given its table and its text. */
+    public static final String KEY_BYTES = "select dsqlsim.key_bytes($1, $2)";
+
+    private static final int MIB = 1 << 20;
+    private static final int ROW_BYTES_MAX = 2 * MIB;
+    private static final int KEY_BYTES_MAX = 1981;
+    private static final Map<String, Integer> VALUE_BYTES_MAX =
+            Map.of("bpchar", 4096, "varchar", 65_535, "text", MIB, "bytea", MIB, "json", MIB, "jsonb", MIB);
+
+    /** A key can hold a value twice: as a column of the index and of the primary key. */
+    private static final int MEASURED_KEY_BYTES_MIN = 900;
+
     /** Shorter values are not compressed. This is PostgreSQL's threshold, because DSQL's is not documented. */
     private static final int COMPRESSION_BYTES_MIN = 2000;
 
@@ -21,14 +40,14 @@ final class StorageLayout {
      * @param indexed true if an index key may hold it, also through an expression
      * @param entries the number of secondary indexes that have its column as a key
      */
-    record StoredValue(String type, int bytes, boolean fixedWidth, boolean indexed, int entries) {}
+    public record StoredValue(String type, int bytes, boolean fixedWidth, boolean indexed, int entries) {}
 
     /** A row of {@code dsqlsim.layout}. The width of a type with a variable length is negative. */
     private record ColumnLayout(String type, int width, boolean compressed, boolean indexed, int entries) {}
 
     private final List<ColumnLayout> columns = new ArrayList<>();
 
-    StorageLayout(SqlBackend backend, long table) {
+    public StorageLayout(SqlBackend backend, long table) {
         for (List<String> row : backend.query("select * from dsqlsim.layout($1)", String.valueOf(table))) {
             columns.add(new ColumnLayout(
                     row.get(0),
@@ -39,8 +58,32 @@ final class StorageLayout {
         }
     }
 
+    /** Returns the rules on sizes that a row breaks. {@code keyBytes} runs {@link #KEY_BYTES} for it. */
+    public List<SqlRule> brokenBy(String image, SqlRules rules, Supplier<String> keyBytes) {
+        List<SqlRule> broken = new ArrayList<>();
+        long rowBytes = 0;
+        long indexedBytes = 0;
+        for (StoredValue value : measure(image)) {
+            int limit = VALUE_BYTES_MAX.getOrDefault(value.type(), Integer.MAX_VALUE);
+            if (value.bytes() > limit) {
+                broken.add(rules.get("value-size").about(limit + " bytes not supported for " + value.type()));
+            }
+            rowBytes += value.bytes();
+            if (value.indexed()) {
+                indexedBytes += value.bytes();
+            }
+        }
+        if (rowBytes > ROW_BYTES_MAX) {
+            broken.add(rules.get("row-size"));
+        }
+        if (indexedBytes >= MEASURED_KEY_BYTES_MIN && Integer.parseInt(keyBytes.get()) > KEY_BYTES_MAX) {
+            broken.add(rules.get("key-size"));
+        }
+        return broken;
+    }
+
     /** Measures the values of a row that PostgreSQL has printed as a record. */
-    List<StoredValue> measure(String image) {
+    public List<StoredValue> measure(String image) {
         List<StoredValue> values = new ArrayList<>();
         StringBuilder value = new StringBuilder();
         boolean quoted = false;
