@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
@@ -65,7 +66,12 @@ final class MissCauses {
 
     private static List<String> downtime(WorstCase design, RunResult result) {
         if (design.allUnavailable() && !design.recovered()) {
-            return List.of("No surviving component can serve the data. Keep a replica or a backup in another region.");
+            boolean ordered =
+                    result.events().stream().anyMatch(each -> each.type().equals(EventTypes.OPERATOR_DECIDED));
+            return List.of(
+                    ordered
+                            ? "The recovery had not restored the data when the run ended. To follow it further, raise 'duration'."
+                            : "No surviving component can serve the data. Keep a replica or a backup in another region.");
         }
         List<String> sentences = new ArrayList<>();
         Optional<WorstOutage> worst = worstMiss(result);

@@ -149,6 +149,18 @@ final class FaultWindows {
                 found = each;
             }
         }
+        for (Injection each : all) {
+            // The backlog of a regional fault that has just healed explains a delay better than an older fault that
+            // lasts.
+            if (found != null
+                    && found.healed == NEVER
+                    && each.at > found.at
+                    && each.healed < from
+                    && from - each.healed < OutageRules.RULES.lastingNanos()
+                    && faults.get(each.fault).regional()) {
+                found = each;
+            }
+        }
         return found == null ? -1 : found.fault;
     }
 

@@ -191,6 +191,14 @@ class MisleadingVerdictsTest {
         assertThat(partitioned("{read: 'east(1)'}")).isEqualTo(Verdict.MET);
     }
 
+    @Test
+    void theBacklogOfAPartitionIsNotChargedToAnOlderFault() throws InvalidScenario {
+        RunResult result = new ObservedRun(new GeneratedOutage(1205).withBothFaults()).trial.result();
+
+        assertThat(fault(result, "first").rpo().overwritten()).isZero();
+        assertThat(fault(result, "second").rpo().overwritten()).isPositive();
+    }
+
     private static Verdict partitioned(String stepInOhio) throws InvalidScenario {
         String workload = "{name: %s, region: %s, arrivals: 1/s, transactions: [{name: t, steps: [%s]}]}";
         RunResult result = run(
