@@ -49,9 +49,9 @@ final class ClockRewrite {
     private static String ofDate(List<SqlToken> tokens, int index) {
         String value = dateAt(tokens, index);
         if (value == null) {
-            return dateAt(tokens, index + 1) != null && isTimeType(tokens, index) ? "" : null;
+            return dateAt(tokens, index + 1) != null && isTypePrefix(tokens, index) ? "" : null;
         }
-        if (isTimeType(tokens, index - 1)) {
+        if (isTypePrefix(tokens, index - 1)) {
             return "cast(" + value + " as " + tokens.get(index - 1).value() + ")";
         }
         int type = is(tokens, index + 1, "as") && is(tokens, index - 2, "cast")
@@ -67,6 +67,11 @@ final class ClockRewrite {
         }
         String text = tokens.get(index).value();
         return text.length() > "yesterday".length() ? null : DATES.get(Ascii.toLowerCase(text));
+    }
+
+    /** A type with a schema is left to {@link UntypedDates}. */
+    private static boolean isTypePrefix(List<SqlToken> tokens, int index) {
+        return isTimeType(tokens, index) && !is(tokens, index - 1, ".");
     }
 
     private static boolean isTimeType(List<SqlToken> tokens, int index) {

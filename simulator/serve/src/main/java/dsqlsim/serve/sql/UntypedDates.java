@@ -18,8 +18,6 @@ final class UntypedDates {
     private static final String PROBE = "dsqlsim probe";
     private static final Pattern TYPE = Pattern.compile("type ((?:date|time)[a-z ]*): \"" + PROBE + "\"");
     private static final String SYNTAX_ERROR = "42601";
-    /** The number of words in a type such as TIMESTAMP WITH TIME ZONE. */
-    private static final int ZONED_TYPE_WORDS = 4;
 
     private UntypedDates() {}
 
@@ -51,12 +49,21 @@ final class UntypedDates {
     private static Map<Integer, String> edits(SqlStatement statement, int index, String cast) {
         Map<Integer, String> edits = new LinkedHashMap<>();
         edits.put(index, cast);
-        if (statement.word(index - 1).equals("zone")
-                && statement.word(index - 3).startsWith("with")) {
-            for (int back = 1; back <= ZONED_TYPE_WORDS; back++) {
-                edits.put(index - back, "");
-            }
+        for (int i = typeStart(statement, index); i < index; i++) {
+            edits.put(i, "");
         }
         return edits;
+    }
+
+    /** Returns the index at which a type such as TIME WITH TIME ZONE or pg_catalog.date starts before a string, or the string's. */
+    private static int typeStart(SqlStatement statement, int index) {
+        if (statement.word(index - 1).equals("zone")
+                && statement.word(index - 3).startsWith("with")) {
+            return index - 4;
+        }
+        return statement.word(index - 3).equals("pg_catalog")
+                        && statement.word(index - 2).equals(".")
+                ? index - 3
+                : index;
     }
 }
