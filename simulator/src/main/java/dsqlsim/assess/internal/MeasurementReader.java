@@ -35,6 +35,9 @@ import java.util.Set;
 final class MeasurementReader {
     private static final int CURVE_STEPS = 90;
 
+    /** A curve needs at least this many buckets of the timeline. */
+    private static final int MIN_BUCKETS = 30;
+
     /** The share of a curve that shows the time before the failure. */
     private static final double CURVE_LEAD = 0.12;
 
@@ -232,6 +235,9 @@ final class MeasurementReader {
         double from = Math.max(result.run().warmup(), fault.at() - CURVE_LEAD * (end - fault.at()));
         int first = (int) Math.max(0, Math.floor((from - timeline.from()) / timeline.bucket()));
         int buckets = (int) Math.floor((end - timeline.from()) / timeline.bucket()) - first;
+        if (buckets < MIN_BUCKETS) {
+            return curveOfFigures(ServiceReturn.of(fault), fault.at(), end);
+        }
         int perStep = Math.max(1, (buckets + CURVE_STEPS - 1) / CURVE_STEPS);
 
         List<Double> served = new ArrayList<>();
@@ -248,6 +254,26 @@ final class MeasurementReader {
         }
         double start = timeline.from() + first * timeline.bucket() - fault.at();
         return new ServiceCurve(rounded(start), rounded(perStep * timeline.bucket()), served);
+    }
+
+    /** Draws the outage and the degradation. A run that ends long before its limit has too coarse a timeline. */
+    private static ServiceCurve curveOfFigures(ServiceReturn service, double at, double end) {
+        double step = (end - at) / CURVE_STEPS;
+        Degradation degradation = service.degradation();
+        List<Double> served = new ArrayList<>();
+        for (int i = 0; i < CURVE_STEPS; i++) {
+            double since = (i + 0.5) * step;
+            if (service.after() == null || since < service.after()) {
+                served.add(0.0);
+            } else if (degradation != null
+                    && at + since >= degradation.from()
+                    && at + since <= degradation.from() + degradation.seconds()) {
+                served.add(rounded(1 - degradation.shares().ofWorkload()));
+            } else {
+                served.add(1.0);
+            }
+        }
+        return new ServiceCurve(0, rounded(step), served);
     }
 
     private static Double mean(List<Double> values, int from, int count) {
