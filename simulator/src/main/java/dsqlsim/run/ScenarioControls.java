@@ -141,7 +141,10 @@ final class ScenarioControls implements ControlRunner {
         return all;
     }
 
-    /** The fault that a response answers: of those that call for it most, the one that stopped writes, else the earliest; -1 without one. */
+    /**
+     * The fault that a response answers; -1 without one. Of those that call for it most, it is the one at the same time, else the one that
+     * stopped writes, else the earliest.
+     */
     private int causeOf(Response response, List<String> answered) {
         int cause = -1;
         int best = -1;
@@ -149,8 +152,8 @@ final class ScenarioControls implements ControlRunner {
         for (int index = 0; index < scenario.faults().size(); index++) {
             Fault fault = scenario.faults().get(index);
             if (isDisruption(index) && fault.atNanos() <= response.atNanos) {
-                int rank = 2 * rank(fault, response, answered.contains(index + response.kind))
-                        + (fault.atNanos() == trigger ? 1 : 0);
+                int rank = 3 * rank(fault, response, answered.contains(index + response.kind))
+                        + (fault.atNanos() == response.atNanos ? 2 : fault.atNanos() == trigger ? 1 : 0);
                 if (rank > best
                         || (rank == best
                                 && fault.atNanos()

@@ -104,6 +104,15 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    void aFailoverBelongsToTheFaultAtItsOwnTime() throws InvalidScenario {
+        RunResult result = run(GLOBAL, FAILS_OVER, "duration=150s", faults(cut("cut", 50, 15, "region"), REGION_LOST));
+        RunResult alone = run(GLOBAL, FAILS_OVER, "duration=150s", faults(cut("cut", 50, 15, "region")));
+
+        assertThat(fault(result, "cut").rto().get(0).parts())
+                .isEqualTo(fault(alone, "cut").rto().get(0).parts());
+    }
+
+    @Test
     void aStepThatAnotherFaultOutlastsGetsNoAdvice() throws InvalidScenario {
         RunResult result =
                 run(faults("{id: zone, at: 10s, for: 10s, zone-outage: us-east-1a}", cut("cut", 10, 70, "region")));
