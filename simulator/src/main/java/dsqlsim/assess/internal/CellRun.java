@@ -62,10 +62,25 @@ public record CellRun(String text, RunStyle style) implements Serializable {
 
         boolean endsByItself =
                 style == RunStyle.RESTORE || scenario.faults().get(0).action() instanceof MaintenanceAction;
+        long limit = endsByItself ? MAX_NANOS : scenario.durationNanos();
+        ConflictWatch conflicts = new ConflictWatch(scenario);
         CellMeasurement first = measure(
-                scenario, endsByItself ? MAX_NANOS : scenario.durationNanos(), firstShortening(scenario, endsByItself));
-        boolean mayTurn = first.verdict() == Verdict.MET && !endsByItself && ShortRun.canExtend(scenario);
-        return mayTurn ? withDelayedEffects(scenario, first) : first;
+                scenario, options(scenario).observing(conflicts), limit, firstShortening(scenario, endsByItself));
+        if (first.verdict() != Verdict.MET || endsByItself || !ShortRun.canExtend(scenario)) {
+            return first;
+        }
+        CellMeasurement later = withDelayedEffects(scenario, first);
+        long recovered = recoveredNanos(scenario, later);
+        boolean tooShort = conflicts.neededNanos() > 2 * (later.duration() * 1e9 - recovered);
+        return later.verdict() == Verdict.MET && tooShort
+                ? measure(scenario, options(scenario), recovered + conflicts.neededNanos(), Shortening.NONE)
+                : later;
+    }
+
+    /** Returns the whole second by which a passing run had recovered. */
+    private static long recoveredNanos(Scenario scenario, CellMeasurement measured) {
+        double rto = Math.min(measured.harm(ObjectivePart.RTO), measured.duration());
+        return scenario.faults().get(0).atNanos() + (long) Math.ceil(rto) * SECOND;
     }
 
     /** Repeats a passing run until its slow timers have expired: a limit on the replication lag, and alarms with their actions. */
@@ -78,33 +93,31 @@ public record CellRun(String text, RunStyle style) implements Serializable {
         }
 
         // A promoted region begins to lag only after the recovery.
-        double recovered = scenario.faults().get(0).atNanos() + first.harm(ObjectivePart.RTO) * 1e9;
+        double recovered = (double) recoveredNanos(scenario, first);
         long end = (long) Math.min(
                 recovered + delay + 3 * CellScenario.CONFIRMATION_NANOS,
                 Math.min(MAX_NANOS, JUDGING_TRANSACTIONS / CellScenario.rate(scenario) * 1e9));
-        CellMeasurement later = end > first.duration() * 1e9 ? measure(scenario, end, Shortening.WAITS) : first;
+        CellMeasurement later =
+                end > first.duration() * 1e9 ? measure(scenario, options(scenario), end, Shortening.WAITS) : first;
         if (detection == 0
                 || later.verdict() != Verdict.MET
                 || !later.evidence().alarmed()) {
             return later;
         }
-        CellMeasurement acted = measure(scenario, MAX_NANOS, Shortening.UNTIL_RECOVERED);
+        CellMeasurement acted = measure(scenario, options(scenario), MAX_NANOS, Shortening.UNTIL_RECOVERED);
         return acted.duration() > later.duration() ? acted : later;
     }
 
     /** Runs a scenario for a first length, and again for longer while its outage has not ended. */
-    private static CellMeasurement measure(Scenario scenario, long firstLimit, Shortening firstShortening) {
+    private static CellMeasurement measure(
+            Scenario scenario, Options options, long firstLimit, Shortening firstShortening) {
         Fault failure = scenario.faults().get(0);
         long limit = firstLimit;
         Shortening shortening = firstShortening;
         CellMeasurement longest = null;
         while (true) {
             ShortRun run = ShortRun.of(
-                    scenario.lasting(limit),
-                    scenario.topology().design(),
-                    scenario.seed(),
-                    options(scenario),
-                    shortening);
+                    scenario.lasting(limit), scenario.topology().design(), scenario.seed(), options, shortening);
             RunResult result = run.trial().result();
             double simulated = result.run().simulated();
             CellMeasurement measured = MeasurementReader.of(result, failure.id(), run.down(), simulated);

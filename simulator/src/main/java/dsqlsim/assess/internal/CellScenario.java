@@ -56,11 +56,8 @@ final class CellScenario {
     static long failureNanos(Scenario scenario) {
         double rarest = Double.POSITIVE_INFINITY;
         for (WorkloadSpec workload : scenario.workloads()) {
-            double weights = workload.transactions().stream()
-                    .mapToDouble(TransactionSpec::weight)
-                    .sum();
             for (TransactionSpec each : workload.transactions()) {
-                rarest = Math.min(rarest, rate(workload) * each.weight() / weights);
+                rarest = Math.min(rarest, rate(workload, each));
             }
         }
         double wanted = Math.min(BASELINE_SAMPLES / rarest, BASELINE_TOTAL / rate(scenario));
@@ -75,6 +72,14 @@ final class CellScenario {
     /** Returns the approximate number of transactions per second. */
     static double rate(Scenario scenario) {
         return scenario.workloads().stream().mapToDouble(CellScenario::rate).sum();
+    }
+
+    /** Returns the same for one transaction type. */
+    static double rate(WorkloadSpec workload, TransactionSpec type) {
+        double weights = workload.transactions().stream()
+                .mapToDouble(TransactionSpec::weight)
+                .sum();
+        return rate(workload) * type.weight() / weights;
     }
 
     private static double rate(WorkloadSpec workload) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures that look harmless at first, and that a long run shows to miss their objective. */
+@Tag("slow")
 class DelayedEffectsTest {
     private static final String GLOBAL = """
             dsqlsim: 1
@@ -76,6 +78,29 @@ class DelayedEffectsTest {
         TargetTrial trial = firstTarget(GLOBAL.replace("pool: 3,", "pool: 3, fill: full,") + fault, "names");
 
         assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
+    }
+
+    @Test
+    void aLightLoadIsWatchedUntilItsConflictsShow() {
+        TargetTrial trial = firstTarget("""
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                tables: {seq: {key: [1..1]}}
+                workload:
+                  - arrivals: 4/s
+                    timeout: 2s
+                    retry: {attempts: 3, base: 20ms, cap: 100ms}
+                    routing: {failover: [us-east-2]}
+                    transactions: {steps: [{update: seq(1)}]}
+                objectives:
+                  region: {rto: 60s, served: 98%}
+                """, "region");
+
+        assertThat(kindOfMiss(trial)).isEqualTo("contention");
+        assertThat(Assessments.verdictOfRun(trial.scenarioText(), "duration=38s"))
+                .as("a run that ends when it has settled")
+                .isEqualTo(Verdict.MET);
     }
 
     @Test
