@@ -122,7 +122,7 @@ public final class RiskFolder {
         return isSameModel(kept, plan)
                 ? Optional.empty()
                 : Optional.of(
-                        "holds runs of " + models(kept, plan) + ". A study cannot mix two models; use a new folder");
+                        "holds no readable " + RESULT + ", and its runs are of " + models(kept, plan) + ". A study cannot mix two models; use a new folder");
     }
 
     private static List<String> differentInputs(RiskPlan kept, RiskPlan plan) {
