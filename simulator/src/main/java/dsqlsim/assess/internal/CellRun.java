@@ -94,9 +94,7 @@ public record CellRun(String text, RunStyle style) implements Serializable {
 
         // A promoted region begins to lag only after the recovery.
         double recovered = (double) recoveredNanos(scenario, first);
-        long end = (long) Math.min(
-                recovered + delay + 3 * CellScenario.CONFIRMATION_NANOS,
-                Math.min(MAX_NANOS, JUDGING_TRANSACTIONS / CellScenario.rate(scenario) * 1e9));
+        long end = (long) Math.min(recovered + delay + 3 * CellScenario.CONFIRMATION_NANOS, (double) MAX_NANOS);
         CellMeasurement later =
                 end > first.duration() * 1e9 ? measure(scenario, options(scenario), end, Shortening.WAITS) : first;
         if (detection == 0
