@@ -2,7 +2,7 @@
 # dsqlsim assess shop --html shop.html
 dsqlsim: 1
 name: shop
-question: Does this shop meet its objectives in every standard failure? Run `assess` on it.
+question: Does this shop meet its objectives in every standard failure?
 duration: 30s
 warmup: 5s
 

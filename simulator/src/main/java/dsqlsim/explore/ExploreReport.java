@@ -257,6 +257,7 @@ public final class ExploreReport {
             rows("clients", List.of("bad-write", "drop-table", "restore"));
             if (design.family() == Architecture.Family.AURORA) {
                 rows("clients", List.of("upgrade", "blue-green"));
+                rows("region", several ? List.of() : List.of("outage")); // Followed by a restore in another region.
                 rows("region", several ? List.of("failover", "switchover") : List.of("failover"));
             }
         }

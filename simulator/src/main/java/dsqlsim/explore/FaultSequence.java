@@ -176,12 +176,12 @@ final class FaultSequence {
     /** Within one place a disk is lost again before its replica has learned all; else one replica is behind, and one away. */
     private void learn() {
         int when = dice.between("when", fromMs + 300, Math.max(fromMs + 300, toMs - 1_500));
-        if (unit != null) {
-            lose(when, unit, 0.9);
+        List<String> places = new ArrayList<>(geography.failureDomains());
+        if (unit != null || places.size() < 3) {
+            lose(when, unit != null ? unit : places.get(0), 0.9);
             add(when + near("leader"), 300, "pause", nodes("adjudicator-leader", null));
             return;
         }
-        List<String> places = new ArrayList<>(geography.failureDomains());
         String behind = places.remove(dice.between("behind", 0, places.size() - 1));
         String lost = places.remove(dice.between("lost", 0, places.size() - 1));
         String away = places.get(0);

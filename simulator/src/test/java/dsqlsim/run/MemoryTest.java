@@ -14,9 +14,9 @@ class MemoryTest {
             + " adjudicator.conflict-window: 10s, adjudicator.promise-interval: 50ms, adjudicator.keepalive-interval: 20ms,"
             + " adjudicator.lease-renewal: 20ms, adjudicator.lease: 300ms, adjudicator.election-timeout: 200ms..400ms}";
 
-    /** Bounded, but not full yet: a number for each tenth of a second, the latest effects. */
+    /** Bounded, but not full yet: a number for each tenth of a second, the latest effects, and up to 4,096 cells of a grid. */
     private static final List<String> BOUNDED =
-            List.of("OverTime.", "Atomicity.", "WriteSkew.numbers.", "EntryRing.", "RecentClaims.");
+            List.of("OverTime.", "Atomicity.", "WriteSkew.numbers.", "EntryRing.", "RecentClaims.", "ServiceGrid");
 
     private static Map<String, Long> after(String duration) {
         Scenario scenario = Told.scenario(
