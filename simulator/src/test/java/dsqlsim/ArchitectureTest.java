@@ -22,9 +22,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules of docs/contributors/ARCHITECTURE.md, read from its table and checked. */
+@Tag("slow")
 class ArchitectureTest {
     /** The tests, and the test support that the module reports shares. */
     private static final Pattern TEST_CODE =

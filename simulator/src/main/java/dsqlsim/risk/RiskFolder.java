@@ -121,8 +121,8 @@ public final class RiskFolder {
         }
         return isSameModel(kept, plan)
                 ? Optional.empty()
-                : Optional.of(
-                        "holds no readable " + RESULT + ", and its runs are of " + models(kept, plan) + ". A study cannot mix two models; use a new folder");
+                : Optional.of("holds no readable " + RESULT + ", and its runs are of " + models(kept, plan)
+                        + ". A study cannot mix two models; use a new folder");
     }
 
     private static List<String> differentInputs(RiskPlan kept, RiskPlan plan) {

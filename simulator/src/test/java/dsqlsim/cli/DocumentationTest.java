@@ -16,12 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /** Every command of the documentation and of the help texts works. */
+@Tag("slow")
 class DocumentationTest {
     /** Commands that answer at once. */
     private static final Set<String> REFERENCES = Set.of(

@@ -12,9 +12,11 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Comparisons that skip runs report the same headline as full ones, and follow long recoveries. */
+@Tag("slow")
 class ShortComparisonTest {
     private static Scenario decision(String rto, String... overrides) {
         return Tiny.read(new DecisionFile(List.of("us-east-1", "us-east-2"), 10, rto, "0s").text(), overrides);

@@ -140,7 +140,10 @@ class ExplorationTest {
                     draft.list("faults").stream().map(Object::toString).toList();
             boolean lost =
                     faults.stream().anyMatch(each -> each.contains("role=journal") && each.contains("lose=true"));
-            assertThat(multi && lost && faults.stream().anyMatch(each -> each.contains("isolate=[us-") && !each.contains("clients=only")))
+            assertThat(multi
+                            && lost
+                            && faults.stream()
+                                    .anyMatch(each -> each.contains("isolate=[us-") && !each.contains("clients=only")))
                     .as(draft.text())
                     .isFalse();
         }

@@ -6,8 +6,10 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** The laws that hold of every scenario; docs/contributors/TESTING.md shows them to users. */
+@Tag("slow")
 class AnyScenarioTest {
     @Provide
     Arbitrary<Dsqlsim> scenarios() {

@@ -2,9 +2,11 @@ package dsqlsim.kit;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** The example of docs/contributors/TESTING.md. */
+@Tag("slow")
 class DrawnPropertyTest {
     @Property(tries = 15)
     void nothingThatMustHoldBreaks(@ForAll @IntRange(max = 100_000) int number) {

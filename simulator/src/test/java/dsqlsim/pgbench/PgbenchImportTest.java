@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class PgbenchImportTest {
     private static final ImportOptions CLOSED = new ImportOptions(2, Map.of("limit", "7", "code", "XMAS"), 4, 0, 0, 1);
     private static final String SCHEMA = """

@@ -12,8 +12,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ArrivalsTest {
     private static final WorkloadSpec A = workload("a", open(1000)).build();
     private static final WorkloadSpec B = workload("b", open(700)).build();

@@ -83,7 +83,7 @@ final class NaiveCommits {
             commits.now = due.time;
             due.action.run();
         }
-        MeasuredProcess.print(commits.finished);
+        MeasuredProcess.print((double) commits.finished);
     }
 
     private void after(long delay, Runnable action) {
