@@ -17,6 +17,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -125,6 +126,8 @@ final class LabServer implements AutoCloseable {
         }
         byte[] body = exchange.getRequestBody().readNBytes(BODY_MAX + 1);
         if (body.length > BODY_MAX) {
+            // Closing a socket with unread input resets the connection, and the client can lose the reply.
+            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
             send(exchange, 413, "text/plain", "expected a scenario of at most 1 MiB");
             return;
         }
