@@ -42,7 +42,7 @@ final class PholdProcess {
                 ? new PholdModel(pending)::run
                 : new SsjPhold(list(arguments[0]), pending)::run;
         for (int i = 0; i < WARM_UP_SEGMENTS; i++) {
-            model.applyAsLong(WARM_UP_EVENTS);
+            long unused = model.applyAsLong(WARM_UP_EVENTS);
         }
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         double[] nanos = new double[SEGMENTS];
