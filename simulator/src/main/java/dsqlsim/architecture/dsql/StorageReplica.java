@@ -221,7 +221,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, Survivors.Cop
                                 < Math.max(clock.earliest(), layout.evidence.mergedThrough() - config.ahead)
                                         - config.retention,
                 "keeps-versions-for-the-retention");
-        long service = config.readTime.sample(m.identity());
+        long service = config.readTime.sample(draw(7, m.identity()));
         long departure = elsewhere || service == 0 ? now : doneAt(station, service);
         send(
                 m.session.host,
