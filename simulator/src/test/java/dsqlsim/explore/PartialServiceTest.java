@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.InvalidScenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A protocol that stays safe but serves only some clients during a survivable fault is a liveness violation. */
+@Tag("slow")
 class PartialServiceTest {
     private static final String SCENARIO = """
             dsqlsim: 1

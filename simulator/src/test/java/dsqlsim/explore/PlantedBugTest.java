@@ -3,10 +3,12 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.PlantedBug;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exploration finds protocols that are wrong on purpose: those that show soon; docs/contributors/KILL-TABLE.md has all. */
+@Tag("slow")
 class PlantedBugTest {
     private static final int RUNS = 120;
 
