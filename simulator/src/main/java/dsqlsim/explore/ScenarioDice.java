@@ -40,7 +40,7 @@ final class ScenarioDice {
             RestoreDice.addTo(draft, dice.of("restores"));
         }
         if (request.base() == null && request.bug() == PlantedBug.NONE) {
-            RecoveryDice.addTo(draft, dice.of("recoveries"), request.budget());
+            RecoveryGenerator.addTo(draft, dice.of("recoveries"), request.budget());
         }
         if (request.bug() != PlantedBug.NONE) {
             draft.block("settings").put("faults.planted-bug", request.bug().label());
@@ -75,8 +75,8 @@ final class ScenarioDice {
             if (dice.chance("steps", StepsDice.SHARE)) {
                 StepsDice.addTo(draft, dice.of("steps"));
             }
-            if (dice.chance("splits", SplitDice.SHARE)) {
-                new SplitDice(draft, topology, request.budget(), span.healedMs()).add(dice.of("splits"), bias);
+            if (dice.chance("splits", SplitGenerator.SHARE)) {
+                new SplitGenerator(draft, topology, request.budget(), span.healedMs()).add(dice.of("splits"), bias);
             }
         }
         return draft;
@@ -200,7 +200,7 @@ final class ScenarioDice {
             int durationMs = (int) (base.durationNanos() / 1_000_000);
             boolean aimed = dsql
                     && dice.chance("aimed at splits", 0.5)
-                    && new SplitDice(draft, topology, request.budget(), durationMs)
+                    && new SplitGenerator(draft, topology, request.budget(), durationMs)
                             .aimAtOrdersOf(base, dice.of("splits"));
             if (aimed) {
                 return draft;

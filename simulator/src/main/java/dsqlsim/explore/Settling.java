@@ -34,7 +34,7 @@ final class Settling implements Observer, EarlyEnd {
         earliest = scenario.durationNanos() / 3;
         calmSince = LivenessWatch.healedAt(scenario);
         for (ScheduledOrder each : scenario.around().operations()) {
-            if (SplitDice.isGrowth(each)) {
+            if (SplitGenerator.isGrowth(each)) {
                 calmSince = Math.max(calmSince, each.atNanos());
             }
         }

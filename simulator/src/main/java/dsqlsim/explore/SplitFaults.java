@@ -1,8 +1,8 @@
 package dsqlsim.explore;
 
 import dsqlsim.architecture.Topology;
-import dsqlsim.explore.SplitDice.Growth;
-import dsqlsim.explore.SplitDice.GrowthKind;
+import dsqlsim.explore.SplitGenerator.Growth;
+import dsqlsim.explore.SplitGenerator.GrowthKind;
 import dsqlsim.world.Geography;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,7 @@ final class SplitReductions {
         List<Draft> smaller = new ArrayList<>();
         List<Map<String, Object>> operations = ScheduleReductions.timedOperations(draft);
         for (int i = 0; i < operations.size(); i++) {
-            for (String action : SplitDice.ACTIONS) {
+            for (String action : SplitGenerator.ACTIONS) {
                 if (operations.get(i).containsKey(action)) {
                     addFirstSubject(smaller, draft, i, action);
                     addRoundTimes(smaller, draft, i);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Adds the recovery mechanisms around a database to a generated scenario, and the faults that only its clients see. */
-final class RecoveryDice {
+final class RecoveryGenerator {
     private static final String COPY_REGION = "us-west-2";
 
     private final Draft draft;
@@ -18,7 +18,7 @@ final class RecoveryDice {
     /** Faults and operations begin before this time, which leaves the rest of the run for the recovery. */
     private final int lastMs;
 
-    private RecoveryDice(Draft draft, List<?> regions) {
+    private RecoveryGenerator(Draft draft, List<?> regions) {
         this.draft = draft;
         this.design = Architectures.find((String) draft.block("topology").get("architecture"))
                 .orElseThrow();
@@ -30,7 +30,7 @@ final class RecoveryDice {
 
     static void addTo(Draft draft, Dice dice, Budget budget) {
         if (draft.block("topology").get("regions") instanceof List<?> regions) {
-            new RecoveryDice(draft, regions).add(dice, budget);
+            new RecoveryGenerator(draft, regions).add(dice, budget);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
  * Adds shard splits, partition splits and new replicas to a generated DSQL scenario. Each is timed so that one of its steps coincides
  * with the start or the end of a fault. The faults are either those of the scenario, or those of {@link SplitFaults}.
  */
-final class SplitDice {
+final class SplitGenerator {
     /** The share of DSQL scenarios that grow. */
     static final double SHARE = 0.35;
 
@@ -46,7 +46,7 @@ final class SplitDice {
     }
 
     /** All faults that heal have healed at {@code lastMs}. */
-    SplitDice(Draft draft, Topology topology, Budget budget, int lastMs) {
+    SplitGenerator(Draft draft, Topology topology, Budget budget, int lastMs) {
         this.draft = draft;
         this.topology = topology;
         this.budget = budget;
