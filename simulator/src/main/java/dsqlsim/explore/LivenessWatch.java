@@ -8,6 +8,7 @@ import dsqlsim.explore.DesignDice.LwwDice;
 import dsqlsim.explore.LongerTwin.CalmerTwin;
 import dsqlsim.fault.Action.InjectionStep;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.RollingRestart;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
@@ -42,6 +43,9 @@ final class LivenessWatch implements Observer {
 
     private final long lastNanos;
     private final long comeBackNanos;
+
+    /** The end of the latest downtime of a rolling restart. Splits can extend a rolling restart beyond its plan. */
+    private long restartedAt;
 
     private long started;
     private long unnoticed;
@@ -113,6 +117,9 @@ final class LivenessWatch implements Observer {
     @Override
     public void injected(int fault, long now) {
         Fault what = scenario.faults().get(fault);
+        if (what.action() instanceof RollingRestart restart) {
+            restartedAt = Math.max(restartedAt, now + restart.downNanos());
+        }
         for (String row : Coverage.rowsOf(what, scenario.topology().places().witnessName())) {
             open.count(coverage.cell(row));
             states.struck(row);
@@ -198,7 +205,7 @@ final class LivenessWatch implements Observer {
         if (scenario.topology().design().family() != Family.DSQL) {
             return Optional.empty(); // Others wait for people, restores and name servers, longer than such a run.
         }
-        long healed = healedAt(scenario);
+        long healed = Math.max(healedAt(scenario), restartedAt);
         if (healed == Long.MAX_VALUE) {
             return stalled(waiting);
         }
@@ -221,7 +228,7 @@ final class LivenessWatch implements Observer {
     /** All is healed for long enough but for one loss that the design survives, and the rest does not go on. */
     private Optional<Violation> stalled(Waiting waiting) {
         List<Fault> lasting = scenario.faults().stream().filter(Fault::lasts).toList();
-        long changed = lastChange(scenario);
+        long changed = Math.max(lastChange(scenario), restartedAt);
         boolean survived = lasting.size() == 1
                 && LossSpan.takesOneAway(
                         lasting.get(0).action(), scenario.topology().multiRegion())

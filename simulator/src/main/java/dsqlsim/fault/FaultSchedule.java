@@ -7,9 +7,13 @@ import dsqlsim.ledger.Settings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Every injection of a run, worked out before it begins. */
+/**
+ * Plans the injections of a run before it begins. Splits can add nodes later, so a random fault and a rolling restart choose their
+ * final targets when they act, and a rolling restart can outlast its plan.
+ */
 public final class FaultSchedule {
     private FaultSchedule() {}
 
@@ -44,18 +48,39 @@ public final class FaultSchedule {
                 return;
             }
             long lasts = fault.lasts() ? Long.MAX_VALUE - end : fault.forNanos();
+            RestartSequence restarts = fault.action() instanceof RollingRestart restart && restart.includesAddedNodes()
+                    ? new RestartSequence(restart, restart.placesOf(topology.places()))
+                    : null;
+            Occurrence last = null;
             for (Action.InjectionStep step :
                     fault.action().steps(topology, settings, Randomness.key(key, n), Math.min(lasts, end - at))) {
                 boolean whole = step.action() == fault.action();
                 long begin = at + step.afterNanos();
                 long until =
                         whole ? (fault.lasts() ? Occurrence.NEVER : at + fault.forNanos()) : begin + step.lastsNanos();
+                long stepKey = Randomness.key(key, begin);
+                Action planned = step.action().sampled(settings, stepKey);
+                Targeting targeting = (system, places) -> planned;
+                if (restarts != null) {
+                    targeting = restarts::next;
+                } else if (fault.action() instanceof RandomFaults) {
+                    targeting = (system, places) ->
+                            RandomFaults.amongCurrentShards(planned, topology.shards(), system, stepKey);
+                }
                 if (begin < end) {
-                    occurrences.add(new Occurrence(
-                            index, step.action().sampled(settings, Randomness.key(key, begin)), begin, until));
+                    last = new Occurrence(index, planned, begin, until, targeting);
+                    occurrences.add(last);
                 }
             }
+            if (restarts != null && last != null) {
+                last.continueWith(restarts, end);
+            }
         }
+    }
+
+    /** Chooses the action of an injection when it begins. */
+    private interface Targeting {
+        Action choose(RunningSystem system, UnaryOperator<Target> places);
     }
 
     /** One injection of a fault in one run, and its healing. */
@@ -65,16 +90,27 @@ public final class FaultSchedule {
 
         /** Index of the fault in the scenario. */
         public final int fault;
-        /** The action that is injected. */
+        /** The planned action. After a split, the injection can affect other nodes of the same role. */
         public final Action action;
         /** Simulated time of the injection in nanoseconds. */
         public final long at;
         /** Simulated time of the healing in nanoseconds, or {@link #NEVER}. */
         public final long until;
 
+        private final Targeting targeting;
+        /** The action with its final targets; null until the injection begins. */
+        private Action chosen;
+
+        private UnaryOperator<Target> places = target -> target;
         private Healing healing;
 
-        Occurrence(int fault, Action action, long at, long until) {
+        /** The rolling restart whose last scheduled injection this is; null for every other injection. */
+        private RestartSequence restarts;
+
+        private long runEnd;
+
+        private Occurrence(int fault, Action action, long at, long until, Targeting targeting) {
+            this.targeting = targeting;
             this.fault = fault;
             this.action = action;
             this.at = at;
@@ -83,12 +119,36 @@ public final class FaultSchedule {
 
         /** Injects it. To be called once, at {@link #at}. */
         public void begin(RunningSystem system) {
-            healing = action.begin(system);
+            healing = choose(system).begin(system);
         }
 
         /** Injects it at other places. */
         public void begin(RunningSystem system, UnaryOperator<Target> places) {
-            healing = action.moved(places).begin(system);
+            this.places = places;
+            healing = choose(system).moved(places).begin(system);
+        }
+
+        private Action choose(RunningSystem system) {
+            if (chosen == null) {
+                chosen = targeting.choose(system, places);
+            }
+            return chosen;
+        }
+
+        private void continueWith(RestartSequence sequence, long end) {
+            restarts = sequence;
+            runEnd = end;
+        }
+
+        /** Returns the unplanned injection that follows this one, if a rolling restart has nodes left. Call it once, at {@link #until}. */
+        public Optional<Occurrence> successor(RunningSystem system) {
+            if (restarts == null || restarts.gapNanos() >= runEnd - until || !restarts.hasNext(system, places)) {
+                return Optional.empty();
+            }
+            long begin = until + restarts.gapNanos();
+            Occurrence next = new Occurrence(fault, action, begin, begin + (until - at), targeting);
+            next.continueWith(restarts, runEnd);
+            return Optional.of(next);
         }
 
         /** Heals it. To be called once, at {@link #until}. */

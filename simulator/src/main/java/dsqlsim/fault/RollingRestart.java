@@ -12,13 +12,17 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * One node of a role after the other restarts, zone by zone, as maintenance does it.
+ * Restarts the nodes of a role one at a time, zone by zone.
  *
- * @param nodes how many of the role in each place
- * @param downNanos how long each is down
- * @param gapNanos from one's return to the next one's restart
+ * @param nodes the number of nodes to restart in each zone
+ * @param downNanos the downtime of each node
+ * @param gapNanos the delay from one node's return to the next restart
+ * @param includesAddedNodes true if the nodes that splits and new replicas add are restarted too
  */
-public record RollingRestart(Target target, int nodes, long downNanos, long gapNanos) implements Action {
+public record RollingRestart(Target target, int nodes, long downNanos, long gapNanos, boolean includesAddedNodes)
+        implements Action {
+    private static final List<String> GROWING_ROLES = List.of(Roles.ADJUDICATOR, Roles.JOURNAL, Roles.STORAGE);
+
     static final FaultKind KIND = FaultKind.of(
                     "rolling-restart",
                     "The nodes of a role restart one at a time.",
@@ -29,24 +33,37 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
             .selfManaged("Each node crashes and restarts.")
             .lww("Each node crashes and restarts.");
 
+    /** A restart of a fixed number of nodes in each zone. */
+    public RollingRestart(Target target, int nodes, long downNanos, long gapNanos) {
+        this(target, nodes, downNanos, gapNanos, false);
+    }
+
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
             String role = fields.field("role", "Role of the nodes to restart.")
                     .value(Shape.known(scope.topology().design().roles()));
             Target in = fields.optional("region", "Restarts only the nodes of this region. Default: all regions.")
                     .or(new Target(null, null, null, -1, -1, 1), each -> Targets.place(each, scope));
+            Cursor nodes = fields.optional(
+                    "nodes",
+                    "Number of nodes in each zone. Default: all nodes of the shards or partitions that exist at that time, or 1 for other roles.");
             return new RollingRestart(
                     new Target(in.region(), in.zone(), role, -1, -1, 1),
-                    fields.optional(
-                                    "nodes",
-                                    "Number of nodes in each zone. Default: the number of shards or partitions, or 1.")
-                            .or((long) usual(role, scope.topology()), Shape.integer(1, 10_000))
+                    nodes.or((long) usual(role, scope.topology()), Shape.integer(1, 10_000))
                             .intValue(),
                     fields.optional("down", "Downtime of each node. Default: 2s.")
                             .or(2_000_000_000L, Shape.TIME_SPAN),
                     fields.optional("gap", "Delay from one node's return to the next restart. Default: 3s.")
-                            .or(3_000_000_000L, Shape.TIME_SPAN));
+                            .or(3_000_000_000L, Shape.TIME_SPAN),
+                    !nodes.present() && role != null && GROWING_ROLES.contains(role));
         });
+    }
+
+    /** Returns this restart for a cluster that starts with the sizes of a topology. A stated number of nodes stays. */
+    public RollingRestart sizedFor(Topology initial) {
+        return includesAddedNodes
+                ? new RollingRestart(target, usual(target.role(), initial), downNanos, gapNanos, true)
+                : this;
     }
 
     private static int usual(String role, Topology topology) {
@@ -75,7 +92,7 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
         return steps;
     }
 
-    private List<Target> placesOf(Geography places) {
+    List<Target> placesOf(Geography places) {
         if (target.zone() != null) {
             return List.of(target);
         }
@@ -88,7 +105,7 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
 
     @Override
     public Action moved(UnaryOperator<Target> places) {
-        return new RollingRestart(places.apply(target), nodes, downNanos, gapNanos);
+        return new RollingRestart(places.apply(target), nodes, downNanos, gapNanos, includesAddedNodes);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A system as faults find it: nodes and links, what its design does to itself, clients, operators and names. What a method begins, the
@@ -47,6 +48,9 @@ public final class RunningSystem {
     private final Orders orders;
     private final BiFunction<String, List<Target>, Runnable> names;
     private final PowerSupply power;
+    /** The number of nodes at the start of the run. Later nodes have higher ids. */
+    private final int initialNodes;
+
     private DataRecovery recovery;
     private boolean oneEndpoint;
     private String faultId;
@@ -69,6 +73,7 @@ public final class RunningSystem {
         this.orders = orders;
         this.names = names;
         this.power = new PowerSupply(world);
+        this.initialNodes = world.nodes().size();
     }
 
     /** Sets the receiver of mistakes and restores. Without one, they have no effect on the data. */
@@ -125,6 +130,22 @@ public final class RunningSystem {
     }
 
     // ---- nodes
+
+    /** Counts the nodes of a target that splits and new replicas have added. */
+    int addedNodes(Target target) {
+        return (int) added(target).count();
+    }
+
+    /** Counts the shards that splits have added, including one whose split is still under way. */
+    int addedShards() {
+        return (int) added(Target.role(Roles.JOURNAL)).map(node -> node.shard).distinct().count();
+    }
+
+    private Stream<Node> added(Target target) {
+        List<Node> nodes = world.nodes();
+        return nodes.subList(initialNodes, nodes.size()).stream()
+                .filter(node -> node.shard >= 0 && target.means(node, this));
+    }
 
     /** Puts the nodes of some targets into a state until the fault heals. A fault of a whole place also affects new nodes there. */
     Healing each(List<Target> targets, Consumer<Node> act, Consumer<Node> undo) {

@@ -67,34 +67,40 @@ final class FaultTimeline {
                 scenario.settings(),
                 simulation.seed(),
                 scenario.durationNanos())) {
-            changes.add(each.at);
             if (each.action instanceof MaintenanceAction) {
                 scheduleMaintenance(each, simulation, observer, changed);
-                continue;
-            }
-            simulation.at(each.at, new FaultEvent(each.fault, () -> {
-                changes.remove();
-                observer.injected(each.fault, simulation.now());
-                exposures.settle(simulation.now());
-                begin(each);
-                exposures.began(each);
-                changed.run();
-            }));
-            if (each.until != Occurrence.NEVER) {
-                changes.add(each.until);
-                simulation.at(each.until, new FaultEvent(each.fault, () -> {
-                    changes.remove();
-                    exposures.settle(simulation.now());
-                    end(each);
-                    exposures.ended(each);
-                    changed.run();
-                    observer.healed(each.fault, simulation.now());
-                }));
+            } else {
+                schedule(each, simulation, observer, changed);
             }
         }
     }
 
+    private void schedule(Occurrence each, Simulation simulation, Observer observer, Runnable changed) {
+        changes.add(each.at);
+        simulation.at(each.at, new FaultEvent(each.fault, () -> {
+            changes.remove();
+            observer.injected(each.fault, simulation.now());
+            exposures.settle(simulation.now());
+            begin(each);
+            exposures.began(each);
+            changed.run();
+        }));
+        if (each.until != Occurrence.NEVER) {
+            changes.add(each.until);
+            simulation.at(each.until, new FaultEvent(each.fault, () -> {
+                changes.remove();
+                exposures.settle(simulation.now());
+                end(each);
+                exposures.ended(each);
+                each.successor(system).ifPresent(next -> schedule(next, simulation, observer, changed));
+                changed.run();
+                observer.healed(each.fault, simulation.now());
+            }));
+        }
+    }
+
     private void scheduleMaintenance(Occurrence each, Simulation simulation, Observer observer, Runnable changed) {
+        changes.add(each.at);
         maintenance.prepare(each, simulation);
         simulation.at(each.at, new FaultEvent(each.fault, () -> {
             changes.remove();

@@ -167,22 +167,27 @@ public final class LiveRun {
     public void inject(Fault fault, long horizonNanos, Runnable begun) {
         Simulation simulation = run.simulation;
         clock.resume();
-        int healingsBefore = healings;
         Scenario scenario = run.scenario;
         for (Occurrence each : FaultSchedule.of(
                 List.of(fault), scenario.topology(), scenario.settings(), simulation.seed(), horizonNanos)) {
-            due.add(clock.now() + each.at);
-            after(each.at, () -> {
-                if (healings == healingsBefore) {
-                    due.remove();
-                    begin(fault, each, simulation.now() - each.at);
-                    begun.run();
-                }
-            });
+            schedule(fault, each, each.at, begun);
         }
     }
 
-    private void begin(Fault fault, Occurrence occurrence, long origin) {
+    private void schedule(Fault fault, Occurrence occurrence, long delayNanos, Runnable begun) {
+        int healingsBefore = healings;
+        due.add(clock.now() + delayNanos);
+        after(delayNanos, () -> {
+            if (healings == healingsBefore) {
+                due.remove();
+                begin(fault, occurrence, begun);
+                begun.run();
+            }
+        });
+    }
+
+    private void begin(Fault fault, Occurrence occurrence, Runnable begun) {
+        long origin = run.simulation.now() - occurrence.at;
         boolean ends = occurrence.until != Occurrence.NEVER;
         system.beginOf(fault.id(), injections++, ends ? origin + occurrence.until : Occurrence.NEVER);
         occurrence.begin(system);
@@ -192,7 +197,12 @@ public final class LiveRun {
         active.add(occurrence);
         faultChanged();
         if (ends) {
-            after(occurrence.until - occurrence.at, () -> end(occurrence));
+            after(occurrence.until - occurrence.at, () -> {
+                if (active.contains(occurrence)) {
+                    end(occurrence);
+                    occurrence.successor(system).ifPresent(next -> schedule(fault, next, next.at - occurrence.until, begun));
+                }
+            });
         }
     }
 

@@ -9,6 +9,7 @@ import dsqlsim.fault.Faults;
 import dsqlsim.fault.Load;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
@@ -33,11 +34,14 @@ final class FaultParser {
     /** After a surge, it includes the shards and partitions that the controller may add. */
     private FaultScope scope;
 
+    private final Topology initial;
     private final long durationNanos;
     private final Map<String, Integer> ids = new HashMap<>(); // Looked up, never iterated.
     private final Map<String, Integer> kinds = new HashMap<>(); // Looked up, never iterated.
 
-    FaultParser(FaultScope scope, long durationNanos) {
+    /** {@code scope} includes the shards and partitions that ordered splits add. {@code initial} has the sizes at the start. */
+    FaultParser(FaultScope scope, Topology initial, long durationNanos) {
+        this.initial = initial;
         this.scope = scope.topology().newCluster() ? grown(scope) : scope;
         this.durationNanos = durationNanos;
     }
@@ -107,7 +111,7 @@ final class FaultParser {
                 every,
                 count(countField, everyField, at, every),
                 Disruption.valueOf(disruption.toUpperCase(Locale.ROOT)),
-                what.action,
+                what.action instanceof RollingRestart restart ? restart.sizedFor(initial) : what.action,
                 fields.line());
     }
 

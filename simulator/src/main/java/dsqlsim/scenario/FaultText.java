@@ -25,7 +25,7 @@ public final class FaultText {
             if (lacksTime(text)) {
                 new Overrides(document, LABEL, problems).set(List.of("at"), "0s");
             }
-            fault = document.read(new FaultParser(new FaultScope(topology, List.of()), durationNanos)::parse);
+            fault = document.read(new FaultParser(new FaultScope(topology, List.of()), topology, durationNanos)::parse);
         }
         if (!problems.isEmpty()) {
             throw new InvalidScenario(List.copyOf(new TreeSet<>(problems)));

@@ -104,7 +104,7 @@ final class ScenarioParser {
         Topology sized = size.topology();
         Surroundings around = around(yaml, sized, settings, duration);
         Topology topology = topologyParser.createdBy(around.operations(), sized);
-        List<Fault> faults = faults(faultsField, afterSplits(topology, around), workloads, duration);
+        List<Fault> faults = faults(faultsField, topology, around, workloads, duration);
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
         Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
         Scenario scenario = Scenario.builder()
@@ -250,10 +250,11 @@ final class ScenarioParser {
         return read.stream().filter(Objects::nonNull).toList();
     }
 
-    private static List<Fault> faults(Cursor yaml, Topology topology, List<WorkloadSpec> workloads, long duration) {
+    private static List<Fault> faults(Cursor yaml, Topology topology, Surroundings around, List<WorkloadSpec> workloads, long duration) {
         List<String> names = new ArrayList<>();
         workloads.forEach(each -> names.add(each.name()));
-        FaultParser parser = new FaultParser(new FaultScope(topology, names, Keyspace.names(workloads)), duration);
+        FaultScope scope = new FaultScope(afterSplits(topology, around), names, Keyspace.names(workloads));
+        FaultParser parser = new FaultParser(scope, topology, duration);
         return yaml.or(List.of(), each -> each.list(parser::parse));
     }
 

@@ -1,0 +1,40 @@
+package dsqlsim.fault;
+
+import dsqlsim.kernel.Invariant;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The progress of one rolling restart that includes added nodes. It leaves a zone when no node there is left to restart. */
+final class RestartSequence {
+    private final RollingRestart restart;
+    private final List<Target> zones;
+
+    /** The index of the current zone. */
+    private int zone;
+    /** The number of nodes of the current zone that have been restarted. */
+    private int restarted;
+
+    RestartSequence(RollingRestart restart, List<Target> zones) {
+        this.restart = restart;
+        this.zones = zones;
+    }
+
+    long gapNanos() {
+        return restart.gapNanos();
+    }
+
+    /** Returns true if a node is left. {@code places} maps a zone of the scenario to that of the simulated nodes. */
+    boolean hasNext(RunningSystem system, UnaryOperator<Target> places) {
+        while (zone < zones.size() && restarted >= restart.nodes() + system.addedNodes(places.apply(zones.get(zone)))) {
+            zone++;
+            restarted = 0;
+        }
+        return zone < zones.size();
+    }
+
+    /** Returns the crash of the next node. Nodes are never removed, so every planned injection finds one. */
+    Action next(RunningSystem system, UnaryOperator<Target> places) {
+        Invariant.check(hasNext(system, places), "a rolling restart has more injections than nodes");
+        return new Crash(List.of(zones.get(zone).picking(restarted++)));
+    }
+}
