@@ -102,6 +102,7 @@ final class ScenarioDeadlines {
                                 each -> Clusters.ACTIONS.contains(each.order().action()))
                 && scenario.clocks().isEmpty()
                 && !settings.overridden("lifecycle.idle-after")
+                && !settings.overridden("lifecycle.inactive-after")
                 && !settings.overridden("router.connection-max-age")
                 && !settings.overridden("faults.planted-bug")
                 && scenario.faults().stream()

@@ -89,6 +89,7 @@ final class SurroundingServices {
     private boolean clustersMatter() {
         return !scenario.around().monitors().isEmpty()
                 || scenario.settings().overridden("lifecycle.idle-after")
+                || scenario.settings().overridden("lifecycle.inactive-after")
                 || scenario.around().operations().stream()
                         .anyMatch(step -> Clusters.ACTIONS.contains(step.order().action()));
     }

@@ -88,13 +88,11 @@ public final class Clusters {
         return cluster.awakeAt - world.now();
     }
 
-    /** A connection woke an inactive cluster. */
+    /** Ends the wake-up of an idle or inactive cluster, even if the clients that began it have given up. */
     void awake(int region) {
         Cluster cluster = all[region];
-        if (cluster.state() == ClusterState.INACTIVE) {
-            cluster.become(ClusterState.ACTIVE);
-            cluster.usedAt = world.now();
-            watch(cluster, times.idleAfter);
+        if (Cluster.isIdle(cluster.state())) {
+            activate(cluster);
         }
     }
 
@@ -360,8 +358,9 @@ public final class Clusters {
         final long asks;
 
         LifecycleTimes(Settings settings) {
-            idleAfter = settings.nanos("lifecycle.idle-after");
             inactiveAfter = settings.nanos("lifecycle.inactive-after");
+            // A cluster becomes idle on its way to inactive, at the latest.
+            idleAfter = Math.min(settings.nanos("lifecycle.idle-after"), inactiveAfter);
             create = time(settings, "lifecycle.create-time");
             peer = time(settings, "lifecycle.peer-time");
             update = time(settings, "lifecycle.update-time");

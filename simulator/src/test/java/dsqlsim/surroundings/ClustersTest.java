@@ -122,6 +122,36 @@ class ClustersTest {
     }
 
     @Test
+    void allConnectionsWaitForTheSameWakeUp() {
+        life(false, true, Map.of("lifecycle.idle-after", "1s", "lifecycle.idle-wake-time", "uniform(10s, 20s)"));
+        List<Long> awakeAt = new ArrayList<>();
+        for (int second : List.of(5, 5, 8, 40)) {
+            at(second, () -> awakeAt.add(simulation.now() + clusters.wakeTime(0)));
+        }
+        simulation.runUntil(50 * SECOND);
+        assertThat(awakeAt.get(0)).isBetween(15 * SECOND, 25 * SECOND);
+        assertThat(awakeAt.subList(1, 3)).containsOnly(awakeAt.get(0));
+        assertThat(awakeAt.get(3)).as("a later wake-up").isBetween(50 * SECOND, 60 * SECOND);
+    }
+
+    @Test
+    void anIdleClusterWakesWithoutAWaitingClient() {
+        life(false, true, Map.of("lifecycle.idle-after", "10s"));
+        at(15, () -> clusters.awake(0));
+        simulation.runUntil(30 * SECOND);
+        assertThat(told)
+                .filteredOn(line -> line.contains("east"))
+                .containsExactly("10 east IDLE", "15 east ACTIVE", "25 east IDLE");
+    }
+
+    @Test
+    void aClusterBecomesInactiveWithoutAnIdleTime() {
+        life(false, true, Map.of("lifecycle.inactive-after", "10s"));
+        simulation.runUntil(30 * SECOND);
+        assertThat(told).contains("10 east INACTIVE");
+    }
+
+    @Test
     void anUpdateServesAndEnds() {
         life(false, true, Map.of());
         run(1, "update", "east");
