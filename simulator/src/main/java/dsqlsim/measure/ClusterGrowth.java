@@ -296,7 +296,8 @@ final class ClusterGrowth {
                         + ". Splits do not help such a load. If its keys are random, set bulk.keys to spread.");
             } else if (!auto) {
                 warnings.add(saturated + ". The bottleneck is topology." + noun
-                        + ", which the scenario fixes. Raise it, or set it to auto.");
+                        + ", which the scenario fixes. Raise it, or set it to auto"
+                        + (resource.equals(EventSubjects.BULK_WRITES) ? " and bulk.keys to spread." : "."));
             } else if (last.reaches(endNanos)) {
                 warnings.add(
                         saturated

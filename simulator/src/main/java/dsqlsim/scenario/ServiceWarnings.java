@@ -1,6 +1,7 @@
 package dsqlsim.scenario;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Topology;
 import dsqlsim.ledger.Settings;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -40,12 +41,23 @@ final class ServiceWarnings {
             warnings.add("Aurora DSQL has no serializable isolation level; it offers snapshot isolation only."
                     + " This run simulates a hypothetical variant");
         }
+        if (dsql && ignoresOneRange(scenario.topology(), settings)) {
+            warnings.add("bulk.keys has no effect, because a stated number of partitions always shares a bulk load."
+                    + " For a load into one key range, set topology.partitions to auto");
+        }
         FLAT_RATES.stream()
                 .filter(id -> dsql && settings.overridden(id))
                 .forEach(id -> warnings.add(id + " is deprecated; it replaces AWS's billing formula with flat rates."
                         + " Set cost.row-size instead"));
         warnings.addAll(new RegionalQuorums(scenario).warnings());
         return new ArrayList<>(warnings);
+    }
+
+    private static boolean ignoresOneRange(Topology topology, Settings settings) {
+        return !topology.autoPartitions()
+                && topology.partitions() > 1
+                && settings.overridden("bulk.keys")
+                && settings.text("bulk.keys").equals("one-range");
     }
 
     private static void limits(String name, TransactionSpec spec, Settings settings, Set<String> warnings) {
