@@ -56,6 +56,7 @@ class MechanismTest {
                 "shard-splits",
                 "split-record-dropped",
                 "split-with-late-votes",
+                "votes-of-a-former-owner",
                 "late-go-ahead",
                 "asks-again",
                 "answer-to-an-earlier-life",
