@@ -138,7 +138,10 @@ public final class RunningSystem {
 
     /** Counts the shards that splits have added, including one whose split is still under way. */
     int addedShards() {
-        return (int) added(Target.role(Roles.JOURNAL)).map(node -> node.shard).distinct().count();
+        return (int) added(Target.role(Roles.JOURNAL))
+                .map(node -> node.shard)
+                .distinct()
+                .count();
     }
 
     private Stream<Node> added(Target target) {

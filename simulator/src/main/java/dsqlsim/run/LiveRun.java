@@ -200,7 +200,9 @@ public final class LiveRun {
             after(occurrence.until - occurrence.at, () -> {
                 if (active.contains(occurrence)) {
                     end(occurrence);
-                    occurrence.successor(system).ifPresent(next -> schedule(fault, next, next.at - occurrence.until, begun));
+                    occurrence
+                            .successor(system)
+                            .ifPresent(next -> schedule(fault, next, next.at - occurrence.until, begun));
                 }
             });
         }

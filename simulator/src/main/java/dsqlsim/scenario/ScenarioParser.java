@@ -250,7 +250,8 @@ final class ScenarioParser {
         return read.stream().filter(Objects::nonNull).toList();
     }
 
-    private static List<Fault> faults(Cursor yaml, Topology topology, Surroundings around, List<WorkloadSpec> workloads, long duration) {
+    private static List<Fault> faults(
+            Cursor yaml, Topology topology, Surroundings around, List<WorkloadSpec> workloads, long duration) {
         List<String> names = new ArrayList<>();
         workloads.forEach(each -> names.add(each.name()));
         FaultScope scope = new FaultScope(afterSplits(topology, around), names, Keyspace.names(workloads));

@@ -14,7 +14,8 @@ public enum Breakpoint {
     FAILURE("a client gives up", false),
     EVICTION("a region is about to be evicted", true),
     LEADER("a new leader is elected", false),
-    HEALED("a fault ends", false);
+    HEALED("a fault ends", false),
+    SPLIT("a shard or partition has split", false);
 
     private final String words;
     private final boolean before;

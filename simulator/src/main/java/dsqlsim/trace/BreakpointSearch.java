@@ -1,5 +1,6 @@
 package dsqlsim.trace;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
@@ -205,6 +206,13 @@ public final class BreakpointSearch implements Tracer {
         }
     }
 
+    @Override
+    public void noted(String type, String about, String detail, long now) {
+        if (type.equals(EventTypes.SPLIT_DONE)) {
+            met(Breakpoint.SPLIT, -1);
+        }
+    }
+
     // ---- messages
 
     private void stuck(Message<?> message) {
@@ -223,8 +231,21 @@ public final class BreakpointSearch implements Tracer {
         }
     }
 
+    /** The first transaction that a split redirects shows the split best. */
     @Override
-    public void sent(Message<?> message, long departAt) {}
+    public void sent(Message<?> message, long departAt) {
+        if (wanted != Breakpoint.SPLIT || event < 0 || transaction >= 0) {
+            return;
+        }
+        subject.read(message);
+        if (subject.redirects()) {
+            for (Map.Entry<Long, Unfinished> each : open.entrySet()) {
+                if (each.getValue().attempt == subject.attempt(0)) {
+                    transaction = each.getKey();
+                }
+            }
+        }
+    }
 
     @Override
     public void held(Message<?> message) {

@@ -1,5 +1,6 @@
 package dsqlsim.trace;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.Figures;
 import dsqlsim.trace.Lens.OpenAttempts;
 import dsqlsim.trace.TracedAttempt.TracedMessage;
@@ -336,6 +337,18 @@ public final class FollowedTransaction extends MessageFollower {
                         ? "All regions are members again."
                         : world.geography().regionName(evicted)
                                 + " is evicted. Its journal replicas no longer count towards a quorum.");
+    }
+
+    @Override
+    public void noted(String type, String about, String detail, long now) {
+        switch (type) {
+            case EventTypes.SPLIT_STARTED -> noteOfAll("The split of " + about + " begins (" + detail + ").");
+            case EventTypes.SPLIT_STEP -> noteOfAll("The split of " + about + " enters the step " + detail + ".");
+            case EventTypes.SPLIT_DONE ->
+                noteOfAll("The split of " + about + " is done. Half of its rows have a new owner.");
+            case EventTypes.REPLICA_ADDED -> noteOfAll("A new replica of " + about + " serves reads.");
+            default -> {}
+        }
     }
 
     // ---- why it waits

@@ -17,6 +17,7 @@ public final class Subject {
     private long last;
     private String name;
     private String words;
+    private boolean redirects;
     private boolean dsqlCodes;
 
     /** Takes in what a message says of itself. */
@@ -25,6 +26,7 @@ public final class Subject {
         journal = -1;
         name = null;
         words = null;
+        redirects = false;
         message.describe(this);
     }
 
@@ -56,6 +58,12 @@ public final class Subject {
     /** Gives its statement, as a verb and what follows: {@code asks whether it may commit}. */
     public Subject says(String what) {
         words = what;
+        return this;
+    }
+
+    /** Marks a message that redirects an attempt, because a split has moved its rows. */
+    public Subject redirecting() {
+        redirects = true;
         return this;
     }
 
@@ -96,6 +104,11 @@ public final class Subject {
 
     public long lastEntry() {
         return last;
+    }
+
+    /** True if the message redirects its attempt after a split. */
+    public boolean redirects() {
+        return redirects;
     }
 
     /** Its name, or null. */

@@ -140,6 +140,21 @@ class LabEngineTest {
         assertThat(stopped.get("outcome").asText()).startsWith("Outcome: ").contains("SQLSTATE 40001 (OC000)");
     }
 
+    @Test
+    void aSplitIsShownByATransactionThatItRedirects() throws InvalidScenario, JsonProcessingException {
+        String text = """
+                dsqlsim: 1
+                duration: 1s
+                topology: {regions: [us-east-1]}
+                workload: [{arrivals: 1000/s, transactions: {writes: 2}}]
+                operations: [{at: 100ms, split: {shard: 0}}]
+                """;
+        JsonNode stopped = step(text, "split", 0, "", false);
+        assertThat(stopped.get("views").get(stopped.get("at").asInt()).toString())
+                .contains("The split of shard 0 is done.");
+        assertThat(stopped.get("views").toString()).contains("sends the shard map, because a split has moved rows");
+    }
+
     /** What has happened by then stays as it was, and what comes is another story. */
     @Test
     void aPlugIsPulledAtAnInstant() throws InvalidScenario, JsonProcessingException {

@@ -57,7 +57,8 @@ class BulkWritesTest {
 
     @Test
     void warningsExplainThatStatedPartitionsIgnoreTheKeys() {
-        RunResult result = run(DSQL + ", partitions: 2", "bulk.keys: one-range", "clients: 10, transactions: {inserts: 1000}");
+        RunResult result =
+                run(DSQL + ", partitions: 2", "bulk.keys: one-range", "clients: 10, transactions: {inserts: 1000}");
         assertThat(result.warnings())
                 .anyMatch(each -> each.startsWith("bulk.keys has no effect"))
                 .anyMatch(each -> each.endsWith("set it to auto and bulk.keys to spread."));

@@ -58,12 +58,23 @@ final class HeldAttempt {
         }
         Entry entry = find(leader.log());
         if (entry == null) {
-            return null;
+            return awaitsSplit(adjudicator)
+                    ? "a crossbar has delivered the split record that moves rows of this commit"
+                    : null;
         }
         if (entry.sequence > leader.durable()) {
             return quorum(entry);
         }
         return entry.timestamp >= adjudicator.clock.earliest() ? "the commit timestamp has passed (commit wait)" : null;
+    }
+
+    /** Returns true if a split record in the leader's log moves rows of the attempt, and the leader has not seen it merged. */
+    private boolean awaitsSplit(Adjudicator adjudicator) {
+        int splits = adjudicator.leader().log().splits();
+        ShardMap map = adjudicator.shardMap();
+        return map.splitsOf(adjudicator.shard) < splits
+                && RowClaims.of(attempt.plan, layout.config.serializable)
+                        .any(row -> map.shardOf(row) == adjudicator.shard && !adjudicator.origin.keeps(row, splits));
     }
 
     private Entry find(Log log) {

@@ -212,7 +212,7 @@ final class PartitionMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(read.attempt).says("redirects the read to the new owner of the row");
+            subject.attempt(read.attempt).redirecting().says("redirects the read to the new owner of the row");
         }
 
         @Override

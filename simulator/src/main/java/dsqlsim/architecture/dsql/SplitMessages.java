@@ -30,6 +30,11 @@ final class SplitMessages {
         }
 
         @Override
+        protected void describe(Subject subject) {
+            subject.says("asks for the rows of the new shard");
+        }
+
+        @Override
         protected boolean ephemeral() {
             return true;
         }
@@ -64,7 +69,7 @@ final class SplitMessages {
 
         @Override
         protected void describe(Subject subject) {
-            subject.attempt(attempt).says("sends the shard map, because a split has moved rows");
+            subject.attempt(attempt).redirecting().says("sends the shard map, because a split has moved rows");
         }
 
         @Override
