@@ -17,7 +17,7 @@ public final class EmbeddedServer implements AutoCloseable {
     public EmbeddedServer(RunDirectory directory) throws IOException, InterruptedException {
         programs = new PostgresPrograms(directory);
         programs.initialize(programs.run.resolve(DATA));
-        process = new ServerProcess(programs, programs.run.resolve(DATA), true);
+        process = new ServerProcess(programs, programs.run.resolve(DATA), /* isCopy= */ false);
     }
 
     /** The address of the superuser. */

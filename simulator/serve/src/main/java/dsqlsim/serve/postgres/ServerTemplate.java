@@ -93,7 +93,7 @@ final class ServerTemplate implements DatabaseTemplate {
         }
 
         private void start() throws IOException {
-            process = new ServerProcess(programs, data, false);
+            process = new ServerProcess(programs, data, /* isCopy= */ true);
             database = ScratchDatabase.adoptAgain(process.fastestAddress);
         }
 
