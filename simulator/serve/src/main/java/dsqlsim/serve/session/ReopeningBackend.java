@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's PostgreSQL session that outlives a restart of the database. {@link #detach} reads its settings, advisory locks and
- * prepared statements, and the next exchange gives them to a new session. Cursors and the values of {@code currval} are lost.
+ * prepared statements, and the next exchange gives them to a new session. Cursors, the values of {@code currval} and the
+ * seed of {@code random()} are lost.
  */
 final class ReopeningBackend implements SqlBackend {
     private static final String HAND_OVER =
