@@ -35,15 +35,34 @@ class TestSelectionTest {
 
     @Test
     void noTestSkipsItselfWithAnAssumption() {
-        assertThat(containing("import .*\\.api\\.Assumptions\\b"))
+        assertThat(containing("\\.(api\\.Assumptions|TestAbortedException)\\b"))
                 .as("Use ExternalTool, which reports the skip and fails in CI")
                 .isEmpty();
     }
 
     @Test
+    void testsThatAreOffByDefaultAreDocumented() throws IOException {
+        String documented = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
+        assertThat(containing("@(Disabled\\b|(En|Dis)abled(IfSystemProperty|IfEnvironmentVariable|OnJre|ForJreRange))"))
+                .isNotEmpty()
+                .filteredOn(path -> !documented.contains("`" + path.replaceAll(".*/|\\.java", "")))
+                .as("Neither .ci/run nor .ci/full runs these tests. Say in CONTRIBUTING.md how to run them")
+                .isEmpty();
+    }
+
+    @Test
+    void testsThatNeedAProgramHaveTheirTag() {
+        assertThat(containing("ExternalTool\\.(?!DUCKDB)\\w+\\.require|Browser\\.start|ServeProcess\\.client"))
+                .as("The developer loop leaves out @Tag(\"external\"). Benchmarks are off anyway")
+                .isNotEmpty()
+                .isSubsetOf(containing("Tag\\(\"external\"\\)|@EnabledIfSystemProperty"));
+    }
+
+    @Test
     void campaignsHaveTheirTag() {
         assertThat(containing("Campaign[.#](size|isFull)|\"dsqlsim\\.full\""))
-                .as(".ci/full selects by @Tag(\"campaign\")")
+                .as("The developer loop leaves out @Tag(\"campaign\")")
+                .isNotEmpty()
                 .isSubsetOf(containing("Tag\\(\"campaign\"\\)"));
     }
 

@@ -25,13 +25,13 @@ class SchemaTest {
 
     @Test
     void thePublishedSchemaIsTheGeneratedOne() throws IOException {
-        if (Boolean.getBoolean("update")) {
+        if (Boolean.getBoolean("dsqlsim.update")) {
             Files.writeString(
                     PUBLISHED,
                     JSON.writerWithDefaultPrettyPrinter().writeValueAsString(ScenarioReader.schema()) + "\n");
         }
         assertThat(JSON.readTree(PUBLISHED.toFile()))
-                .as("run the test with -Dupdate=true to write it anew")
+                .as("run the test with -Ddsqlsim.update=true to update the schema")
                 .isEqualTo(JSON.readTree(ScenarioReader.schema().toString()));
     }
 

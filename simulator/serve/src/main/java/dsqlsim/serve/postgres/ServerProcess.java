@@ -79,7 +79,8 @@ final class ServerProcess {
         arguments.addAll(List.of("-c", "unix_socket_directories=" + socket));
         arguments.addAll(List.of("-c", "listen_addresses=" + (!isCopy || socket.isEmpty() ? address.host() : "")));
         if (isCopy) {
-            // This saves 3 MiB. All sessions share the table, which still holds twice as many locks as a default server's.
+            // This saves 3 MiB. All sessions share the table, which still holds twice as many locks as a default
+            // server's.
             arguments.addAll(List.of("-c", "max_locks_per_transaction=32"));
         }
         log = data.resolveSibling(data.getFileName() + ".log");
