@@ -33,12 +33,19 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs a workload on PostgreSQL, imports the server's log, and compares the simulated abort rates with those that the clients counted.
- * Client time dominates each transaction, and the import measures it, so a busy machine changes both sides alike.
+ * Client time dominates each transaction, and the import measures it, so a busy machine changes both sides alike. A frozen machine
+ * does not: it stops all clients at once, which no client time describes. Such a run is repeated before its results are looked at.
  */
 @Tag("slow")
 class LogImportAgainstPostgresTest {
     private static final int CLIENTS = 60;
     private static final int ATTEMPTS = 6_000;
+    private static final int RUNS_MAX = 10;
+    /** An attempt takes about 0.2 s. A longer one than this has met a freeze. */
+    private static final long FROZEN_ATTEMPT_MILLIS = 1_500;
+    /** A run is repeated once one client has spent this long in such attempts. */
+    private static final long FROZEN_MILLIS_MAX = 3_000;
+
     private static final String SCHEMA = """
             create table account (id int primary key, balance int not null default 0);
             create table product (sku text primary key, stock int not null default 0);
@@ -61,19 +68,13 @@ class LogImportAgainstPostgresTest {
 
     private final List<String> attempted = Collections.synchronizedList(new ArrayList<>());
     private final List<String> aborted = Collections.synchronizedList(new ArrayList<>());
+    private volatile boolean froze;
 
     @Test
     void theImportedLogPredictsTheAbortRateOfEachType() throws Exception {
         LogImport log = new LogImport(List.of(new SqlFile("schema.sql", SCHEMA, 1)), null);
-        try (RunDirectory directory = new RunDirectory(Path.of(System.getProperty("java.io.tmpdir")));
-                EmbeddedServer server = new EmbeddedServer(directory)) {
-            try (SqlBackend setup = new PostgresConnection(server.address(), Map.of(), pid -> {})) {
-                setup.script(SCHEMA + ROWS + "analyze");
-            }
-            runClients(server.fastestAddress());
-            try (InputStream file = Files.newInputStream(directory.path().resolve("data.log"))) {
-                log.read("postgres.log", file);
-            }
+        for (int run = 1; !runOnPostgres(log); run++) {
+            assertThat(run).as("runs in which the machine froze").isLessThan(RUNS_MAX);
         }
         String scenario = log.scenario("imported", null, true);
         List<TransactionAborts> simulated = Dsqlsim.yaml(scenario)
@@ -99,6 +100,34 @@ class LogImportAgainstPostgresTest {
         assertThat(abortRate("update-product-sale")).isGreaterThan(0.2);
     }
 
+    /** Runs the workload on a new server and imports its log. Returns false, and imports nothing, if the machine froze. */
+    private boolean runOnPostgres(LogImport log) throws Exception {
+        attempted.clear();
+        aborted.clear();
+        froze = false;
+        long startMillis = System.currentTimeMillis();
+        try (RunDirectory directory = new RunDirectory(Path.of(System.getProperty("java.io.tmpdir")));
+                EmbeddedServer server = new EmbeddedServer(directory)) {
+            try (SqlBackend setup = new PostgresConnection(server.address(), Map.of(), pid -> {})) {
+                setup.script(SCHEMA + ROWS + "analyze");
+            }
+            runClients(server.fastestAddress());
+            if (froze) {
+                return false;
+            }
+            try (InputStream file = Files.newInputStream(directory.path().resolve("data.log"))) {
+                log.read("postgres.log", file);
+            }
+            return true;
+        } catch (SqlError e) {
+            // A freeze can make a connection time out. A client's own error comes as an ExecutionException.
+            if (e.getMessage().contains("cannot connect") && System.currentTimeMillis() - startMillis > FROZEN_MILLIS_MAX) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     private double abortRate(String type) {
         return (double) Collections.frequency(aborted, type) / Collections.frequency(attempted, type);
     }
@@ -116,9 +145,7 @@ class LogImportAgainstPostgresTest {
                 Random random = new Random(7919L * i);
                 clients.add(() -> {
                     connected.await();
-                    while (left.getAndDecrement() > 0) {
-                        attempt(connection, random);
-                    }
+                    runClient(connection, random, left);
                     return null;
                 });
             }
@@ -128,6 +155,24 @@ class LogImportAgainstPostgresTest {
         } finally {
             threads.shutdownNow();
             connections.forEach(SqlBackend::close);
+        }
+    }
+
+    /** Watches the wall clock, as the log does. The monotonic clock can stop while a machine is suspended. */
+    private void runClient(SqlBackend connection, Random random, AtomicInteger left) throws InterruptedException {
+        long frozenMillis = 0;
+        long previousMillis = System.currentTimeMillis();
+        while (!froze && left.getAndDecrement() > 0) {
+            attempt(connection, random);
+            long nowMillis = System.currentTimeMillis();
+            long elapsedMillis = Math.abs(nowMillis - previousMillis);
+            previousMillis = nowMillis;
+            if (elapsedMillis > FROZEN_ATTEMPT_MILLIS) {
+                frozenMillis += elapsedMillis;
+            }
+            if (frozenMillis > FROZEN_MILLIS_MAX) {
+                froze = true;
+            }
         }
     }
 
