@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /** Counts all attempts by their shape, and keeps a sample of each shape in bounded memory. */
@@ -56,6 +57,9 @@ final class AttemptShapes {
         final List<LoggedAttempt> samples = new ArrayList<>();
         final Map<TransactionLimit, LimitExcess> excesses = new EnumMap<>(TransactionLimit.class);
         final long[] endings = new long[AttemptEnding.values().length];
+        /** The attempts by the isolation level that they state. */
+        final Map<String, Long> levels = new TreeMap<>();
+
         long attempts;
         long retries;
 
@@ -97,6 +101,7 @@ final class AttemptShapes {
             sample(shape, attempt);
         }
         shape.attempts++;
+        shape.levels.merge(attempt.isolation, 1L, Long::sum);
         shape.endings[attempt.ending.ordinal()]++;
         if (attempt.isRetry) {
             shape.retries++;

@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import net.sf.jsqlparser.expression.Expression;
 import net.sf.jsqlparser.expression.operators.conditional.AndExpression;
 import net.sf.jsqlparser.expression.operators.conditional.OrExpression;
@@ -25,6 +25,9 @@ import net.sf.jsqlparser.schema.Column;
 
 /** The values that a WHERE clause gives to the key columns of one table. */
 final class KeyConditions {
+    private static final Pattern QUALIFIER = Pattern.compile("(?:\"(?:[^\"]|\"\")*+\"|[\\p{L}\\w$]++)\\.");
+    private static final Pattern VARIABLE = Pattern.compile("(?<!:):\\w+");
+
     private final SqlTable table;
     /** The key that other statements use for this table, or null. */
     private final UniqueKey preferred;
@@ -38,7 +41,9 @@ final class KeyConditions {
 
     private final Map<String, Supplier<dsqlsim.expression.Expression>> lowerBounds = new LinkedHashMap<>();
     private final Map<String, Supplier<dsqlsim.expression.Expression>> upperBounds = new LinkedHashMap<>();
-    private final Predicate<String> isKeyColumn;
+    /** True if any column, and any expression of columns, counts as a key column. */
+    private final boolean takesAnyColumn;
+
     private boolean otherConditions;
 
     /** {@code alias} is the name by which the statement qualifies the table's columns. */
@@ -49,8 +54,8 @@ final class KeyConditions {
             ScriptVariables variables,
             SourceItem item,
             List<Expression> conditions,
-            Predicate<String> isKeyColumn) {
-        this.isKeyColumn = isKeyColumn;
+            boolean takesAnyColumn) {
+        this.takesAnyColumn = takesAnyColumn;
         this.preferred = preferred;
         this.table = table;
         this.alias = alias;
@@ -83,17 +88,32 @@ final class KeyConditions {
                         .findFirst());
     }
 
-    /** Returns the columns that must equal a value. If some belong to foreign keys, the others only filter their rows. */
+    /**
+     * Returns the columns that must equal a value, followed by the {@link #equatedExpressions}. If some columns belong to foreign keys,
+     * the other columns only filter their rows.
+     */
     List<String> equatedColumns() {
-        List<String> equated = table.columns.stream()
-                .filter(each -> values.containsKey(each)
-                        && !values.get(each).isEmpty()
-                        && values.get(each).stream().allMatch(span -> span.to() == null))
-                .toList();
+        List<String> equated = table.columns.stream().filter(this::isEquated).toList();
         List<String> foreign = equated.stream()
                 .filter(each -> table.foreignKeys.stream().anyMatch(key -> key.columns.contains(each)))
                 .toList();
-        return foreign.isEmpty() ? equated : foreign;
+        List<String> columns = new ArrayList<>(foreign.isEmpty() ? equated : foreign);
+        columns.addAll(equatedExpressions());
+        return columns;
+    }
+
+    /** Returns the expressions of columns that must equal a value, such as {@code lower(email)}. */
+    List<String> equatedExpressions() {
+        return values.keySet().stream()
+                .filter(each -> !table.columns.contains(each) && isEquated(each))
+                .sorted()
+                .toList();
+    }
+
+    private boolean isEquated(String column) {
+        return values.containsKey(column)
+                && !values.get(column).isEmpty()
+                && values.get(column).stream().allMatch(span -> span.to() == null);
     }
 
     private List<UniqueKey> candidates() {
@@ -181,7 +201,7 @@ final class KeyConditions {
     }
 
     private boolean addChoice(Expression column, List<Expression> list, Map<String, List<Expression>> choices) {
-        String name = keyColumn(column);
+        String name = takesAnyColumn ? columnOrExpression(column) : keyColumn(SqlValues.withoutCasts(column));
         return name != null
                 && choices.computeIfAbsent(name, any -> new ArrayList<>()).addAll(list);
     }
@@ -226,9 +246,22 @@ final class KeyConditions {
         if (!(SqlValues.bare(expression) instanceof Column column)) {
             return null;
         }
-        boolean ours = column.getTable() == null
-                || SqlTokens.identifier(column.getTable().getName()).equals(alias);
         String name = SqlTokens.identifier(column.getColumnName());
-        return ours && isKeyColumn.test(name) ? name : null;
+        boolean counts = takesAnyColumn ? table.columns.contains(name) : table.isKeyColumn(name);
+        return counts && SqlValues.mayBelongTo(column, alias) ? name : null;
+    }
+
+    /** Returns a name for an expression of this table's columns, which is the same in all statements; null for any other expression. */
+    private String columnOrExpression(Expression cast) {
+        Expression expression = SqlValues.withoutCasts(cast);
+        List<Column> columns = SqlValues.columns(expression);
+        if (expression instanceof Column
+                || expression instanceof ExpressionList
+                || columns.isEmpty()
+                || columns.stream().anyMatch(each -> keyColumn(each) == null)) {
+            return keyColumn(expression);
+        }
+        String unqualified = QUALIFIER.matcher(expression.toString()).replaceAll("");
+        return VARIABLE.matcher(unqualified).replaceAll("?").replace("\"", "");
     }
 }

@@ -1,8 +1,12 @@
 package dsqlsim.pgbench;
 
+import dsqlsim.pgbench.LoggedSession.LoggedQuery;
+import dsqlsim.pgbench.internal.LoggedEvent;
+import dsqlsim.pgbench.internal.LoggedEvent.EntryKind;
 import dsqlsim.report.Figures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The evidence that a log omits statements. Such a log gives rates that are too low and transactions that never existed. */
 final class LogGaps {
@@ -15,6 +19,11 @@ final class LogGaps {
 
     private static final int STATEMENTS_MIN = 20;
     private static final long THRESHOLD_MICROS = 1_000;
+    private static final double BATCHED_SHARE_MIN = 0.01;
+
+    /** The first words of common statements that {@code log_statement = 'mod'} omits. */
+    private static final Set<String> OMITTED_BY_MOD = SqlParser.words(
+            "select values table ( begin start commit end rollback abort savepoint release set reset show discard deallocate declare fetch close call do lock");
 
     /** The transactions whose beginning or end lies outside the log. */
     long cutOff;
@@ -26,6 +35,12 @@ final class LogGaps {
     long conflicts;
     /** The conflicts in transactions whose BEGIN is missing. */
     long conflictsOutsideTransactions;
+    /** The conflicts in statements whose start was not logged. */
+    long conflictsOfUnloggedStatements;
+    /** The transactions that have several queries of the simple protocol, and neither BEGIN nor COMMIT. */
+    long transactionsWithoutBegin;
+    /** The statements in autocommit mode that followed a write at once, without a transaction number that shows a batch. */
+    long possiblyBatched;
 
     /** The transactions whose local number the log gives, and the numbers that it skips. */
     long numbered;
@@ -38,6 +53,44 @@ final class LogGaps {
     long timedStatements;
 
     long shortestMicros = Long.MAX_VALUE;
+
+    /** The queries that {@code log_statement} logged. */
+    private long startedQueries;
+    /** True if one of them shows that {@code log_statement} is {@code all}. */
+    private boolean startedOtherThanWrites;
+
+    void count(LoggedQuery query, List<LoggedSql> statements) {
+        if (query.entry().kind == EntryKind.STARTED && !startedOtherThanWrites && !statements.isEmpty()) {
+            startedQueries++;
+            startedOtherThanWrites = statements.stream()
+                    .allMatch(each -> OMITTED_BY_MOD.contains(each.word(0)) && !each.contains("into"));
+        }
+    }
+
+    /** Returns true if an entry has a transaction number. One from a line prefix is trusted once such a number has changed. */
+    boolean isNumbered(LoggedEvent entry) {
+        return entry.localTransaction != 0 && (numbered > 0 || !entry.isNumberGuessed);
+    }
+
+    /** Returns true if {@code log_statement} logged only writes, and {@code log_min_duration_statement} did not add all the rest. */
+    private boolean mayShowOnlyWrites() {
+        return startedQueries > 0 && !startedOtherThanWrites && shortestMicros >= THRESHOLD_MICROS;
+    }
+
+    /** Adds a caveat for each way in which a PostgreSQL log may hide transactions without showing a sign of it. */
+    void addCaveats(List<String> caveats, long attempts) {
+        if (mayShowOnlyWrites()) {
+            caveats.add(
+                    "log_statement logged only writes. If it is 'mod', the log lacks BEGIN, COMMIT, reads and client"
+                            + " time, and the scenario predicts too few aborts; set log_statement = 'all'");
+        }
+        if (possiblyBatched >= Math.max(SIGNS_MIN, BATCHED_SHARE_MIN * attempts)) {
+            caveats.add(
+                    Figures.count(possiblyBatched) + " statements in autocommit mode directly follow a write, and count"
+                            + " as separate transactions. If the driver sends them as batches, the scenario predicts too few"
+                            + " aborts and misses limits; %v in log_line_prefix, or csvlog, shows batches");
+        }
+    }
 
     /** Returns a sentence for each sign that the log is incomplete. */
     List<String> signs() {
@@ -58,6 +111,15 @@ final class LogGaps {
         if (conflictsOutsideTransactions >= Math.max(SIGNS_MIN, SKIPPED_SHARE_MIN * conflicts)) {
             signs.add(
                     Figures.count(conflictsOutsideTransactions) + " conflicts hit transactions that it does not show");
+        }
+        if (transactionsWithoutBegin >= Math.max(SIGNS_MIN, SHARE_MIN * blocks)) {
+            signs.add("its virtual transaction IDs show " + Figures.count(transactionsWithoutBegin)
+                    + " transactions whose BEGIN and COMMIT are missing");
+        }
+        if (mayShowOnlyWrites()
+                && transactionsWithoutBegin + conflictsOfUnloggedStatements + timedStatements >= SIGNS_MIN) {
+            signs.add(
+                    "log_statement logged only writes although other statements ran, so it seems to be 'mod' or 'ddl'");
         }
         if (samplingWasSet) {
             signs.add("a sample rate below 1 was set while it was written");

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -130,11 +131,11 @@ public final class LogImport {
         if (reader.isAudit()) {
             warnings.add("the audit log has no durations and no outcomes, so client time includes the time of the"
                     + " statements, and retries count as new transactions");
-        } else if (traffic.gaps.blocks + traffic.gaps.timedStatements == 0
-                && workload.types.stream().allMatch(each -> each.key.templates().get(0).mayWrite)) {
-            warnings.add("the log has no BEGIN and no read, so each write is taken as a transaction; that is wrong if"
-                    + " log_statement is 'mod'");
+        } else {
+            traffic.gaps.addCaveats(warnings, traffic.load.attempts);
+            traffic.isolation.addOtherLevels(warnings, isolation, workload.modelled.keySet());
         }
+        addOmittedConflicts();
         double attempts = (double) traffic.load.attempts;
         double unfinished = workload.modelled.keySet().stream()
                 .mapToDouble(each -> each.endedBy(AttemptEnding.OTHER_ERROR) + each.endedBy(AttemptEnding.ROLLED_BACK))
@@ -146,6 +147,24 @@ public final class LogImport {
         if (workload.modelled.size() < workload.types.size() || traffic.shapes.others.attempts > 0) {
             warnings.add(Figures.share(1 - modelledAttempts() / attempts)
                     + " of the attempts are omitted, because their" + " type is rare or has no supported statement");
+        }
+    }
+
+    /** At read committed, conflicts abort hardly anything, so a simulation on PostgreSQL cannot show that some are missing. */
+    private void addOmittedConflicts() {
+        List<String> names = new ArrayList<>();
+        double attempts = 0;
+        for (ObservedType type : workload.types) {
+            Optional<StatementTemplate> statement = type.omittingStatement();
+            if (statement.isPresent()) {
+                names.add(type.name + " (" + statement.get().item.location() + ")");
+                attempts += type.attempts();
+            }
+        }
+        if (!names.isEmpty()) {
+            warnings.add(Figures.share(attempts / (double) traffic.load.attempts)
+                    + " of the attempts may write or lock rows that the scenario omits, so it can predict too few aborts"
+                    + " on every architecture: " + ObservedType.listed(names));
         }
     }
 

@@ -181,8 +181,10 @@ final class LogTraffic {
             flush(entries, 0);
         }
         if (error.cause != FailureCause.OTHER) {
-            isolation.causes.add(error.cause);
             gaps.conflicts++;
+            if (!wasLogged) {
+                gaps.conflictsOfUnloggedStatements++;
+            }
             if (!wasLogged && !entries.session.isInTransaction() && isOnlySeenInBlocks(error, entries)) {
                 gaps.conflictsOutsideTransactions++;
             }
@@ -242,6 +244,7 @@ final class LogTraffic {
         if (attempt.counts.keySet().stream().anyMatch(each -> each.role == TemplateRole.STEP)) {
             load.add(attempt, history);
             shapes.add(attempt);
+            isolation.add(attempt);
         }
     }
 

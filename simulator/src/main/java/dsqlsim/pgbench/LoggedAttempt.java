@@ -1,9 +1,11 @@
 package dsqlsim.pgbench;
 
+import dsqlsim.pgbench.internal.LoggedEvent.FailureCause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** One attempt of a transaction in a log. It counts all its statements, and keeps the keys and times of the first ones. */
 final class LoggedAttempt {
@@ -48,6 +50,11 @@ final class LoggedAttempt {
     float commitPauseMicros = Float.NaN;
 
     AttemptEnding ending = AttemptEnding.COMMITTED;
+    /** The cause of its latest conflict; null if it had none. */
+    @Nullable
+    FailureCause conflict;
+    /** The isolation level that it or its session stated. */
+    String isolation = LoggedIsolation.UNSTATED;
     /** True if it ran all its statements. It may still have failed at COMMIT. */
     boolean isComplete;
     /** True if it repeats the statements and keys of the session's previous attempt, which a conflict aborted. */

@@ -1,7 +1,10 @@
 package dsqlsim.pgbench;
 
+import dsqlsim.pgbench.LoggedAttempt.AttemptEnding;
 import dsqlsim.pgbench.internal.LoggedEvent.FailureCause;
 import dsqlsim.report.Figures;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,45 +19,75 @@ final class LoggedIsolation {
     static final String REPEATABLE_READ = "repeatable-read";
     static final String SERIALIZABLE = "serializable";
 
-    /** The causes of the failures in the log. */
-    final Set<FailureCause> causes = EnumSet.noneOf(FailureCause.class);
+    /** The levels, with the weakest first. */
+    private static final List<String> LEVELS = List.of(READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE);
+
+    /** A smaller share of a type's attempts changes its abort rate by less than one point. */
+    private static final double OTHER_LEVEL_SHARE_MIN = 0.01;
+
+    /** The causes of the conflicts in transactions that state no level. */
+    private final Set<FailureCause> causes = EnumSet.noneOf(FailureCause.class);
 
     private final Map<String, Long> counts = new TreeMap<>();
 
-    void count(String level) {
-        counts.merge(level, 1L, Long::sum);
+    void add(LoggedAttempt attempt) {
+        if (attempt.counts.keySet().stream().anyMatch(StatementTemplate::mayLock)) {
+            counts.merge(attempt.isolation, 1L, Long::sum);
+        }
+        if (attempt.conflict != null && attempt.isolation.equals(UNSTATED)) {
+            causes.add(attempt.conflict);
+        }
     }
 
-    /** Returns the level of most transactions, and adds a caveat for each assumption. */
+    /** Returns the level of the transactions that state none. */
+    private String assumed() {
+        if (causes.contains(FailureCause.READ_WRITE_DEPENDENCY)) {
+            return SERIALIZABLE;
+        }
+        return causes.contains(FailureCause.CONCURRENT_UPDATE) ? REPEATABLE_READ : READ_COMMITTED;
+    }
+
+    /** Returns the level of most writing transactions, and adds a caveat for each assumption. */
     String choose(List<String> caveats) {
         Map<String, Long> levels = new TreeMap<>(counts);
         Long unstated = levels.remove(UNSTATED);
-        String assumed = READ_COMMITTED;
-        if (causes.contains(FailureCause.READ_WRITE_DEPENDENCY) && !levels.containsKey(SERIALIZABLE)) {
-            assumed = SERIALIZABLE;
-        } else if (causes.contains(FailureCause.CONCURRENT_UPDATE)
-                && !levels.containsKey(REPEATABLE_READ)
-                && !levels.containsKey(SERIALIZABLE)) {
-            assumed = REPEATABLE_READ;
-        }
+        String assumed = assumed();
         levels.merge(assumed, unstated == null ? 0 : unstated, Long::sum);
         String level =
                 Collections.max(levels.entrySet(), Map.Entry.comparingByValue()).getKey();
-        long total = levels.values().stream().mapToLong(Long::longValue).sum();
-        if (unstated != null && level.equals(assumed)) {
+        if (unstated != null) {
             caveats.add("transactions that state no isolation level are assumed to use " + assumed
                     + (assumed.equals(READ_COMMITTED)
                             ? ", PostgreSQL's default"
                             : ", because of the errors in the log"));
         }
-        if (levels.get(level) < total) {
-            caveats.add("a scenario has one isolation level, " + level + ", but "
-                    + Figures.share(1 - (double) levels.get(level) / total)
-                    + " of the writing transactions use another one");
-        }
         if (level.equals(SERIALIZABLE)) {
             caveats.add("DSQL offers snapshot isolation only; remove 'isolation: serializable' to simulate that");
+            caveats.add(
+                    "PostgreSQL's serializable reads can lock pages and whole tables, but simulated ones lock rows, so"
+                            + " the scenario can predict too few aborts on PostgreSQL and Aurora");
         }
         return level;
+    }
+
+    /** Adds a caveat for each level besides the chosen one, with the types that use it and can abort. */
+    void addOtherLevels(List<String> caveats, String chosen, Collection<ObservedType> types) {
+        for (String level : LEVELS) {
+            List<String> names = new ArrayList<>();
+            for (ObservedType type : types) {
+                double attempts = type.stating(level) + (level.equals(assumed()) ? type.stating(UNSTATED) : 0);
+                boolean canAbort = type.key.templates().stream().anyMatch(StatementTemplate::mayLock)
+                        || type.endedBy(AttemptEnding.CONFLICT) > 0;
+                if (!level.equals(chosen) && canAbort && attempts >= OTHER_LEVEL_SHARE_MIN * type.attempts()) {
+                    names.add(type.name + " (" + Figures.share(attempts / type.attempts()) + " of its attempts)");
+                }
+            }
+            if (!names.isEmpty()) {
+                caveats.add("a scenario has one isolation level, " + chosen
+                        + ", so on PostgreSQL and Aurora it predicts too "
+                        + (LEVELS.indexOf(level) > LEVELS.indexOf(chosen) ? "few" : "many")
+                        + " aborts for the types that use " + level + ": " + ObservedType.listed(names));
+            }
+        }
     }
 }

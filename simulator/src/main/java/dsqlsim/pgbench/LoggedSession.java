@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class LoggedSession {
     /** A shorter statement takes about as long as the simulated database needs for it. */
     private static final long SLOW_STATEMENT_MICROS = 2_000;
+    /** The statements of a batch follow each other at once, but timestamps have whole milliseconds. */
+    private static final long BATCH_PAUSE_MICROS = 1_000;
     /** Further rows of a transaction are counted without a check for duplicates. */
     private static final int ROWS_REMEMBERED = 4_000;
 
@@ -49,6 +51,12 @@ final class LoggedSession {
     private @Nullable List<LoggedAttempt> undecided;
 
     private @Nullable LoggedAttempt open;
+    /** The latest query if it ran without BEGIN, and the next one may continue its transaction. Otherwise null. */
+    private @Nullable LoggedQuery unfinished;
+    /** True if the open attempt has several queries of the simple protocol, which need a BEGIN to form a transaction. */
+    private boolean lacksBegin;
+    /** The end of the latest query if that was a write in autocommit mode which may belong to a batch. */
+    private long batchableMicros = Long.MIN_VALUE;
     /** The time from which the next pause counts. */
     private long idleSinceMicros;
 
@@ -61,7 +69,7 @@ final class LoggedSession {
     }
 
     boolean isInTransaction() {
-        return open != null;
+        return open != null && open.hasBegin;
     }
 
     SearchPath path() {
@@ -70,25 +78,65 @@ final class LoggedSession {
 
     void run(LoggedQuery query) {
         List<LoggedSql> statements = LoggedSql.of(query.entry());
+        traffic.gaps.count(query, statements);
+        if (unfinished != null) {
+            continueOrEnd(unfinished, query, statements);
+        }
         for (int i = 0; i < statements.size(); i++) {
             statement(statements.get(i), query, i == 0, i == statements.size() - 1);
         }
         if (open != null && query.failure() != null) {
             // After a failure, each further statement fails too. The first failure is the cause.
             if (open.ending == AttemptEnding.COMMITTED) {
-                open.ending = ending(query);
+                fail(open, query.failure());
             }
             traffic.release(lockedRows, query.endMicros());
         }
         if (open != null && !open.hasBegin) {
-            open.isComplete = query.failure() != FailureCause.OTHER;
-            open.commitPauseMicros = Math.max(0, query.endMicros() - idleSinceMicros);
+            afterAutocommit(open, query, statements.size());
+        } else {
+            batchableMicros = Long.MIN_VALUE;
+        }
+    }
+
+    /** Only the virtual transaction ID shows that a query without BEGIN continues the transaction of the previous one. */
+    private void continueOrEnd(LoggedQuery previous, LoggedQuery query, List<LoggedSql> statements) {
+        unfinished = null;
+        boolean endsBlock = !statements.isEmpty() && statements.get(0).isEnd();
+        if (!endsBlock && query.entry().localTransaction == previous.entry().localTransaction) {
+            lacksBegin |= !previous.entry().isExtended && query.failure() == null;
+            return;
+        }
+        if (lacksBegin && !endsBlock) {
+            traffic.gaps.transactionsWithoutBegin++;
+        }
+        end(previous.endMicros());
+    }
+
+    private void afterAutocommit(LoggedAttempt attempt, LoggedQuery query, int statements) {
+        boolean numbered = traffic.gaps.isNumbered(query.entry());
+        boolean batchable = !numbered && query.entry().isExtended;
+        if (batchable && query.startMicros() <= batchableMicros + BATCH_PAUSE_MICROS) {
+            traffic.gaps.possiblyBatched++;
+        }
+        boolean writes = attempt.counts.keySet().stream().anyMatch(each -> each.mayWrite);
+        batchableMicros = batchable && writes ? query.endMicros() : Long.MIN_VALUE;
+        // The server skips the rest of a batch after a failure, so the log does not show it.
+        boolean mayBeCut = query.failure() != null && numbered && statements == 1;
+        attempt.isComplete = query.failure() != FailureCause.OTHER && !mayBeCut;
+        attempt.commitPauseMicros = Math.max(0, query.endMicros() - idleSinceMicros);
+        if (numbered && query.failure() == null) {
+            unfinished = query;
+        } else {
             end(query.endMicros());
         }
     }
 
-    private static AttemptEnding ending(LoggedQuery failed) {
-        return failed.failure() == FailureCause.OTHER ? AttemptEnding.OTHER_ERROR : AttemptEnding.CONFLICT;
+    private static void fail(LoggedAttempt attempt, FailureCause cause) {
+        attempt.ending = cause == FailureCause.OTHER ? AttemptEnding.OTHER_ERROR : AttemptEnding.CONFLICT;
+        if (cause != FailureCause.OTHER) {
+            attempt.conflict = cause;
+        }
     }
 
     private void statement(LoggedSql sql, LoggedQuery query, boolean isFirst, boolean isLast) {
@@ -157,7 +205,7 @@ final class LoggedSession {
             open.isComplete = commits || open.counts.keySet().stream().noneMatch(each -> each.mayWrite);
             open.commitPauseMicros = pause(query, isFirst);
             if (query.failure() != null) {
-                open.ending = ending(query);
+                fail(open, query.failure());
             } else if (!open.isComplete) {
                 open.ending = AttemptEnding.ROLLED_BACK;
             }
@@ -185,6 +233,9 @@ final class LoggedSession {
         if (open == null) {
             open = new LoggedAttempt(id, false, query.startMicros());
             idleSinceMicros = query.startMicros();
+        } else if (!open.hasBegin && query.entry().isExtended) {
+            template.item.approximated(
+                    "each statement of a batch gets its own round trip, which can overstate conflicts");
         }
         List<List<String>> variables = pattern == null ? List.of() : pattern.variables;
         int elements = template.elements(variables);
@@ -235,10 +286,8 @@ final class LoggedSession {
         lockedRows.clear();
         writtenRows.clear();
         attempt.endMicros = micros;
-        String isolation = settings.endTransaction();
-        if (attempt.counts.keySet().stream().anyMatch(StatementTemplate::locks)) {
-            traffic.isolation.count(isolation);
-        }
+        attempt.isolation = settings.endTransaction();
+        lacksBegin = false;
         if (undecided == null) {
             traffic.add(attempt, history);
             return;
@@ -259,6 +308,9 @@ final class LoggedSession {
 
     /** Ends the session. An open attempt is dropped, unless it has already failed. */
     void close() {
+        if (unfinished != null) {
+            end(unfinished.endMicros());
+        }
         decide();
         if (open != null && open.ending != AttemptEnding.COMMITTED) {
             end(Math.max(open.startMicros, idleSinceMicros));

@@ -120,6 +120,16 @@ final class LoggedSql {
         };
     }
 
+    /** Returns true if a phrase begins at a position. */
+    boolean follows(int first, String... phrase) {
+        for (int i = 0; i < phrase.length; i++) {
+            if (!word(first + i).equals(phrase[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     boolean contains(String... phrase) {
         return Collections.indexOfSubList(words, List.of(phrase)) >= 0;
     }

@@ -14,9 +14,12 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The attempts that run the same templates, with a share of the unfinished attempts that began like them. */
 final class ObservedType {
+    private static final int LISTED_MAX = 5;
+
     final ShapeKey key;
     String name = "";
 
@@ -80,6 +83,27 @@ final class ObservedType {
         return shares.entrySet().stream()
                 .mapToDouble(each -> each.getValue() * each.getKey().endings[ending.ordinal()])
                 .sum();
+    }
+
+    /** Returns the attempts that state an isolation level. */
+    double stating(String level) {
+        return shares.entrySet().stream()
+                .mapToDouble(each -> each.getValue() * each.getKey().levels.getOrDefault(level, 0L))
+                .sum();
+    }
+
+    /** Returns the first statement that may write or lock rows which the scenario omits. */
+    Optional<StatementTemplate> omittingStatement() {
+        return key.templates().stream()
+                .filter(StatementTemplate::omitsConflicts)
+                .findFirst();
+    }
+
+    /** Returns the first few names of a list, for a warning. */
+    static String listed(List<String> names) {
+        return names.size() <= LISTED_MAX
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, LISTED_MAX)) + " and " + (names.size() - LISTED_MAX) + " more";
     }
 
     /** Returns the excesses of limits. A shape that several types share counts for the one that has most of it. */

@@ -118,7 +118,7 @@ final class RowWrites {
             if (!session.tables.omitsSideEffects) {
                 throw e;
             }
-            item.approximated(e.reason + ", and those writes are omitted");
+            item.approximatedWithFewerConflicts(e.reason + ", and those writes are omitted");
         }
         return table;
     }

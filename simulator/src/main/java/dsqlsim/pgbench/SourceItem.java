@@ -15,6 +15,8 @@ final class SourceItem {
     final String sql;
     /** True if {@code \;} joins it with the next statement into one query. */
     boolean joinsNext;
+    /** True if an approximation omits conflicts that the statement can have. */
+    boolean omitsConflicts;
 
     private ImportFate fate = ImportFate.IRRELEVANT;
     private final Set<String> reasons = new LinkedHashSet<>();
@@ -54,6 +56,11 @@ final class SourceItem {
 
     void approximated(String assumption) {
         mark(ImportFate.APPROXIMATED, assumption);
+    }
+
+    void approximatedWithFewerConflicts(String assumption) {
+        approximated(assumption);
+        omitsConflicts = true;
     }
 
     void unsupported(String reason) {

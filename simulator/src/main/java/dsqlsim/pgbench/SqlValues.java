@@ -12,12 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import net.sf.jsqlparser.expression.BinaryExpression;
 import net.sf.jsqlparser.expression.CastExpression;
+import net.sf.jsqlparser.expression.ExpressionVisitorAdapter;
 import net.sf.jsqlparser.expression.Function;
 import net.sf.jsqlparser.expression.JdbcNamedParameter;
 import net.sf.jsqlparser.expression.LongValue;
 import net.sf.jsqlparser.expression.SignedExpression;
 import net.sf.jsqlparser.expression.StringValue;
 import net.sf.jsqlparser.expression.operators.relational.ParenthesedExpressionList;
+import net.sf.jsqlparser.schema.Column;
 
 /** Converts the SQL expression of a key column into an integer expression of the scenario language, or into a text key. */
 final class SqlValues {
@@ -122,6 +124,25 @@ final class SqlValues {
 
     static net.sf.jsqlparser.expression.Expression bare(net.sf.jsqlparser.expression.Expression sql) {
         return sql instanceof ParenthesedExpressionList<?> list && list.size() == 1 ? bare(list.get(0)) : sql;
+    }
+
+    /** Returns the columns that an expression names outside subqueries. */
+    static List<Column> columns(net.sf.jsqlparser.expression.Expression sql) {
+        List<Column> columns = new ArrayList<>();
+        sql.accept(new ExpressionVisitorAdapter<Void>() {
+            @Override
+            public <S> Void visit(Column column, S context) {
+                columns.add(column);
+                return null;
+            }
+        });
+        return columns;
+    }
+
+    /** Returns true if a column is qualified by an alias, or is not qualified. */
+    static boolean mayBelongTo(Column column, String alias) {
+        return column.getTable() == null
+                || SqlTokens.identifier(column.getTable().getName()).equals(alias);
     }
 
     /** Returns null unless the value is an integer expression. */

@@ -6,6 +6,7 @@ import dsqlsim.pgbench.internal.LoggedEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -27,6 +28,8 @@ final class StatementPattern {
     private final LoggedSql sql;
     private final StringBuilder written = new StringBuilder();
     private String previous = "(";
+    /** The position after the latest call of {@code unnest}. An array before it is a list of values. */
+    private int endOfUnnest;
 
     StatementPattern(LoggedSql sql) {
         this.sql = sql;
@@ -41,7 +44,7 @@ final class StatementPattern {
         String word = sql.word(at);
         if (sql.word(at + 1).equals("(")) {
             if (word.equals("in") && endOfValues(at + 2, ")") > 0) {
-                return list(sql.values, at + 2, endOfValues(at + 2, ")"));
+                return list(at + 2, endOfValues(at + 2, ")"));
             }
             if (word.equals("in")
                     && previous.equals(")")
@@ -49,6 +52,13 @@ final class StatementPattern {
                     && sql.word(at + 3).equals(VALUE)) {
                 write("="); // (a, b) IN ((1, 2), (3, 4))
                 return rows(at + 2) + 1;
+            }
+            if (word.equals("in") && sql.follows(at + 2, "select", "unnest", "(", VALUE, ")", ")")) {
+                writeList(LoggedValues.elements(sql.values.get(at + 5)));
+                return at + 8;
+            }
+            if (word.equals("unnest")) {
+                endOfUnnest = sql.afterGroup(at + 1);
             }
             if (word.equals("values")) {
                 write(word);
@@ -63,13 +73,19 @@ final class StatementPattern {
                 return at + 5;
             }
             if (sql.word(at + 3).equals("array") && endOfValues(at + 5, "]") > 0) {
-                list(sql.values, at + 5, endOfValues(at + 5, "]"));
+                list(at + 5, endOfValues(at + 5, "]"));
                 return sql.afterGroup(at + 2);
             }
         }
         if (word.equals("array") && sql.word(at + 1).equals("[") && endOfValues(at + 2, "]") > 0) {
-            writeVariable(Collections.singletonList(LoggedEvent.UNKNOWN_VALUE));
-            return endOfValues(at + 2, "]") + 1;
+            int end = endOfValues(at + 2, "]");
+            writeVariable(
+                    at < endOfUnnest ? elements(at + 2, end) : Collections.singletonList(LoggedEvent.UNKNOWN_VALUE));
+            return end + 1;
+        }
+        if (word.equals(VALUE) && at < endOfUnnest && !BEFORE_PLAIN_STRING.contains(previous)) {
+            writeVariable(LoggedValues.elements(sql.values.get(at)));
+            return at + 1;
         }
         copy(at);
         return at + 1;
@@ -84,12 +100,16 @@ final class StatementPattern {
         return sql.word(at).equals(VALUE) && sql.word(at + 1).equals(closing) ? at + 1 : 0;
     }
 
-    private int list(List<String> values, int first, int end) {
+    private List<String> elements(int first, int end) {
         List<String> elements = new ArrayList<>();
         for (int at = first; at < end; at += 2) {
-            elements.add(values.get(at));
+            elements.add(sql.values.get(at));
         }
-        writeList(elements);
+        return elements;
+    }
+
+    private int list(int first, int end) {
+        writeList(elements(first, end));
         return end + 1;
     }
 
@@ -116,9 +136,7 @@ final class StatementPattern {
             end = Math.min(sql.afterGroup(start), sql.words.size());
             boolean same = sql.words.subList(start, end).equals(form);
             for (int i = 0; i < offsets.size(); i++) {
-                variables
-                        .get(firstVariable + i)
-                        .add(same ? sql.values.get(start + offsets.get(i)) : LoggedEvent.UNKNOWN_VALUE);
+                variables.get(firstVariable + i).add(same ? value(start + offsets.get(i)) : LoggedEvent.UNKNOWN_VALUE);
             }
         }
         return end;
@@ -135,9 +153,18 @@ final class StatementPattern {
             return false;
         }
         List<String> values = new ArrayList<>(1);
-        values.add(sql.values.get(at));
+        values.add(value(at));
         writeVariable(values);
         return true;
+    }
+
+    /** Returns a value after a call of {@code lower} or {@code upper} around it, so that all spellings of a key are equal. */
+    private String value(int at) {
+        String value = sql.values.get(at);
+        if (value != null && sql.follows(at - 2, "lower", "(", VALUE, ")")) {
+            return value.toLowerCase(Locale.ROOT);
+        }
+        return value != null && sql.follows(at - 2, "upper", "(", VALUE, ")") ? value.toUpperCase(Locale.ROOT) : value;
     }
 
     private void writeVariable(List<String> values) {

@@ -10,6 +10,7 @@ import dsqlsim.expression.Expression.Variable;
 import dsqlsim.pgbench.RowAccess.KeySpan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -72,6 +73,8 @@ final class StatementTemplate {
     int stride;
     /** True if the statement can change rows, also if they are not known. */
     boolean mayWrite;
+    /** True if the statement is known to neither write nor lock. */
+    boolean onlyReads;
     /** True for an INSERT with ON CONFLICT DO NOTHING. */
     boolean skipsExisting;
 
@@ -83,6 +86,8 @@ final class StatementTemplate {
 
     /** The variables that a key depends on, counted from 0. */
     private final List<Integer> keyVariables = new ArrayList<>();
+    /** Those of them that belong to {@code citext} columns, which ignore case. */
+    private final List<Integer> caselessVariables = new ArrayList<>();
 
     StatementTemplate(int id, SourceItem item, TemplateRole role) {
         this.id = id;
@@ -93,10 +98,25 @@ final class StatementTemplate {
     void add(String verb, SqlTable table, List<String> columns, Map<String, KeySpan> values) {
         accesses.add(new KeyedRows(verb, table, columns, values, stride));
         stride += columns.size() + 1;
-        values.values().stream()
-                .flatMap(each -> each.text() == null ? Stream.of(each) : each.text().parts().stream())
-                .flatMap(each -> each.from().variables().stream())
-                .forEach(each -> keyVariables.add(index(each)));
+        values.forEach((column, span) -> {
+            List<Integer> used = (span.text() == null ? Stream.of(span) : span.text().parts().stream())
+                    .flatMap(each -> each.from().variables().stream())
+                    .map(StatementTemplate::index)
+                    .toList();
+            keyVariables.addAll(used);
+            if ("citext".equals(table.types.get(column))) {
+                caselessVariables.addAll(used);
+            }
+        });
+    }
+
+    boolean mayLock() {
+        return mayWrite || locks();
+    }
+
+    /** Returns true if the statement may write or lock rows that the scenario omits. */
+    boolean omitsConflicts() {
+        return role == TemplateRole.STEP && !onlyReads && (item.isUnsupported() || item.omitsConflicts);
     }
 
     /** Returns true if the statement locks a known row, so that it may wait. */
@@ -122,7 +142,15 @@ final class StatementTemplate {
     }
 
     /** Returns the codes of the first elements of an execution. */
-    long[] codes(List<List<String>> variables, int elements) {
+    long[] codes(List<List<String>> logged, int elements) {
+        List<List<String>> variables = caselessVariables.isEmpty() ? logged : new ArrayList<>(logged);
+        for (int each : caselessVariables) {
+            variables.set(
+                    each,
+                    logged.get(each).stream()
+                            .map(value -> value == null ? null : value.toLowerCase(Locale.ROOT))
+                            .toList());
+        }
         long[] codes = new long[elements * stride];
         for (int element = 0; element < elements; element++) {
             for (KeyedRows access : accesses) {

@@ -94,6 +94,7 @@ final class StatementTemplates {
                 ImportFate.UNSUPPORTED,
                 "the log does not show which rows it touches; " + UnsupportedSql.WRITE_STEPS);
         template.mayWrite = !word.matches("declare|fetch|move|table");
+        template.onlyReads = !template.mayWrite;
         return template;
     }
 
@@ -155,6 +156,7 @@ final class StatementTemplates {
         }
         StatementTemplate template = new StatementTemplate(templates.size(), item, TemplateRole.STEP);
         template.mayWrite = writes;
+        template.onlyReads = harmless;
         template.skipsExisting = text.contains(" do nothing");
         if (!parses) {
             item.mark(

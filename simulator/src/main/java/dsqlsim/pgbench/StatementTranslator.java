@@ -6,15 +6,16 @@ import dsqlsim.expression.Expression.Literal;
 import dsqlsim.pgbench.RowAccess.KeySpan;
 import dsqlsim.pgbench.SqlTable.UniqueKey;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.sf.jsqlparser.expression.Expression;
 import net.sf.jsqlparser.expression.Function;
+import net.sf.jsqlparser.expression.operators.relational.EqualsTo;
 import net.sf.jsqlparser.schema.Column;
 import net.sf.jsqlparser.schema.Table;
 import net.sf.jsqlparser.statement.Statement;
@@ -165,7 +166,7 @@ final class StatementTranslator {
                     "a locking read of a join or subquery is not supported",
                     "lock each table in a statement of its own");
         }
-        RowAccess access = byKey(verb, table, plain.getWhere());
+        RowAccess access = byKey(verb, table, listOf(plain.getWhere()));
         if (!access.isSingleRow()
                 && (plain.getLimit() != null || plain.getFetch() != null || plain.getOffset() != null)) {
             throw new UnsupportedSql("LIMIT makes the locked rows depend on the data", "lock a drawn key");
@@ -219,33 +220,117 @@ final class StatementTranslator {
 
     private void update(Update update) {
         output = update.getReturningClause();
-        if (update.getFromItem() != null || update.getStartJoins() != null) {
+        if ((update.getFromItem() != null && !session.tables.omitsSideEffects) || update.getStartJoins() != null) {
             throw new UnsupportedSql("UPDATE with FROM is not supported", "update each row by its key");
         }
         SqlTable table = writes.written(update.getTable(), "update");
         Map<String, Expression> assigned = writes.assignments(table, update.getUpdateSets());
-        RowAccess access = byKey(RowAccess.UPDATE, update.getTable(), update.getWhere());
+        RowAccess access = update.getFromItem() == null
+                ? byKey(RowAccess.UPDATE, update.getTable(), listOf(update.getWhere()))
+                : byJoin(
+                        RowAccess.UPDATE,
+                        update.getTable(),
+                        new JoinConditions(List.of(update.getFromItem()), update.getJoins(), update.getWhere()));
         writes.addReferences(table, assigned, access.values());
     }
 
     private void delete(Delete delete) {
         output = delete.getReturningClause();
-        if (SqlTokens.of(item.sql).contains("using") || delete.getJoins() != null) {
+        boolean joins = SqlTokens.of(item.sql).contains("using") || delete.getJoins() != null;
+        if (joins && !session.tables.omitsSideEffects) {
             throw new UnsupportedSql("DELETE with USING is not supported", "delete each row by its key");
         }
         writes.written(delete.getTable(), "delete");
-        byKey(RowAccess.DELETE, delete.getTable(), delete.getWhere());
+        if (joins && delete.getUsingFromItemList() != null) {
+            byJoin(
+                    RowAccess.DELETE,
+                    delete.getTable(),
+                    new JoinConditions(delete.getUsingFromItemList(), delete.getJoins(), delete.getWhere()));
+        } else {
+            byKey(RowAccess.DELETE, delete.getTable(), listOf(delete.getWhere()));
+        }
+    }
+
+    private static List<Expression> listOf(Expression where) {
+        return Stream.ofNullable(where).toList();
+    }
+
+    /** Adds the access of a logged write with FROM or USING. */
+    private RowAccess byJoin(String verb, Table written, JoinConditions join) {
+        if (join.sources.stream().anyMatch(Table.class::isInstance)) {
+            item.approximated("the rows that it joins are assumed to exist, and are not read");
+        }
+        boolean dependsOnData = join.links.stream()
+                .flatMap(each -> SqlValues.columns(each).stream())
+                .anyMatch(each -> columnOf(each, written) != null);
+        if (!join.conditions.isEmpty()
+                && (!dependsOnData
+                        || conditions(written, join.conditions).wholeKey().isPresent())) {
+            return byKey(verb, written, join.conditions);
+        }
+        for (FromItem source : join.sources) {
+            if (source instanceof Table other && !session.isView(other)) {
+                KeyConditions known = conditions(other, join.conditions);
+                if (known.wholeKey().isPresent()) {
+                    return byJoinedRow(
+                            written, other, known.access(verb, known.wholeKey().get()), join.links);
+                }
+            }
+        }
+        throw new UnsupportedSql("the log does not show which rows its join finds", WRITE_STEPS);
+    }
+
+    /** Adds the access of a write whose rows belong to a known row of another table. The key of that row stands for them. */
+    private RowAccess byJoinedRow(Table written, Table other, RowAccess row, List<EqualsTo> links) {
+        SqlTable table = session.table(written, item);
+        String assumption = "the rows that it finds through one row of " + row.table().name + " count as one row";
+        if (links.stream()
+                .anyMatch(link -> joinsUniquely(link.getLeftExpression(), other, link.getRightExpression(), written)
+                        || joinsUniquely(link.getRightExpression(), other, link.getLeftExpression(), written))) {
+            item.approximated(assumption);
+        } else {
+            item.approximatedWithFewerConflicts(assumption + ", and the log does not show which of them are the same");
+        }
+        Map<String, List<KeySpan>> values = new LinkedHashMap<>();
+        row.key()
+                .columns()
+                .forEach(each ->
+                        values.put(row.table().name + "." + each, row.values().get(each)));
+        subject = new RowAccess(row.verb(), table, new UniqueKey(List.copyOf(values.keySet())), values);
+        writes.accesses.add(subject);
+        return subject;
+    }
+
+    /** Returns true if a link joins a unique column of one table with the written table. Different rows then find different rows. */
+    private boolean joinsUniquely(Expression side, Table table, Expression otherSide, Table written) {
+        String column = columnOf(side, table);
+        return column != null
+                && session.table(table, item).keyIndex(List.of(column)) != null
+                && columnOf(otherSide, written) != null;
+    }
+
+    /** Returns the name of a column of a table; null for any other expression. */
+    private String columnOf(Expression expression, Table table) {
+        if (!(SqlValues.withoutCasts(expression) instanceof Column column)
+                || !SqlValues.mayBelongTo(column, alias(table))) {
+            return null;
+        }
+        String name = SqlTokens.identifier(column.getColumnName());
+        return session.table(table, item).columns.contains(name) ? name : null;
     }
 
     /** Adds the access of a write or a lock, whose rows must be known. */
-    private RowAccess byKey(String verb, Table written, Expression where) {
-        KeyConditions known = conditions(written, Stream.ofNullable(where).toList());
+    private RowAccess byKey(String verb, Table written, List<Expression> where) {
+        KeyConditions known = conditions(written, where);
         Optional<UnsupportedSql> obstacle = known.obstacle();
         if (obstacle.isPresent()) {
             throw obstacle.get();
         }
         SqlTable table = session.table(written, item);
-        if (known.bestKey().isEmpty()) {
+        boolean byExpression = session.tables.omitsSideEffects
+                && known.wholeKey().isEmpty()
+                && !conditions(written, where, true).equatedExpressions().isEmpty();
+        if (known.bestKey().isEmpty() || byExpression) {
             return withoutKey(verb, written, where);
         }
         UniqueKey key = known.bestKey().get();
@@ -269,16 +354,16 @@ final class StatementTranslator {
      * Adds the access of a write or a lock that names no key. A log shows how often the values of its condition collide, so the rows that
      * it finds can count as one. A script has no such evidence.
      */
-    private RowAccess withoutKey(String verb, Table written, Expression where) {
+    private RowAccess withoutKey(String verb, Table written, List<Expression> where) {
         SqlTable table = session.table(written, item);
-        KeyConditions known = conditions(written, Stream.ofNullable(where).toList(), table.columns::contains);
+        KeyConditions known = conditions(written, where, true);
         List<String> columns = known.equatedColumns();
-        if (!session.tables.omitsSideEffects || (where != null && columns.isEmpty())) {
+        if (!session.tables.omitsSideEffects || (!where.isEmpty() && columns.isEmpty())) {
             throw new UnsupportedSql(
                     "the statement does not find rows of " + table.name + " by a primary or unique key",
                     "write a step that names their keys");
         }
-        if (where == null) {
+        if (where.isEmpty()) {
             item.approximated("it has no condition, so its table counts as one row");
             KeySpan only = new KeySpan(new Literal(1, 0), null, 1, 1, 1, null);
             subject = new RowAccess(verb, table, new UniqueKey(List.of(ALL_ROWS)), Map.of(ALL_ROWS, List.of(only)));
@@ -291,14 +376,17 @@ final class StatementTranslator {
     }
 
     private KeyConditions conditions(Table table, List<Expression> conditions) {
-        return conditions(table, conditions, session.table(table, item)::isKeyColumn);
+        return conditions(table, conditions, false);
     }
 
-    private KeyConditions conditions(Table table, List<Expression> conditions, Predicate<String> isKeyColumn) {
-        String alias = SqlTokens.identifier(
-                table.getAlias() == null ? table.getName() : table.getAlias().getName());
+    private KeyConditions conditions(Table table, List<Expression> conditions, boolean takesAnyColumn) {
         SqlTable found = session.table(table, item);
         return new KeyConditions(
-                found, session.tables.lookupKey(found), alias, variables, item, conditions, isKeyColumn);
+                found, session.tables.lookupKey(found), alias(table), variables, item, conditions, takesAnyColumn);
+    }
+
+    private static String alias(Table table) {
+        return SqlTokens.identifier(
+                table.getAlias() == null ? table.getName() : table.getAlias().getName());
     }
 }

@@ -150,6 +150,7 @@ final class TypeStatement {
                 template.item.unsupported("the log does not show its keys as values or as a range of integers");
             } else if (known.length == 0 && unknown > 0) {
                 template.item.approximated("rows whose keys the log does not show are omitted");
+                template.item.omitsConflicts |= access.locks();
             }
             long present = LongStream.of(lengths).filter(each -> each > element).count();
             if (known.length == 0

@@ -18,7 +18,7 @@
  * <ol>
  *   <li>{@code internal.LogReader} turns each format into entries. {@code LogTraffic} passes them to one {@code LoggedSession} each.
  *   <li>{@code LoggedSql} and {@code StatementPattern} separate the values from a statement. {@code StatementTemplates} translates each
- *       distinct text once, with the {@code StatementTranslator}. Only the codes of key values are kept after this step.
+ *       distinct text once, with the {@code StatementTranslator} and {@code JoinConditions}. Only the codes of key values are kept after this step.
  *   <li>{@code AttemptShapes} counts and samples the attempts. {@code LoggedLoad}, {@code LoggedIsolation} and {@code LogGaps} watch them.
  *   <li>{@code ObservedType} assigns unfinished attempts. {@code TypeStatement} and {@code KeyVariables} find the rows and shared keys.
  *   <li>{@code LoggedTables} and {@code KeyRanks} replace key values by ranks, and {@code TypeSteps} writes the steps.

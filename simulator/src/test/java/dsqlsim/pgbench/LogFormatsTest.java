@@ -23,9 +23,11 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every format of one log gives the same scenario, and none lets a value through. */
+@Tag("slow")
 class LogFormatsTest {
     private static final String SECRET = "hunter";
 

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 final class SampleLog {
     static final String RDS = "%m:10.0.0.1(5000):app@shop:[%p]:";
     static final String SCHEMA = """
-            create table account (id int primary key, email text unique, balance int, data jsonb);
+            create table account (id int primary key, email text unique, balance int, data jsonb, nick citext unique);
             create table "Item" ("sku" text primary key, stock int);
             create table line (id uuid primary key, sku text references "Item", amount int);
             create table doc (tenant int, id int, body text, primary key (tenant, id));

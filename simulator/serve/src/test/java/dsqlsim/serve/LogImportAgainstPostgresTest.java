@@ -121,7 +121,8 @@ class LogImportAgainstPostgresTest {
             return true;
         } catch (SqlError e) {
             // A freeze can make a connection time out. A client's own error comes as an ExecutionException.
-            if (e.getMessage().contains("cannot connect") && System.currentTimeMillis() - startMillis > FROZEN_MILLIS_MAX) {
+            if (e.getMessage().contains("cannot connect")
+                    && System.currentTimeMillis() - startMillis > FROZEN_MILLIS_MAX) {
                 return false;
             }
             throw e;

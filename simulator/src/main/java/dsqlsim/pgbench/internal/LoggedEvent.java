@@ -53,10 +53,15 @@ public final class LoggedEvent {
     /** The PREPARE statement that an EXECUTE refers to; otherwise empty. */
     public String prepare = "";
 
+    /** True if the extended protocol ran the statement. A driver can then send several as one transaction, without BEGIN. */
+    public boolean isExtended;
+
     public long durationMicros;
     public FailureCause cause = FailureCause.OTHER;
     /** The number of the transaction within its backend; 0 if the log does not give it. */
     public long localTransaction;
+    /** True if that number comes from a line prefix, in which another field can have the same form. */
+    public boolean isNumberGuessed;
     /** The rows that the statement read or changed; 0 if the log does not give them. */
     public long rows;
 

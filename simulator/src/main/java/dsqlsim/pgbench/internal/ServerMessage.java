@@ -38,6 +38,8 @@ final class ServerMessage {
     String statement = "";
     /** The virtual transaction ID, such as {@code 3/17}. */
     String virtualTransaction = "";
+    /** True if that ID was recognised only by its form. */
+    boolean isNumberGuessed;
 
     private final LogPosition position;
     private final String session;
@@ -69,6 +71,7 @@ final class ServerMessage {
         entry.database = database;
         Long local = Longs.tryParse(virtualTransaction.substring(virtualTransaction.indexOf('/') + 1));
         entry.localTransaction = local == null ? 0 : local;
+        entry.isNumberGuessed = isNumberGuessed;
         return entry;
     }
 
@@ -117,6 +120,7 @@ final class ServerMessage {
 
     private LoggedEvent withStatement(EntryKind kind, int at) {
         LoggedEvent entry = entry(kind);
+        entry.isExtended = !text.startsWith("statement:", at);
         int colon = text.indexOf(": ", at);
         entry.sql = colon < 0 ? "" : text.substring(colon + 2);
         if (detail.regionMatches(true, 0, PARAMETERS, 0, PARAMETERS.length())) {

@@ -123,6 +123,7 @@ final class StderrFormat {
         if (prefix.contains("/")) {
             Matcher transaction = VIRTUAL_TRANSACTION.matcher(prefix);
             begun.virtualTransaction = transaction.find() ? transaction.group() : "";
+            begun.isNumberGuessed = true;
         }
         return begun;
     }
