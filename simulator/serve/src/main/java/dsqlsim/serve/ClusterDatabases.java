@@ -90,6 +90,10 @@ final class ClusterDatabases implements AutoCloseable {
         }
     }
 
+    void expectManyClusters() {
+        template.expectManyCopies();
+    }
+
     boolean areKept() {
         return folder != null;
     }

@@ -177,6 +177,9 @@ final class Serving {
             throws IOException {
         ServerTls tls = setUpTls(directory);
         keepsData = databases.areKept();
+        if (flags.isolate) {
+            databases.expectManyClusters();
+        }
         long endNanos = command == null ? inputs.scenario.durationNanos() : ClusterGroup.LIFETIME_NANOS_MAX;
         ClusterGroup clusters =
                 new ClusterGroup((name, end) -> startCluster(name, databases, end), flags, endNanos, this::warn);

@@ -4,6 +4,7 @@ import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.postgres.internal.DatabaseTemplate;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** A private PostgreSQL server on a loopback port. It stops, and its files are removed, when this process ends in any way. */
@@ -17,7 +18,7 @@ public final class EmbeddedServer implements AutoCloseable {
     public EmbeddedServer(RunDirectory directory) throws IOException, InterruptedException {
         programs = new PostgresPrograms(directory);
         programs.initialize(programs.run.resolve(DATA));
-        process = new ServerProcess(programs, programs.run.resolve(DATA), /* isCopy= */ false);
+        process = new ServerProcess(programs, programs.run.resolve(DATA), /* needsPort= */ true, List.of());
     }
 
     /** The address of the superuser. */

@@ -65,8 +65,8 @@ final class ServerProcess {
     private final Process supervisor;
     private final Path log;
 
-    /** Starts a server. The copy of a template has a smaller lock table, and a loopback port only if it has no Unix socket. */
-    ServerProcess(PostgresPrograms programs, Path data, boolean isCopy) throws IOException {
+    /** Starts a server. Unless {@code needsPort} is set, it has a loopback port only if it has no Unix socket. */
+    ServerProcess(PostgresPrograms programs, Path data, boolean needsPort, List<String> extraSettings) throws IOException {
         String socket = data.toString().matches("[\\w/.-]{1,80}") ? data.toString() : "";
         String password = PostgresPrograms.password(data);
         int port = freePort();
@@ -77,12 +77,8 @@ final class ServerProcess {
         List<String> arguments = new ArrayList<>(List.of("-D", data.toString(), "-p", String.valueOf(port)));
         SETTINGS.forEach(setting -> arguments.addAll(List.of("-c", setting)));
         arguments.addAll(List.of("-c", "unix_socket_directories=" + socket));
-        arguments.addAll(List.of("-c", "listen_addresses=" + (!isCopy || socket.isEmpty() ? address.host() : "")));
-        if (isCopy) {
-            // This saves 3 MiB. All sessions share the table, which still holds twice as many locks as a default
-            // server's.
-            arguments.addAll(List.of("-c", "max_locks_per_transaction=32"));
-        }
+        arguments.addAll(List.of("-c", "listen_addresses=" + (needsPort || socket.isEmpty() ? address.host() : "")));
+        extraSettings.forEach(setting -> arguments.addAll(List.of("-c", setting)));
         log = data.resolveSibling(data.getFileName() + ".log");
         supervisor = programs.script(SUPERVISOR, programs.command("postgres", arguments))
                 .redirectOutput(log.toFile())

@@ -23,6 +23,7 @@ final class ServerTemplate implements DatabaseTemplate {
     private final Path initial;
     private final Process janitor;
     private final AtomicInteger directories = new AtomicInteger();
+    private volatile List<String> copySettings = List.of();
 
     private ServerTemplate(PostgresPrograms programs, Path initial) throws IOException {
         this.programs = programs;
@@ -45,6 +46,12 @@ final class ServerTemplate implements DatabaseTemplate {
 
     private Path newDirectory(String kind) {
         return programs.run.resolve(kind + "-" + directories.incrementAndGet());
+    }
+
+    /** Halves the lock table, which saves 3 MiB per copy. It still holds twice as many locks as a default server's. */
+    @Override
+    public void expectManyCopies() {
+        copySettings = List.of("max_locks_per_transaction=32");
     }
 
     @Override
@@ -93,7 +100,7 @@ final class ServerTemplate implements DatabaseTemplate {
         }
 
         private void start() throws IOException {
-            process = new ServerProcess(programs, data, /* isCopy= */ true);
+            process = new ServerProcess(programs, data, /* needsPort= */ false, copySettings);
             database = ScratchDatabase.adoptAgain(process.fastestAddress);
         }
 

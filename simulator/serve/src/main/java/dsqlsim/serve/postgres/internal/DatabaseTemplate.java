@@ -6,6 +6,9 @@ import java.nio.file.Path;
 
 /** A database in its initial state, with the engine's triggers installed. Several threads may copy it at once. */
 public interface DatabaseTemplate extends AutoCloseable {
+    /** Makes later copies use less memory, if possible. */
+    default void expectManyCopies() {}
+
     /** Opens a new copy. */
     RestorableDatabase copy() throws IOException;
 
