@@ -66,7 +66,8 @@ final class ServerProcess {
     private final Path log;
 
     /** Starts a server. Unless {@code needsPort} is set, it has a loopback port only if it has no Unix socket. */
-    ServerProcess(PostgresPrograms programs, Path data, boolean needsPort, List<String> extraSettings) throws IOException {
+    ServerProcess(PostgresPrograms programs, Path data, boolean needsPort, List<String> extraSettings)
+            throws IOException {
         String socket = data.toString().matches("[\\w/.-]{1,80}") ? data.toString() : "";
         String password = PostgresPrograms.password(data);
         int port = freePort();
