@@ -104,6 +104,20 @@ class HiddenConflictsTest {
                 .anyMatch(each -> each.matches(".* too many .* read-committed: delete-Item \\(50 %.*"));
     }
 
+    @Test
+    void onlyASerializableLogWarnsOfCoarseLocks() {
+        for (String level : List.of("SERIALIZABLE", "REPEATABLE READ")) {
+            SampleLog log = new SampleLog();
+            for (int i = 0; i < 3; i++) {
+                log.next().run("BEGIN ISOLATION LEVEL " + level).run(UPDATE + i).run("COMMIT");
+            }
+            List<String> warnings = SampleLog.imported(log.stderr()).report().warnings();
+            assertThat(warnings.stream().anyMatch(each -> each.contains("can lock pages and whole tables")))
+                    .as(level)
+                    .isEqualTo(level.equals("SERIALIZABLE"));
+        }
+    }
+
     /** Returns a log of one session. Each transaction has some of the messages, and {@code #} in the prefix is its number. */
     private static LogImport session(String prefix, List<List<String>> transactions) {
         StringBuilder log = new StringBuilder();
@@ -118,7 +132,7 @@ class HiddenConflictsTest {
     }
 
     @Test
-    void transactionNumbersShowABatchInAutocommitMode() {
+    void transactionNumbersShowABatchInAutocommitMode() throws InvalidScenario {
         String timed = "LOG:  duration: 0.1 ms  execute S_1: ";
         List<List<String>> batches =
                 List.of(List.of(timed + UPDATE + 1, timed + DELETE), List.of(CONFLICT + "\nSTATEMENT:  " + UPDATE + 1));
@@ -128,6 +142,7 @@ class HiddenConflictsTest {
         assertThat(numbered.report().types())
                 .extracting(LoggedType::name, LoggedType::attempts, LoggedType::abortRate)
                 .containsExactly(tuple("update-account-Item", 40L, 0.5));
+        assertThat(numbered.scenario("out", null, true)).contains("its own round trip");
 
         for (String prefix : List.of("", "worker 1/4 ")) {
             LogReport report = session(prefix, batches).report();
