@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Internal links of the manual lead to existing files and headings, and the README lists every page. */
+/** Internal links of the manual lead to existing files and headings, and the README or the reference's index lists every page. */
 class ManualLinksTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
@@ -33,6 +33,9 @@ class ManualLinksTest {
         assertThat(Files.readString(readme)).hasSizeLessThan(6_000);
         List<Path> linked = new ArrayList<>(List.of(readme));
         links(readme).forEach(each -> linked.add(ROOT.resolve(each.split("#", 2)[0])));
+        Path reference = ROOT.resolve("docs/reference/README.md");
+        assertThat(linked).contains(reference);
+        links(reference).forEach(each -> linked.add(reference.resolveSibling(each.split("#", 2)[0])));
         assertThat(linked).containsAll(pages());
     }
 
