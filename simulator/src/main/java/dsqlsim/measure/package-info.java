@@ -2,7 +2,7 @@
  * The measurements of a run. {@link dsqlsim.measure.Recorder} observes the run, and {@link dsqlsim.measure.ResultBuilder} and
  * {@link dsqlsim.measure.Measures} report on it.
  *
- * <p>Downtime is measured by one pipeline. {@code OutageRules} holds its thresholds, and docs/RESULTS.md states them for users.
+ * <p>Downtime is measured by one pipeline. {@code OutageRules} holds its thresholds, and docs/reference/results.md states them for users.
  *
  * <ol>
  *   <li><b>Requests to outages.</b> {@code RecoveryTimes} sorts requests into one {@code RecoverySeries} per region, workload,

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 final class CommandReference {
     private static final String CONVENTIONS = """
             - Every command accepts `--help` and `--version`.
-            - Durations, rates and whole numbers in options use the same syntax as [scenario files](../SCENARIOS.md).
+            - Durations, rates and whole numbers in options use the same syntax as [scenario files](scenarios.md#values).
             - An input named `-` is read from standard input.
             - An output file named `-` is written to standard output. The terminal report then goes to standard error.
             - A command refuses to overwrite one of its inputs or any scenario file. The exceptions are explicit: `--force`, and
@@ -44,7 +44,7 @@ final class CommandReference {
             List.of("2", "Usage error, invalid input, unwritable output, or out of memory."),
             List.of("3", "A safety check or isolation model was violated."),
             List.of("4", "Two runs with the same seed differed (`--verify`)."),
-            List.of("70", "Internal error: a bug in dsqlsim."));
+            List.of("70", "Internal error: a bug in dsqlsim. Also, the launcher could not build or start it."));
 
     private CommandReference() {}
 

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import dsqlsim.scenario.Library;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Every command of the documentation and of the help texts works. */
+/** Every command of the documentation and of the help texts works, and the guides stay short. */
 @Tag("slow")
 class DocumentationTest {
     /** Commands that answer at once. */
@@ -30,6 +31,11 @@ class DocumentationTest {
             "help", "list", "show", "init", "check", "faults", "metrics", "regions", "schema", "completion", "sample");
 
     private static final Pattern FIGURE = Pattern.compile("\\$[0-9][0-9.,]*[0-9]|[0-9][0-9.,]* (?:us|ms|s|%|min|h)\\b");
+
+    private static final int GUIDE_WORDS_MAX = 24_000;
+    private static final int CELL_WORDS_MAX = 50;
+    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern TEST_CLASS = Pattern.compile("`[A-Z]\\w+Test`");
 
     @TempDir
     private static Path folder;
@@ -59,7 +65,11 @@ class DocumentationTest {
         List<String> problems = new ArrayList<>();
         try (CommandSession session = new CommandSession(folder)) {
             for (DocumentedPage page : DocumentedPage.all()) {
+                done.removeIf(each -> each.contains("mine.yaml")); // Each page has its own.
                 session.begin(page);
+                if (page.commands.stream().noneMatch(each -> each.name().equals("init"))) {
+                    session.write(page);
+                }
                 for (DocumentedCommand each : page.commands) {
                     problems.addAll(tried(session, each));
                     if (each.name().equals("init")) {
@@ -139,6 +149,46 @@ class DocumentationTest {
             }
         }
         assertThat(problems).isEmpty();
+    }
+
+    // ---- guides
+
+    @Test
+    void theGuidesStayWithinTheirWordLimit() throws IOException {
+        long words = 0;
+        for (Path guide : guides()) {
+            words += words(Files.readString(guide));
+        }
+        assertThat(words)
+                .as("words in README.md and the pages directly in docs; move rules to docs/reference")
+                .isLessThanOrEqualTo(GUIDE_WORDS_MAX);
+    }
+
+    @Test
+    void guidesHaveShortTableCellsAndNameNoTestClass() throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Path guide : guides()) {
+            for (String line : Files.readAllLines(guide)) {
+                boolean hasLongCell = line.startsWith("|")
+                        && Splitter.on('|').splitToStream(line).anyMatch(cell -> words(cell) > CELL_WORDS_MAX);
+                if (hasLongCell || TEST_CLASS.matcher(line).find()) {
+                    problems.add(guide.getFileName() + ": " + line);
+                }
+            }
+        }
+        assertThat(problems).isEmpty();
+    }
+
+    private static List<Path> guides() throws IOException {
+        return DocumentedPage.all().stream()
+                .map(page -> page.file)
+                .filter(file -> !file.getParent().endsWith("contributors"))
+                .toList();
+    }
+
+    /** Counts as {@code wc -w} does. */
+    private static long words(String text) {
+        return WORD.matcher(text).results().count();
     }
 
     // ---- help texts

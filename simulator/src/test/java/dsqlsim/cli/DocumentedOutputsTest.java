@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import dsqlsim.cli.DocumentedPage.Shown;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;
@@ -18,12 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Commands of the documentation print what stands beside them. {@code -Ddsqlsim.update=true} writes the outputs anew; what takes long
- * is run with {@code -Pdocs} or by {@code .ci/full}.
+ * is run with {@code -Pdocs} or by {@code .ci/full}. {@code -Ddsqlsim.pages=A.md,B.md} runs all commands of only those pages.
  */
 @Tag("campaign")
 class DocumentedOutputsTest {
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
-    private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs") || Campaign.isFull();
+    private static final List<String> PAGES =
+            Splitter.on(',').omitEmptyStrings().splitToList(System.getProperty("dsqlsim.pages", ""));
+    private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs") || !PAGES.isEmpty() || Campaign.isFull();
 
     private static final Pattern WALL_TIME = Pattern.compile("(?<=simulated.{0,20} in )[0-9.]+ s");
     /** Where the part of a line ends that stays when figures change. */
@@ -39,6 +42,10 @@ class DocumentedOutputsTest {
         List<String> problems = new ArrayList<>();
         try (CommandSession session = new CommandSession(folder)) {
             for (DocumentedPage page : DocumentedPage.all()) {
+                if (!PAGES.isEmpty() && !PAGES.contains(page.file.getFileName().toString())) {
+                    continue;
+                }
+                printed.keySet().removeIf(each -> each.contains("mine.yaml")); // Each page has its own.
                 session.begin(page);
                 session.write(page);
                 problems.addAll(compared(session, page));

@@ -59,8 +59,10 @@ class ImportLogCommandTest {
     @Test
     void theThreeCommandsOfTheManualLeadToAnAssessment() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/IMPORT.md"));
-        List<String> commands =
-                page.stream().filter(each -> each.startsWith("./dsqlsim ")).toList();
+        List<String> commands = page.stream()
+                .takeWhile(each -> !each.equals("## `import log`"))
+                .filter(each -> each.startsWith("./dsqlsim "))
+                .toList();
         assertThat(commands).hasSize(3);
         Path report = folder.resolve("report.json");
         for (String command : commands) {
