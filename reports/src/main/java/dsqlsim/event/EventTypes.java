@@ -255,6 +255,12 @@ public final class EventTypes {
     /** Health checks marked an endpoint healthy. */
     public static final String ENDPOINT_HEALTHY = "endpoint-healthy";
 
+    /** No instance of a workload's application serves users in its own region. */
+    public static final String APPLICATION_DOWN = "application-down";
+
+    /** An instance of a workload's application serves users in its own region again. */
+    public static final String APPLICATION_UP = "application-up";
+
     /** The health check of a workload's application failed in a region. */
     public static final String APPLICATION_UNHEALTHY = "application-unhealthy";
 
@@ -401,6 +407,8 @@ public final class EventTypes {
             ENDPOINT_TAKEN_OUT,
             ENDPOINT_PUT_BACK,
             FAIL_OPEN,
+            APPLICATION_DOWN,
+            APPLICATION_UP,
             APPLICATION_UNHEALTHY,
             APPLICATION_HEALTHY,
             ZONE_REMOVED,

@@ -9,29 +9,36 @@ import java.util.List;
  * The recovery of the service beside that of its database, for a scenario that says where its application runs.
  *
  * @param strategies the distinct recovery strategies of the workloads, such as {@code warm standby}
- * @param service the longest outage of reads or writes that users saw, in seconds; null if it had not ended with the run
+ * @param service the longest outage of reads or writes that users saw, in seconds; null if it had not ended, or is unknown
  * @param database the same for clients that no fault stops, in the region that the users needed; null if it had not ended, or is unknown
  * @param databaseUnknown the reason why {@code database} is unknown, as a lower-case clause; null if it is known
+ * @param serviceUnknown the same for {@code service}
  */
-@JsonPropertyOrder({"strategies", "service", "database", "database-unknown"})
+@JsonPropertyOrder({"strategies", "service", "database", "database-unknown", "service-unknown"})
 public record ServiceRecovery(
         @JsonProperty(required = true) List<String> strategies,
         @JsonProperty(required = true) Double service,
         @JsonProperty(required = true) Double database,
 
         @JsonProperty("database-unknown") @JsonInclude(JsonInclude.Include.NON_NULL)
-        String databaseUnknown) {
+        String databaseUnknown,
+
+        @JsonProperty("service-unknown") @JsonInclude(JsonInclude.Include.NON_NULL)
+        String serviceUnknown) {
     public ServiceRecovery {
         strategies = Frozen.list(strategies);
     }
 
     /** Such as {@code The service (warm standby) was fully back in 96 s. The database was fully back in 3.5 s.} */
     public String sentences() {
-        return "The service (" + String.join(", ", strategies) + ") " + back(service) + ". "
-                + (databaseUnknown == null
-                        ? "The database " + back(database)
-                        : "The recovery time of the database is unknown: " + databaseUnknown)
-                + ".";
+        return sentence("service (" + String.join(", ", strategies) + ")", service, serviceUnknown) + " "
+                + sentence("database", database, databaseUnknown);
+    }
+
+    private static String sentence(String subject, Double seconds, String unknown) {
+        return unknown == null
+                ? "The " + subject + " " + back(seconds) + "."
+                : "The recovery time of the " + subject + " is unknown: " + unknown + ".";
     }
 
     private static String back(Double seconds) {

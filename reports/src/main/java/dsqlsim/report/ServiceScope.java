@@ -14,7 +14,9 @@ final class ServiceScope {
         List<String> lines = new ArrayList<>();
         for (FaultResult fault : faults) {
             ServiceRecovery figures = fault.findings().application();
-            if (figures != null && (figures.service() == null || figures.service() > 0)) {
+            if (figures != null
+                    && figures.serviceUnknown() == null
+                    && (figures.service() == null || figures.service() > 0)) {
                 String subject = (faults.size() > 1 ? fault.id() : "Recovery") + FigureOverRuns.firstRun(result);
                 lines.add(subject + ": " + figures.sentences());
             }

@@ -345,6 +345,17 @@ public abstract class Instance extends Node implements LockingDatabase {
         world.send(this, to, message, world.now() + after);
     }
 
+    /** The running read-only instances that this one reaches. */
+    List<Instance> replicas() {
+        List<Instance> replicas = new ArrayList<>();
+        for (Node node : world.nodes()) {
+            if (node != this && node instanceof Instance each && each.up() && !each.writes() && reaches(each)) {
+                replicas.add(each);
+            }
+        }
+        return replicas;
+    }
+
     boolean reaches(Node peer) {
         return world.reachable(this, peer);
     }

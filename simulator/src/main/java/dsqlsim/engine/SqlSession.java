@@ -172,6 +172,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Runs the current statement, which has its table locks. */
     void run() {
+        instance.tableLocks.checkStatement(this);
         usedPlan = plan;
         usedAccesses = plan.to(statement);
         long done = instance.work(
@@ -474,9 +475,10 @@ public final class SqlSession extends Locker implements ServerEnd {
         instance.send(new SqlReply(this, attempt, what, number, start), peer, after);
     }
 
-    private void keepAlive() {
-        TimerLane lane = locksHeld() == 0 ? null : instance.keepAlive(this);
-        if (lane != null) {
+    /** Starts the check for a dead client, if others can wait for this transaction. */
+    void keepAlive() {
+        TimerLane lane = locksHeld() > 0 || instance.tableLocks.awaits(this) ? instance.keepAlive(this) : null;
+        if (lane != null && !keepAlive.pending()) {
             lane.start(keepAlive);
         }
     }

@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * The table locks of one instance. A schema change waits for the transactions that have used its table. From its request on, the
- * statements of all other transactions on that table queue behind it, reads included.
+ * statements of all other transactions on that table queue behind it, reads included. So do later schema changes. Replicas replay the
+ * lock while it is held.
  */
 final class TableLocks {
     private static final int EVENT_KIND = 176;
@@ -22,8 +23,11 @@ final class TableLocks {
 
     private final Instance instance;
 
-    /** The schema changes that wait for their lock or hold it. */
+    /** The schema changes that wait for their lock or hold it, in the order of their requests. */
     private final List<LockRequest> requests = new ArrayList<>();
+
+    /** The schema changes whose long transaction is open. */
+    private final List<LockRequest> longTransactions = new ArrayList<>();
 
     private final Map<SqlSession, QueuedStatement> queue = new LinkedHashMap<>();
 
@@ -37,11 +41,22 @@ final class TableLocks {
     /** Begins a schema change, and returns the action that ends its long transaction. */
     Runnable migrate(LockingDdl migration) {
         LockRequest request = new LockRequest(migration);
+        if (migration.behindTransaction()) {
+            longTransactions.add(request);
+        }
         request.ask();
         return () -> {
-            request.behindTransaction = false;
-            request.grantIfFree();
+            longTransactions.remove(request);
+            grantFree();
         };
+    }
+
+    /** Takes the lock that the writer holds, and returns the action that releases it. Open transactions may finish. */
+    private Runnable replay(LockingDdl migration) {
+        LockRequest request = new LockRequest(migration);
+        request.replayed = true;
+        request.enqueue();
+        return request::remove;
     }
 
     /** Returns true if the session's current statement may run. Otherwise it is queued, and {@link SqlSession#run} is called later. */
@@ -55,11 +70,35 @@ final class TableLocks {
 
     private LockRequest blocker(SqlSession session) {
         for (LockRequest each : requests) {
-            if (!each.holders.contains(session) && session.statementUses(each.migration.rows())) {
+            if (each.applies() && !each.holders.contains(session) && session.statementUses(each.migration.rows())) {
                 return each;
             }
         }
         return null;
+    }
+
+    /** True if a schema change waits for the transaction of a session. */
+    boolean awaits(SqlSession session) {
+        return !requests.isEmpty()
+                && requests.stream().anyMatch(each -> each.waiting && each.holders.contains(session));
+    }
+
+    /** Checks the invariant for a statement that starts to run. */
+    void checkStatement(SqlSession session) {
+        for (int i = 0; i < requests.size(); i++) {
+            LockRequest each = requests.get(i);
+            rule(!each.isHeldHere() || !session.statementUses(each.migration.rows()), "uses-no-locked-table");
+        }
+    }
+
+    private void rule(boolean holds, String name) {
+        if (!holds) {
+            instance.observer().broke(name, instance.name, -1, -1, instance.now());
+        }
+    }
+
+    private void grantFree() {
+        requests.forEach(LockRequest::grantIfFree);
     }
 
     /** Removes a session's statement from the queue, if it is there. */
@@ -83,7 +122,9 @@ final class TableLocks {
     /** Cancels all schema changes, because their sessions have ended with all others. */
     void clear() {
         generation++;
+        requests.forEach(LockRequest::releaseReplicas);
         requests.clear();
+        longTransactions.clear();
         new ArrayList<>(queue.keySet()).forEach(this::leave);
     }
 
@@ -101,31 +142,81 @@ final class TableLocks {
         final LockingDdl migration;
         final List<SqlSession> holders = new ArrayList<>();
         final int ofGeneration = generation;
-        boolean behindTransaction;
+        final List<Runnable> replicaReleases = new ArrayList<>();
         boolean waiting;
+
+        /** True for a replica's copy of the writer's lock. */
+        boolean replayed;
 
         LockRequest(LockingDdl migration) {
             this.migration = migration;
-            behindTransaction = migration.behindTransaction();
+        }
+
+        /** A promoted replica drops the locks of the former writer. */
+        boolean applies() {
+            return !replayed || !instance.writes();
+        }
+
+        boolean isHeldHere() {
+            return !waiting && !replayed;
+        }
+
+        boolean conflictsWith(LockRequest other) {
+            return other != this && !other.replayed && migration.overlaps(other.migration);
+        }
+
+        void enqueue() {
+            holders.clear();
+            instance.sessions().stream().filter(this::isAhead).forEach(holders::add);
+            requests.add(this);
+        }
+
+        /** True if a transaction has used the table, is queued for it, or is awaited by an earlier schema change. */
+        private boolean isAhead(SqlSession session) {
+            return session.hasUsed(migration.rows())
+                    || (queue.containsKey(session) && session.statementUses(migration.rows()))
+                    || requests.stream().anyMatch(each -> conflictsWith(each) && each.holders.contains(session));
         }
 
         void ask() {
-            holders.clear();
-            instance.sessions().stream()
-                    .filter(each -> each.hasUsed(migration.rows()))
-                    .forEach(holders::add);
             waiting = true;
-            requests.add(this);
+            enqueue();
+            holders.forEach(SqlSession::keepAlive);
             note(EventTypes.TABLE_LOCK_REQUESTED);
             after(migration.timeoutNanos() < 0 ? instance.config.lockTimeout : migration.timeoutNanos(), this::timeOut);
             grantIfFree();
         }
 
         void grantIfFree() {
-            if (waiting && !behindTransaction && holders.isEmpty()) {
-                waiting = false;
-                after(migration.holdNanos(), () -> end(EventTypes.TABLE_LOCK_RELEASED));
+            if (!waiting || !holders.isEmpty() || isBehindOthers()) {
+                return;
             }
+            waiting = false;
+            rule(
+                    instance.sessions().stream().noneMatch(each -> each.hasUsed(migration.rows()))
+                            && requests.stream().noneMatch(each -> conflictsWith(each) && each.isHeldHere()),
+                    "alters-a-table-alone");
+            for (Instance each : instance.replicas()) {
+                replicaReleases.add(each.tableLocks.replay(migration));
+            }
+            after(migration.holdNanos(), () -> end(EventTypes.TABLE_LOCK_RELEASED));
+        }
+
+        private boolean isBehindOthers() {
+            return longTransactions.stream().anyMatch(each -> migration.overlaps(each.migration))
+                    || requests.subList(0, requests.indexOf(this)).stream().anyMatch(this::conflictsWith);
+        }
+
+        void releaseReplicas() {
+            replicaReleases.forEach(Runnable::run);
+            replicaReleases.clear();
+        }
+
+        void remove() {
+            requests.remove(this);
+            releaseReplicas();
+            runUnblocked();
+            grantFree();
         }
 
         private void timeOut() {
@@ -138,9 +229,8 @@ final class TableLocks {
         }
 
         private void end(String event) {
-            requests.remove(this);
             note(event);
-            runUnblocked();
+            remove();
         }
 
         private void note(String event) {
@@ -202,8 +292,11 @@ final class TableLocks {
                 return;
             }
             checkLater();
-            if (request.holders.stream().anyMatch(each -> each.waitsForLock() || queue.containsKey(each))) {
-                request.holders.add(session);
+            if (request.waiting
+                    && request.holders.stream().anyMatch(each -> each.waitsForLock() || queue.containsKey(each))) {
+                requests.stream()
+                        .filter(each -> each.waiting && !each.holders.contains(session))
+                        .forEach(each -> each.holders.add(session));
                 runUnblocked();
             }
         }

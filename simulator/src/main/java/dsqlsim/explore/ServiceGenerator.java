@@ -24,7 +24,10 @@ final class ServiceGenerator {
             addApplications(draft, regions.stream().map(String::valueOf).toList(), dice.of("application"));
         }
         if ((design.family() == Family.AURORA || design.family() == Family.SELF_MANAGED) && dice.chance("lock", 0.2)) {
-            addTableLock(draft, dice.of("lock"));
+            addTableLock(draft, "migration", dice.of("lock"));
+            if (dice.chance("second lock", 0.3)) {
+                addTableLock(draft, "second-migration", dice.of("second lock"));
+            }
         }
     }
 
@@ -69,11 +72,11 @@ final class ServiceGenerator {
                 kind.equals("operator") ? "200ms" : null);
     }
 
-    private static void addTableLock(Draft draft, Dice dice) {
+    private static void addTableLock(Draft draft, String id, Dice dice) {
         draft.list("faults")
                 .add(Draft.entries(
                         "id",
-                        "migration",
+                        id,
                         "at",
                         dice.between("at", 1_000, 2_000) + "ms",
                         "for",

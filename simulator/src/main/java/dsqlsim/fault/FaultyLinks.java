@@ -54,7 +54,10 @@ final class FaultyLinks implements LinkRule {
 
     @Override
     public boolean matches(Node from, Node to) {
-        if (!clients && !(from.failsWithPlace() && to.failsWithPlace())) {
+        // Only the link between users and an application instance has a client at both ends. Isolation always affects
+        // it.
+        boolean isolatesInstance = other == null && from.role.equals(CLIENT) && to.role.equals(CLIENT);
+        if (!clients && !isolatesInstance && !(from.failsWithPlace() && to.failsWithPlace())) {
             return false;
         }
         boolean out = within(from) && opposite(to);

@@ -295,7 +295,7 @@ public final class RunningSystem {
     /** Asks each writer that has table locks for the lock of a schema change. The healing ends the long transaction before it. */
     Healing lockTable(SchemaChange.Locking locking) {
         LockingDdl migration = new LockingDdl(
-                locking.table() == null ? "all tables" : locking.table(),
+                locking.table() == null ? LockingDdl.ALL_TABLES : locking.table(),
                 clients.rowsOf(locking.table()),
                 endsAt != FaultSchedule.Occurrence.NEVER,
                 locking.holdNanos(),

@@ -154,7 +154,10 @@ final class FaultRecovery {
 
     private void clients() {
         all.origins().stream().filter(RecoverySeries::known).forEach(this::region);
-        if (ofRegions.isEmpty() && unknown == null) {
+        // A pool's successful connections do not show that transactions would have been served.
+        boolean untested = ofRegions.stream()
+                .allMatch(each -> each.operation().equals("connect") && each.seconds() != null && each.seconds() == 0);
+        if (untested && unknown == null) {
             unknown = "no request was sent";
         }
     }

@@ -44,8 +44,12 @@ final class ServiceFigures {
                     .findFirst()
                     .orElse(null);
             String unknown = same == null ? "no control run measured it" : same.rtoUnknown();
-            ServiceRecovery figures =
-                    new ServiceRecovery(strategies, longest(fault), unknown == null ? longest(same) : null, unknown);
+            ServiceRecovery figures = new ServiceRecovery(
+                    strategies,
+                    fault.rtoUnknown() == null ? longest(fault) : null,
+                    unknown == null ? longest(same) : null,
+                    unknown,
+                    fault.rtoUnknown());
             all.add(fault.toBuilder()
                     .detail(fault.findings().withApplication(figures))
                     .build());

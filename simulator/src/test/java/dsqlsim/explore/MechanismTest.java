@@ -83,7 +83,8 @@ class MechanismTest {
                 "two-evictions-at-once",
                 "stale-leader-confirmed-by-one",
                 "learner-reports-the-membership",
-                "shared-locks-on-a-reader"
+                "shared-locks-on-a-reader",
+                "table-lock-queue"
             })
     void nothingIsWrongAndEverybodyComesBack(String name) throws Exception {
         assertThat(Checked.run(read(name, List.of()), Budget.ANY).violations()).isEmpty();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceRecovery;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -183,6 +184,40 @@ class ApplicationTierTest {
     }
 
     @Test
+    void usersCannotReachAnIsolatedZoneOrRegion() throws InvalidScenario {
+        RecoveryTime zone = writes(
+                run("{}", "faults=[{at: 20s, partition: {isolate: [us-east-1b]}}]", "application.health-check=30s"));
+        assertThat(zone.seconds()).isCloseTo(30, within(1.5));
+        String region = "faults=[{at: 20s, for: 80s, partition: {isolate: [us-east-1]}}]";
+        assertThat(figures(run("{standby: us-east-2, probe: shallow}", region)).service())
+                .isBetween(15.0, 32.0);
+    }
+
+    @Test
+    void theCauseNamesAnApplicationWithoutAStandby() throws InvalidScenario {
+        RunResult result = run(
+                "{}",
+                "duration=50s",
+                "topology={architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}",
+                "adjudicator.promise-interval=50ms");
+        assertThat(OutageCause.of(result, writes(result)).clause()).contains("application in us-east-1 is down");
+    }
+
+    @Test
+    void anOutageThatNoRequestObservedIsUnknown() throws InvalidScenario {
+        ServiceRecovery figures = figures(run("{}", "faults.lost.for=5s", "workload.web.arrivals=1/h"));
+        assertThat(figures.service()).isNull();
+        assertThat(figures.sentences()).startsWith("The recovery time of the service (no standby) is unknown");
+    }
+
+    @Test
+    void aWorkloadWithoutTheKeyBesideAHostedOneGetsAWarning() throws InvalidScenario {
+        String load = "region: us-east-1, arrivals: 5/s, transactions: {writes: 1}}";
+        RunResult result = run("{}", "duration=25s", "workload=[{name: web, " + load + ", {name: batch, " + load + "]");
+        assertThat(result.warnings()).anyMatch(each -> each.startsWith("batch: no fault stops its clients"));
+    }
+
+    @Test
     void commitsInFlightHaveAnUnknownOutcomeAndAreNotRetried() throws InvalidScenario {
         RunResult result =
                 run("{}", "duration=3s", "faults=[{at: 2s, region-outage: us-east-1}]", "workload.web.arrivals=500/s");
@@ -221,6 +256,10 @@ class ApplicationTierTest {
         String faults = "faults=[{at: 20s, region-outage: us-east-1}, {at: 19s, dns: stale}]";
         assertThat(switches(run("{standby: us-east-2}", faults, "duration=70s")))
                 .isEmpty();
+        String operator = "{standby: us-east-2, switch: operator, decision-time: 1s}";
+        assertThat(switches(run(operator, faults, "duration=70s"))).isEmpty();
+        assertThat(switches(run(operator, faults.replace("dns:", "for: 35s, dns:"), "duration=70s")))
+                .hasSize(1);
         assertThat(switches(run("{standby: us-east-2, switch: accelerator}", faults, "duration=70s")))
                 .hasSize(1);
     }

@@ -63,6 +63,33 @@ class TableLockTest {
     }
 
     @Test
+    void schemaChangesOfOneTableRunInTurn() throws InvalidScenario {
+        RunResult result = run(
+                "faults=[{at: 5s, schema-change: {table: orders, holds: 10s}}, {at: 6s, schema-change: {holds: 10s}},"
+                        + " {at: 7s, schema-change: {table: users, holds: 10s}}]");
+        assertThat(times(result, "table-lock-released").stream().map(Math::round))
+                .containsExactly(15L, 25L, 35L);
+    }
+
+    @Test
+    void replicasReplayTheLockOnlyWhileItIsHeld() throws InvalidScenario {
+        RunResult result = run("workload.busy.routing.reads=reader", "faults.ddl.schema-change.holds=10s");
+        assertThat(rto(result, "read").from()).isCloseTo(25, within(1.0));
+        assertThat(rto(result, "read").seconds()).isCloseTo(10, within(1.5));
+    }
+
+    @Test
+    void theKeepaliveEndsTheWaitForAReaderWhoseInstanceLostPower() throws InvalidScenario {
+        RunResult result = run(
+                "engine.keepalive=10s",
+                "workload=[{zone: us-east-1c, application: {}, schedule: [{at: 1s, reads: [1], work: 2s}]}]",
+                "faults=[{at: 2s, zone-outage: us-east-1c}, {at: 5s, schema-change: {}}]");
+        assertThat(times(result, "table-lock-released"))
+                .singleElement()
+                .satisfies(at -> assertThat(at).isBetween(11.0, 15.1));
+    }
+
+    @Test
     void aFailoverEndsTheSchemaChange() throws InvalidScenario {
         RunResult result = run(
                 "aurora.driver=wrapper",

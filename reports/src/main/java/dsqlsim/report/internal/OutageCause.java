@@ -8,8 +8,10 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceReturn;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The condition that blocked the requests of an outage. Every report takes its cause and its words from here. A cause states what the run
@@ -98,9 +100,33 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         if (time.downtime().partial()) {
             return "some requests fail while the fault lasts";
         }
+        if (usersAreStranded(result, time)) {
+            return "the application in " + time.region() + " is down, and no standby takes its users";
+        }
         return missing.contains(OutageEvidence.FAILOVER_ROUTING)
                 ? "clients are not routed to another region (routing.failover)"
                 : "the remaining components cannot serve the clients while the fault lasts";
+    }
+
+    /** True if an application in the outage's region had no instance during the outage, and its users did not move. */
+    private static boolean usersAreStranded(RunResult result, RecoveryTime time) {
+        if (time.from() == null) {
+            return false;
+        }
+        // Looked up, never iterated.
+        Set<String> stranded = new HashSet<>();
+        for (SystemEvent event : result.events()) {
+            if (time.seconds() != null && event.at() > time.from() + time.seconds()) {
+                continue;
+            }
+            if (event.type().equals(EventTypes.APPLICATION_DOWN) && ("in " + time.region()).equals(event.detail())) {
+                stranded.add(event.subject());
+            } else if (event.type().equals(EventTypes.TRAFFIC_SWITCH_STARTED)
+                    || (event.type().equals(EventTypes.APPLICATION_UP) && event.at() <= time.from())) {
+                stranded.remove(event.subject());
+            }
+        }
+        return !stranded.isEmpty();
     }
 
     /** Returns the cause as a sentence without its full stop. */

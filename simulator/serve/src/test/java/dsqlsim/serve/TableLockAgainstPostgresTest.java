@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs random schedules of open transactions, one schema change and single statements on real PostgreSQL and in the simulator. One
+ * Runs random schedules of open transactions, schema changes and single statements on real PostgreSQL and in the simulator. One
  * session starts in each step. Each must end in the same step on both sides.
  */
 @Tag("campaign")
@@ -81,7 +81,7 @@ class TableLockAgainstPostgresTest {
         return new PostgresConnection(address, Map.of(), pid -> {});
     }
 
-    /** Open transactions begin before the schema change, so that their commit is never queued itself. */
+    /** Open transactions begin before the first schema change, so that their commit is never queued itself. */
     private static List<Session> schedule(Random random) {
         int change = 1 + random.nextInt(3);
         List<Session> sessions = new ArrayList<>();
@@ -92,7 +92,7 @@ class TableLockAgainstPostgresTest {
                     random.nextInt(4) == 0 ? "b" : "a",
                     random.nextBoolean(),
                     commitsAt,
-                    step == change,
+                    step == change || (step > change && random.nextInt(4) == 0),
                     random.nextInt(4) == 0));
         }
         return sessions;
@@ -148,9 +148,13 @@ class TableLockAgainstPostgresTest {
         }
         text.append(
                 "  - {keys: {table: a}, schedule: [{at: 11s, reads: [0]}]}\n  - {keys: {table: b}, schedule: [{at: 11s, reads: [0]}]}\n");
-        Session change = sessions.stream().filter(Session::alters).findFirst().orElseThrow();
-        text.append("faults: [{at: %ds, schema-change: {table: %s, lock-timeout: %s, retry-after: never}}]\n"
-                .formatted(change.step + 1, change.table, change.timesOut ? "50ms" : "never"));
+        List<Session> changes =
+                new ArrayList<>(sessions.stream().filter(Session::alters).toList());
+        text.append("faults:\n");
+        for (Session each : changes) {
+            text.append("  - {at: %ds, schema-change: {table: %s, lock-timeout: %s, retry-after: never}}\n"
+                    .formatted(each.step + 1, each.table, each.timesOut ? "50ms" : "never"));
+        }
         Map<Integer, Integer> ended = new TreeMap<>();
         Observer observer = new Observer() {
             @Override
@@ -162,7 +166,13 @@ class TableLockAgainstPostgresTest {
 
             @Override
             public void noted(String type, String subject, String detail, long now) {
-                if (type.equals("table-lock-released") || type.equals("table-lock-timed-out")) {
+                boolean timedOut = type.equals("table-lock-timed-out");
+                if (timedOut || type.equals("table-lock-released")) {
+                    Session change = changes.stream()
+                            .filter(each -> each.table.equals(subject) && (!timedOut || each.step == stepAt(now)))
+                            .findFirst()
+                            .orElseThrow();
+                    changes.remove(change);
                     ended.put(change.step, stepAt(now));
                 }
             }

@@ -4,7 +4,6 @@ import dsqlsim.architecture.Gateway;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Settings;
 import dsqlsim.surroundings.Order;
-import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.internal.Hosting;
 import dsqlsim.world.World;
@@ -21,6 +20,9 @@ public final class ApplicationTier {
     private final List<HostedWorkload> workloads = new ArrayList<>();
 
     private final List<TrafficSwitch> switches = new ArrayList<>();
+
+    /** The names of the workloads without the key {@code application}. */
+    private final List<String> unstated;
 
     /** Null without a hosted workload. */
     private final InstanceGrid grid;
@@ -40,6 +42,10 @@ public final class ApplicationTier {
             boolean regionalEndpoints,
             List<Order> orders) {
         steps = new PendingSteps(world.simulation());
+        unstated = specs.stream()
+                .filter(each -> each.application() == null)
+                .map(WorkloadSpec::name)
+                .toList();
         grid = specs.stream().anyMatch(WorkloadSpec::hosted) ? new InstanceGrid(world) : null;
         for (WorkloadSpec spec : specs) {
             if (!spec.hosted()) {
@@ -107,15 +113,14 @@ public final class ApplicationTier {
         switches.forEach(each -> each.takeOut(region, out));
     }
 
-    /** Begins a fault of DNS in some regions, and returns the action that ends it. An accelerator gives no DNS answers. */
+    /** Begins a fault of DNS in some regions, and returns the action that ends it. */
     public Runnable dnsFault(boolean staleAnswers, boolean[] regions) {
         List<Runnable> ends = new ArrayList<>();
         for (HostedWorkload each : hosted().filter(one -> one.traffic != null).toList()) {
-            if (!staleAnswers) {
-                ends.add(each.traffic.checks.route53.suspendChecks(regions));
-            } else if (each.spec.application().switchKind() == SwitchKind.DNS) {
-                ends.add(each.traffic.checks.route53.keepAnswers(regions));
-            }
+            ends.add(
+                    staleAnswers
+                            ? each.traffic.keepAnswers(regions)
+                            : each.traffic.checks.route53.suspendChecks(regions));
         }
         return () -> ends.forEach(Runnable::run);
     }
@@ -149,12 +154,20 @@ public final class ApplicationTier {
         return workloads.get(workload) != null && workloads.get(workload).neededStandby();
     }
 
-    /** One sentence for each standby that rejects requests for good. */
+    /** One sentence for each standby that rejects requests for good, and for each workload that a fault spared by default. */
     public List<String> warnings() {
-        return hosted().filter(HostedWorkload::lacksCapacity)
-                .map(
-                        each -> each.spec.name()
-                                + ": the standby rejects the requests beyond its capacity, and never scales up. Set application.scale-up.")
-                .toList();
+        List<String> warnings = new ArrayList<>();
+        hosted().filter(HostedWorkload::lacksCapacity)
+                .forEach(
+                        each -> warnings.add(
+                                each.spec.name()
+                                        + ": the standby rejects the requests beyond its capacity, and never scales up. Set application.scale-up."));
+        if (wasDisturbed()) {
+            unstated.forEach(
+                    each -> warnings.add(
+                            each
+                                    + ": no fault stops its clients, so its figures cover only the database. Set 'application', or state 'application: external'."));
+        }
+        return warnings;
     }
 }

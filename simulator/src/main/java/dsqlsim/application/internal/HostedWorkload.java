@@ -92,6 +92,7 @@ final class HostedWorkload implements Hosting {
     }
 
     void refresh() {
+        boolean homeServed = fleets.get(0).isServing();
         for (RegionalFleet fleet : fleets) {
             if (fleet.refresh()) {
                 lostInstances = true;
@@ -100,7 +101,11 @@ final class HostedWorkload implements Hosting {
                 }
             }
         }
-        lostHome |= !fleets.get(0).isServing();
+        if (homeServed != fleets.get(0).isServing()) {
+            lostHome = true;
+            String type = homeServed ? EventTypes.APPLICATION_DOWN : EventTypes.APPLICATION_UP;
+            world.observer().noted(type, spec.name(), "in " + spec.region(), world.now());
+        }
     }
 
     boolean scalesUp() {

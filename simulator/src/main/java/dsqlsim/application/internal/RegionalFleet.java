@@ -38,7 +38,10 @@ final class RegionalFleet implements Hosting.Fleet {
     private final long key;
     private final List<ZoneTarget> targets = new ArrayList<>();
     private List<ZoneTarget> balanced;
+
+    /** The zones that open new connections: those that serve users, or else those with power. */
     private List<ZoneTarget> running;
+
     private Runnable onChange = () -> {};
 
     RegionalFleet(InstanceGrid grid, PendingSteps steps, WorkloadSpec spec, int userRegion, Distribution healthCheck) {
@@ -77,8 +80,10 @@ final class RegionalFleet implements Hosting.Fleet {
             }
         }
         rebalance();
+        boolean anyServes = isServing();
         running = targets.stream()
-                .filter(each -> grid.host(region, each.zone).up())
+                .filter(each ->
+                        anyServes ? each.serving : grid.host(region, each.zone).up())
                 .toList();
         onChange.run();
         return changed;

@@ -35,6 +35,9 @@ final class TrafficSwitch {
 
     private boolean deciding;
 
+    /** The number of active faults that keep DNS answers stale. */
+    private int staleFaults;
+
     TrafficSwitch(World world, PendingSteps steps, WorkloadSpec spec, HealthChecks checks, boolean hasOwnOrder) {
         this.world = world;
         this.steps = steps;
@@ -84,6 +87,21 @@ final class TrafficSwitch {
         }
     }
 
+    /** Keeps the DNS answers about some regions, and returns the action that ends this. An accelerator gives no DNS answers. */
+    Runnable keepAnswers(boolean[] regions) {
+        if (application.switchKind() == SwitchKind.ACCELERATOR) {
+            return () -> {};
+        }
+        Runnable ofChecks = application.switchKind() == SwitchKind.DNS ? checks.route53.keepAnswers(regions) : () -> {};
+        int ofHome = regions[world.geography().regionIndex(spec.region())] ? 1 : 0;
+        staleFaults += ofHome;
+        return () -> {
+            ofChecks.run();
+            staleFaults -= ofHome;
+            answer();
+        };
+    }
+
     private void healthChanged() {
         if (operatorResponds && !deciding && !takenOut[HOME] && !checks.isHealthy(HOME)) {
             deciding = true;
@@ -99,7 +117,7 @@ final class TrafficSwitch {
     /** Like Route 53, it returns the home region if neither is offered. */
     private void answer() {
         boolean standby = !isOffered(HOME) && isOffered(STANDBY);
-        if (standby == namesStandby()) {
+        if (staleFaults > 0 || standby == namesStandby()) {
             return;
         }
         changes.add(world.now());

@@ -21,7 +21,14 @@ public interface LockingDatabase {
             boolean behindTransaction,
             long holdNanos,
             long timeoutNanos,
-            long retryNanos) {}
+            long retryNanos) {
+        /** The name of the table for a schema change that locks every table. */
+        public static final String ALL_TABLES = "all tables";
+
+        public boolean overlaps(LockingDdl other) {
+            return table.equals(other.table) || table.equals(ALL_TABLES) || other.table.equals(ALL_TABLES);
+        }
+    }
 
     /** Begins a schema change, and returns the action that ends its long transaction. Empty if this node is not a running writer. */
     Optional<Runnable> migrate(LockingDdl migration);
