@@ -21,10 +21,14 @@ final class TablesParser {
     private static final String INTEGER = "(-?[0-9][0-9_]{0,25}(?:(?:\\.[0-9]{1,18})?[eE]\\+?[0-9]{1,2})?)";
     private static final Pattern RANGE = Pattern.compile(INTEGER + " *\\.\\. *" + INTEGER);
     /** A number with a comma, or the group of digits that YAML has split from one, as in {@code [1..2,500]}. */
-    private static final Pattern DIGIT_GROUP = Pattern.compile("^[0-9., -]*[0-9],[0-9][0-9., -]*$|^[0-9]{3}$");
+    private static final Pattern DIGIT_GROUP = Pattern.compile("^[0-9eE_., -]*[0-9],[0-9][0-9eE_., -]*$|^[0-9]{3}$");
+
+    private static final String RANGE_NOUN = "a range of integers such as '1..100'";
 
     private static final Shape<KeyRange> KEY_RANGE =
-            Shape.of("a range of integers such as '1..100'", TablesParser::range, new KeyRange(1, 1));
+            Shape.of(RANGE_NOUN, text -> range(text, false), new KeyRange(1, 1));
+    private static final Shape<KeyRange> RANGE_AFTER_COMMA =
+            Shape.of(RANGE_NOUN, text -> range(text, true), new KeyRange(1, 1));
     private static final Shape<String> NAME = Shape.of(
             "a table name of letters, digits, '_', '-' and '.', other than 'none'",
             text -> Optional.of(text)
@@ -78,7 +82,11 @@ final class TablesParser {
         List<KeyRange> key = yaml.byForm(
                 "a list of ranges such as [1..4, 1..10]",
                 one -> List.of(one.value(KEY_RANGE)),
-                list -> list.list(each -> each.value(KEY_RANGE)),
+                list -> {
+                    List<KeyRange> ranges = new ArrayList<>();
+                    list.list(each -> ranges.add(each.value(ranges.isEmpty() ? KEY_RANGE : RANGE_AFTER_COMMA)));
+                    return ranges;
+                },
                 null);
         if (key.isEmpty() || key.size() > COLUMNS_MAX) {
             yaml.reject("expected 1 to " + COLUMNS_MAX + " key columns; omit 'key' for a table without a key");
@@ -86,13 +94,13 @@ final class TablesParser {
         return key;
     }
 
-    private static Optional<KeyRange> range(String text) {
+    private static Optional<KeyRange> range(String text, boolean afterComma) {
         Matcher matcher = RANGE.matcher(text);
         if (!matcher.matches()) {
-            if (DIGIT_GROUP.matcher(text).find()) {
+            if (DIGIT_GROUP.matcher(text).find() || (afterComma && text.matches(INTEGER))) {
                 throw new IllegalArgumentException(
                         "'" + text
-                                + "' is not a range such as '1..100'. Commas separate the key's columns; write a large number as 100000 or 100_000");
+                                + "' is not a range such as '1..100'. Commas separate the key's columns; write a large number as 100000 or 100_000, and a fraction as 1.5e6");
             }
             return Optional.empty();
         }

@@ -146,8 +146,15 @@ class ScenarioSpellingTest {
 
     @Test
     void aCommaInAKeyRangeIsNamed() {
-        for (String key :
-                List.of("[1..100,000]", "[1..2,500]", "[1..4, 1..2,500]", "'1..1,000,000'", "[1,500..2,500]")) {
+        for (String key : List.of(
+                "[1..100,000]",
+                "[1..2,500]",
+                "[1..4, 1..2,500]",
+                "'1..1,000,000'",
+                "[1,500..2,500]",
+                "[1..1,5e6]",
+                "1..1,5e6",
+                "[1..1,50]")) {
             assertThat(problems(Library.bundled("tpc-b"), "tables.accounts.key=" + key))
                     .as(key)
                     .anyMatch(each -> each.toString().contains("write a large number as 100000 or 100_000"));
