@@ -2,6 +2,7 @@ package dsqlsim.pgbench;
 
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.scenario.internal.ApplicationQuestion;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.Quantity;
@@ -57,12 +58,14 @@ final class ImportedScenario {
         if (file.list("workload").maps().isEmpty()) {
             file.remove("workload")
                     .put("workload", new YamlList().add(newWorkload(imported)).blankLine());
+            ApplicationQuestion.update(file);
             return;
         }
         List<YamlMap> workloads = file.list("workload").maps();
         if (options.replacesLoad() || workloads.stream().anyMatch(each -> each.has("schedule"))) {
             shareLoad(workloads, imported);
         }
+        ApplicationQuestion.update(file);
         int firstClient = 0;
         for (YamlMap workload : workloads) {
             workload.remove("keys").remove("schedule").put("transactions", imported.transactions(firstClient));

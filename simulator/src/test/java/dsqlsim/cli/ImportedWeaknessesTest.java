@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Infrastructure that would fail in a real outage must not import as if it were sound. */
 class ImportedWeaknessesTest {
     private static final String DSQL = resource("dsql_cluster.db", "'tags': {'a': 'b'}");
+    private static final String PEERED = resource(
+            "dsql_cluster.db",
+            "'multi_region_properties': [{'witness_region': 'us-west-2', 'clusters': ['us-east-2']}]");
     private static final String BY_TAG = "'selection_tag': [{'key': 'a', 'value': 'b'}]";
     private static final String LARGE = "db.r6g.large";
 
@@ -90,6 +93,73 @@ class ImportedWeaknessesTest {
                 "backup_vault_lock_configuration.l",
                 "'backup_vault_name': 'v', 'min_retention_days': %d, 'max_retention_days': %d".formatted(least, most));
         assertThat(terraform(DSQL, backups("", BY_TAG), lock).settings()).contains("backup.every: " + every);
+    }
+
+    private InfrastructureRun application(String check, String standbyTasks) throws IOException {
+        String record =
+                "'name': 'a', 'type': 'A', 'set_identifier': '%1$s', 'failover_routing_policy': [{'type': '%2$s'}],"
+                        + " 'health_check_id': 'h', 'alias': [{'name': 'web.%1$s.elb.amazonaws.com'}]";
+        return terraform(
+                PEERED,
+                resource("route53_record.p", record.formatted("us-east-1", "PRIMARY")),
+                resource("route53_record.s", record.formatted("us-east-2", "SECONDARY")),
+                resource("route53_health_check.h", "'id': 'h', 'type': '" + check + "'"),
+                resource("ecs_service.a", "'desired_count': 8, 'launch_type': 'FARGATE'"),
+                resource("ecs_service.b", "'region': 'us-east-2'" + standbyTasks));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "HTTPS | 2 | {standby: us-east-2, capacity: 25%, switch: dns}",
+                "TCP | 0 | {standby: us-east-2, capacity: 0%, switch: dns, probe: shallow}",
+                "RECOVERY_CONTROL | 9 | {standby: us-east-2, capacity: 100%, switch: operator}"
+            })
+    void recordsOfLoadBalancersMoveTheUsersAndNotTheConnections(String check, int tasks, String expected)
+            throws IOException {
+        InfrastructureRun run = application(check, ", 'desired_count': " + tasks);
+        assertThat(run.settings()).contains("application: " + expected).doesNotContain("route53.checkers: 0");
+        assertThat(run.text()).doesNotContain("by: dns", "Where does the application run", "launch_type");
+    }
+
+    @Test
+    void anUnknownCapacityIsACaveat() throws IOException {
+        assertThat(application("HTTPS", "").text()).contains("set application.capacity");
+    }
+
+    @Test
+    void aRepeatedImportKeepsTheUsersTimersAndFollowsTheFiles() throws IOException {
+        Path first = Files.writeString(
+                folder.resolve("first.yaml"),
+                application("HTTPS", ", 'desired_count': 2")
+                        .text()
+                        .replace("switch: dns", "switch: dns, scale-up: 4m"));
+        application("HTTPS", ", 'desired_count': 4");
+        Object[] again = {"terraform", folder.resolve("plan.json"), "--region=us-east-1", "--into", first};
+        assertThat(InfrastructureRun.of(again).settings())
+                .contains("application: {standby: us-east-2, capacity: 50%, switch: dns, scale-up: 4m}");
+
+        Files.writeString(first, terraform(PEERED).text());
+        assertThat(InfrastructureRun.of(again).text()).containsOnlyOnce("# Where does the application run");
+        terraform(PEERED, resource("lb.web", "'internal': false"));
+        assertThat(InfrastructureRun.of(again).text())
+                .contains("application: {standby: none}")
+                .doesNotContain("Where does the application run");
+    }
+
+    @Test
+    void anAcceleratorGivesTheSwitchAndItsTimers() throws IOException {
+        String group = "'endpoint_group_region': '%s', 'health_check_interval_seconds': 10, 'threshold_count': %d";
+        InfrastructureRun run = terraform(
+                PEERED,
+                resource("globalaccelerator_endpoint_group.a", group.formatted("us-east-1", 2)),
+                resource("globalaccelerator_endpoint_group.b", group.formatted("us-east-2", 4)));
+        assertThat(run.settings())
+                .contains(
+                        "application: {standby: us-east-2, switch: accelerator, probe: shallow}",
+                        "route53.interval: 10s",
+                        "route53.failure-threshold: 4");
     }
 
     @Test
@@ -170,9 +240,7 @@ class ImportedWeaknessesTest {
         return terraform(Stream.concat(
                         Stream.of(more),
                         Stream.of(
-                                resource(
-                                        "dsql_cluster.db",
-                                        "'multi_region_properties': [{'witness_region': 'us-west-2', 'clusters': ['us-east-2']}]"),
+                                PEERED,
                                 resource(
                                         "route53_record.p",
                                         record.formatted(

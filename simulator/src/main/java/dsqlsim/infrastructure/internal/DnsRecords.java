@@ -163,12 +163,12 @@ final class DnsRecords {
                     .forEach(each ->
                             sketch.approximate(each, "records whose name is unknown are assumed to share one name"));
         }
-        sketch.routing = Optional.of(new SketchedRouting(policy, endpoints));
-        sketch.caveats.add("all clients are assumed to reach the database through the DNS name of "
-                + records.get(0).address());
         used.forEach((record, region) -> sketch.exact(record, policy + " routing to " + region));
         timeToLive(used.keySet());
-        healthChecks(used, endpoints);
+        List<CloudResource> unchecked = healthChecks(used, endpoints);
+        boolean operated = !unchecked.isEmpty()
+                && unchecked.stream().allMatch(each -> each.get("type").is("RECOVERY_CONTROL"));
+        sketch.routing = Optional.of(new SketchedRouting(policy, endpoints, List.copyOf(used.keySet()), operated));
     }
 
     private String regionOf(CloudResource record, List<CloudResource> records) {
@@ -233,7 +233,8 @@ final class DnsRecords {
                 : record.get("ttl").whole(0, Integer.MAX_VALUE);
     }
 
-    private void healthChecks(Map<CloudResource, String> records, Map<String, Integer> weights) {
+    /** Returns the records and checks that keep a failed endpoint in DNS. */
+    private List<CloudResource> healthChecks(Map<CloudResource, String> records, Map<String, Integer> weights) {
         HealthCheckRules checks = new HealthCheckRules(sketch, check -> regionNamedBy(check.get("fqdn")));
         List<CloudResource> unchecked = new ArrayList<>();
         records.forEach((record, region) -> {
@@ -260,5 +261,6 @@ final class DnsRecords {
             }
         });
         checks.translate(unchecked.stream().findFirst());
+        return unchecked;
     }
 }

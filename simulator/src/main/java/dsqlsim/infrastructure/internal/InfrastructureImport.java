@@ -77,6 +77,8 @@ public final class InfrastructureImport {
                         choices.experiment(),
                         inventory)
                 .ifPresent(each -> new FisExperiment(sketch, each).translate(this::attempt)));
+        ApplicationResources application = new ApplicationResources(sketch);
+        attempt(application::translate);
         if (questions.isEmpty()) {
             questions.addAll(inventory.supplied().unused());
         }
@@ -84,8 +86,7 @@ public final class InfrastructureImport {
             throw new InvalidScenario(List.copyOf(questions));
         }
         stateAssumedReferences(sketch);
-        sketch.caveats.addAll(inventory.reportAttributes());
-        ScenarioMerge merge = new ScenarioMerge(sketch, base);
+        ScenarioMerge merge = new ScenarioMerge(sketch, application, base);
         String topology = sketch.database.architecture() + " in " + String.join(", ", sketch.endpoints())
                 + sketch.witness.map(each -> ", with the witness " + each).orElse("");
         return new ImportedSystem(merge.text(input), topology, merge.changes());

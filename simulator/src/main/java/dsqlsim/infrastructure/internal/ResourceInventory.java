@@ -61,8 +61,6 @@ public final class ResourceInventory {
             "Region switch plans are not imported; write the steps under 'operations'",
             "aws_resiliencehub_resiliency_policy|AWS::ResilienceHub::ResiliencyPolicy|AWS::ResilienceHubV2::Policy",
             "resiliency policies are not imported; write their targets under 'objectives'",
-            "aws_globalaccelerator_endpoint_group|AWS::GlobalAccelerator::EndpointGroup",
-            "Global Accelerator is not modelled; describe the failover under 'routing'",
             "awscc_(dsql|rds|backup|fis|route53)_.*",
             "only the resources of the aws provider are read",
             "aws_cloudformation_stack|AWS::CloudFormation::Stack",

@@ -180,6 +180,19 @@ enum ResourceKind {
             plain("failover", "failover_routing_policy.type", "Failover"),
             plain("latency_region", "latency_routing_policy.region", "Region"),
             plain("weight", "weighted_routing_policy.weight", "Weight")),
+    ACCELERATOR_GROUP(
+            "aws_globalaccelerator_endpoint_group",
+            "AWS::GlobalAccelerator::EndpointGroup",
+            plain("endpoint_region", "endpoint_group_region", "EndpointGroupRegion"),
+            plain("interval", "health_check_interval_seconds", "HealthCheckIntervalSeconds"),
+            plain("threshold", "threshold_count", "ThresholdCount"),
+            plain("protocol", "health_check_protocol", "HealthCheckProtocol")),
+    CONTAINER_SERVICE("aws_ecs_service", "AWS::ECS::Service", plain("size", "desired_count", "DesiredCount")),
+    SCALING_GROUP(
+            "aws_autoscaling_group",
+            "AWS::AutoScaling::AutoScalingGroup",
+            plain("size", "desired_capacity", "DesiredCapacity"),
+            plain("min_size", "MinSize")),
     ALARM(
             "aws_cloudwatch_metric_alarm",
             "AWS::CloudWatch::Alarm",

@@ -7,6 +7,7 @@ import dsqlsim.infrastructure.internal.SystemSketch.SketchedSetting;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.scenario.internal.ApplicationQuestion;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.Problem;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /** Writes a sketch as a new scenario, or into an existing one. A repeated import replaces what the earlier one wrote. */
 final class ScenarioMerge {
     private static final String CAVEAT_PREFIX = "infrastructure: ";
-    private static final String SOURCE_NOTE = "imported from ";
+    static final String SOURCE_NOTE = "imported from ";
     private static final Pattern IMPORTED_SETTING = Pattern.compile("(?m)^ +([a-z0-9.-]+): [^#\\n]*# " + SOURCE_NOTE);
     private static final long SECOND = 1_000_000_000L;
 
@@ -52,13 +53,16 @@ final class ScenarioMerge {
             """;
 
     private final SystemSketch sketch;
+    private final ApplicationResources application;
     private final Scenario base;
     private final boolean isNew;
     private final YamlMap file;
     private final Set<String> changes = new LinkedHashSet<>();
 
-    ScenarioMerge(SystemSketch sketch, Optional<Scenario> into) throws InvalidScenario {
+    ScenarioMerge(SystemSketch sketch, ApplicationResources application, Optional<Scenario> into)
+            throws InvalidScenario {
         this.sketch = sketch;
+        this.application = application;
         isNew = into.isEmpty();
         base = isNew ? ScenarioReader.read("new scenario", NEW_SCENARIO, List.of()) : into.get();
         file = Document.editable(base.source().text());
@@ -82,6 +86,15 @@ final class ScenarioMerge {
         for (int i = 0; i < workloads.size(); i++) {
             place(workloads.get(i), base.workloads().get(i), moves);
         }
+        ApplicationQuestion.update(file);
+        if (application.ownsDns() && workloads.stream().allMatch(ScenarioMerge::isOperated)) {
+            // The operator responds to failed checks, so the model must probe. No workload follows the checks by
+            // itself.
+            sketch.routing
+                    .filter(SketchedRouting::operated)
+                    .ifPresent(each -> sketch.settings.remove("route53.checkers"));
+        }
+        sketch.caveats.addAll(sketch.inventory.reportAttributes());
         settings();
         monitors();
         faults();
@@ -128,26 +141,21 @@ final class ScenarioMerge {
         if (workload.has("region") || workload.has("zone")) {
             workload.put("region", region);
         }
-        if (workload.get("application") instanceof YamlMap application
-                && application.has("standby")
-                && !"none".equals(application.text("standby"))) {
-            String standby = application.text("standby");
-            moves.of(standby)
-                    .filter(each -> !each.equals(region))
-                    .ifPresentOrElse(each -> application.put("standby", each), () -> {
-                        changes.add("the application of " + spec.name() + " lost its standby in " + standby);
-                        Stream.of("standby", "capacity", "scale-up", "switch", "probe", "decision-time")
-                                .forEach(application::remove);
-                    });
-        }
+        host(workload, spec.name(), region, moves);
         YamlMap routing = workload.get("routing") instanceof YamlMap own ? own : new YamlMap().flow();
-        if (sketch.routing.isPresent()) {
+        if (sketch.routing.isPresent() && !(application.ownsDns() && workload.get("application") instanceof YamlMap)) {
+            sketch.caveats.add("all clients are assumed to reach the database through the DNS name of "
+                    + sketch.routing.get().records().get(0).address());
             String before = routing.isEmpty() ? "" : routing.toString();
             routeByDns(routing, sketch.routing.get(), region);
             if (!before.isEmpty() && !before.equals(routing.toString())) {
                 changes.add("the routing of " + spec.name() + " now follows the DNS records");
             }
         } else {
+            if (application.ownsDns() && "dns".equals(routing.text("by"))) {
+                changes.add("the DNS records now move the users of " + spec.name() + ", and not its connections");
+                Stream.of("by", "policy", "home", "failover", "weights").forEach(routing::remove);
+            }
             keepRouting(routing, spec, region, moves);
         }
         workload.putBefore("transactions", "routing", routing.isEmpty() ? null : routing);
@@ -155,6 +163,38 @@ final class ScenarioMerge {
             sketch.caveats.add("the files do not show how clients fail over, so " + spec.name()
                     + " uses one endpoint; set routing.failover if it can use another");
         }
+    }
+
+    /** Writes the key {@code application}, unless the user has written it. The user's timers stay in an imported one. */
+    private void host(YamlMap workload, String name, String region, RegionMoves moves) {
+        YamlNode old = workload.get("application");
+        if (old == null || old.hasNote(SOURCE_NOTE)) {
+            YamlMap imported = application.of(region).orElse(null);
+            if (imported != null && imported.has("switch") && old instanceof YamlMap earlier) {
+                imported.put("scale-up", earlier.get("scale-up"));
+                if ("operator".equals(imported.text("switch"))) {
+                    imported.put("decision-time", earlier.get("decision-time"));
+                }
+            }
+            if (!isNew && !String.valueOf(old).equals(String.valueOf(imported))) {
+                changes.add("the application of " + name
+                        + (imported == null ? " is no longer stated" : " now follows the files"));
+            }
+            workload.putBefore("transactions", "application", imported);
+        } else if (old instanceof YamlMap own && own.has("standby") && !"none".equals(own.text("standby"))) {
+            String standby = own.text("standby");
+            moves.of(standby)
+                    .filter(each -> !each.equals(region))
+                    .ifPresentOrElse(each -> own.put("standby", each), () -> {
+                        changes.add("the application of " + name + " lost its standby in " + standby);
+                        Stream.of("standby", "capacity", "scale-up", "switch", "probe", "decision-time")
+                                .forEach(own::remove);
+                    });
+        }
+    }
+
+    private static boolean isOperated(YamlMap workload) {
+        return workload.get("application") instanceof YamlMap own && "operator".equals(own.text("switch"));
     }
 
     private static void routeByDns(YamlMap routing, SketchedRouting dns, String region) {

@@ -19,8 +19,14 @@ final class SystemSketch {
     /** A model parameter, with the address of the resource that gave it. */
     record SketchedSetting(String value, String source) {}
 
-    /** DNS routing: the policy, and the endpoints in failover order, each with its weight. */
-    record SketchedRouting(String policy, Map<String, Integer> endpoints) {}
+    /**
+     * DNS routing.
+     *
+     * @param endpoints the regions in failover order, each with its weight
+     * @param operated true if routing controls are the only checks that detect no outage
+     */
+    record SketchedRouting(
+            String policy, Map<String, Integer> endpoints, List<CloudResource> records, boolean operated) {}
 
     /** A fault, with its times from the start of its experiment. */
     record SketchedFault(String id, long startSeconds, long seconds, String kind, YamlMap arguments) {}

@@ -41,6 +41,16 @@ public abstract sealed class YamlNode permits YamlScalar, YamlList, YamlMap {
         return this;
     }
 
+    /** Removes a one-line comment above the value. */
+    public void removeComment(String text) {
+        above.removeIf(("# " + text)::equals);
+    }
+
+    /** Returns true if the comment at the end of the value's first line starts with a text. */
+    public boolean hasNote(String prefix) {
+        return note.strip().startsWith(prefix);
+    }
+
     /** Adds an empty line above the value. */
     public YamlNode blankLine() {
         above.add("");
