@@ -110,7 +110,7 @@ class ApplicationTierTest {
         if (strategy.equals("active/active")) {
             overrides.add(
                     "workload=[{name: web, region: us-east-1, arrivals: 20/s, transactions: {writes: 1}, timeout: 2s},"
-                            + " {name: other, region: us-east-2, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s, application: {standby: us-east-1}}]");
+                            + " {name: other, region: us-east-2, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s, application: {standby: us-east-1, probe: shallow}}]");
         }
         RunResult result = run(
                 "{standby: us-east-2, probe: shallow, capacity: " + capacity + ", scale-up: " + scaleUp + "s, switch: "
@@ -120,6 +120,10 @@ class ApplicationTierTest {
         // The checkers of the lost region count for three intervals after their last report. A probe fails after 2 s.
         double earliest = Math.max((threshold - 1) * interval + 2, 2 * interval);
         double latest = Math.max(threshold * interval + 2, 3 * interval) + interval + 1;
+        if (strategy.equals("backup and restore") && databaseWork + 3 < latest) {
+            // A restore into another region restarts the health checks that have not failed yet.
+            latest += databaseWork + 3;
+        }
         int effectiveTtl = kind.equals("accelerator") ? 0 : ttl;
         double afterDetection = decision + Math.max(effectiveTtl, scaleUp);
         // At 20 requests per second, the first and the last user move within this time of the ends of the TTL.
