@@ -9,6 +9,7 @@ final class OperationLog {
     private long[] ends = new long[16];
 
     private int[] kinds = new int[16];
+    private boolean[] queued = new boolean[16];
     private long first;
     private long next;
 
@@ -27,6 +28,27 @@ final class OperationLog {
 
     int kind(long number) {
         return kinds[slot(number)];
+    }
+
+    /** True if it spent most of its time in a backlog for a connection. */
+    boolean queued(long number) {
+        return queued[slot(number)];
+    }
+
+    /** Marks the operations that started at a time as {@link #queued}. */
+    void markQueued(long start) {
+        long low = first;
+        for (long high = next; low < high; ) {
+            long middle = (low + high) >>> 1;
+            if (start(middle) < start) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        for (; low < next && start(low) == start && !queued(low); low++) {
+            queued[slot(low)] = true;
+        }
     }
 
     boolean open(long number) {
@@ -52,6 +74,7 @@ final class OperationLog {
         starts[slot] = now;
         ends[slot] = OPEN;
         kinds[slot] = kind;
+        queued[slot] = false;
         return next++;
     }
 
@@ -75,15 +98,18 @@ final class OperationLog {
         long[] oldStarts = starts;
         long[] oldEnds = ends;
         int[] oldKinds = kinds;
+        boolean[] oldQueued = queued;
         int mask = oldStarts.length - 1;
         starts = new long[2 * oldStarts.length];
         ends = new long[starts.length];
         kinds = new int[starts.length];
+        queued = new boolean[starts.length];
         for (long number = first; number < next; number++) {
             int old = (int) number & mask;
             starts[slot(number)] = oldStarts[old];
             ends[slot(number)] = oldEnds[old];
             kinds[slot(number)] = oldKinds[old];
+            queued[slot(number)] = oldQueued[old];
         }
     }
 }

@@ -138,6 +138,11 @@ final class RecoverySeries {
         }
     }
 
+    /** The request that started at a time spent most of its time in a backlog for a connection. */
+    void queued(long start) {
+        log.markQueued(start);
+    }
+
     /** Starts judging requests at the first fault. {@code listener} receives each lapse when it ends. */
     void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<ServiceOutage> listener) {
         windows = faults;

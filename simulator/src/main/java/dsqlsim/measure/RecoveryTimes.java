@@ -173,6 +173,7 @@ final class RecoveryTimes {
             if (last.endpoint >= 0) {
                 lastSuccessAt[last.endpoint] = last.endedAt;
             }
+            markIfQueued(last);
         }
         List<Attempt> unserved = waits.finished(last);
         if (!unserved.isEmpty()) {
@@ -182,6 +183,22 @@ final class RecoveryTimes {
             waits.log(unserved, origins[region + own].waits(), origins[region + other].waits());
             for (RecoverySeries[] pair : subsets.pairsOf(last.plan)) {
                 waits.log(unserved, pair[own].waits(), pair[other].waits());
+            }
+        }
+    }
+
+    /** Closed-loop clients that share a pool wait for it in normal operation too. */
+    private void markIfQueued(Attempt last) {
+        long ownNanos = last.endedAt - last.beganAt;
+        if (last.beganAt >= 0
+                && last.endedAt - last.startedAt > OutageRules.RULES.latencySpread() * ownNanos
+                && plan.workloads().get(last.plan.workload).clients() == 0) {
+            origins[index(last.region, last.plan)].queued(last.offeredAt);
+            for (RecoverySeries[] pair : subsets.pairsOf(last.plan)) {
+                pair[last.plan.readOnly() ? READ : WRITE].queued(last.offeredAt);
+            }
+            if (last.endpoint >= 0) {
+                endpoints[index(last.endpoint, last.plan)].queued(last.startedAt);
             }
         }
     }

@@ -255,7 +255,7 @@ final class RequestJudge {
 
     private boolean isInTime(long number, long end) {
         long nanos = end - log.start(number);
-        return nanos <= limits.limitNanos(log.kind(number)) || slow.covers(log.kind(number), log.start(number), nanos);
+        return nanos <= limits.limitNanos(log.kind(number)) || slow.covers(number, nanos);
     }
 
     /** The latency of a request beyond the usual. */

@@ -10,6 +10,7 @@ import java.util.List;
 /**
  * Distinguishes slow service from a stall. During a stall, waiting times fall by one second per second, because all requests are
  * answered when it ends. During slow service they stay level. Late requests that succeed during slow service count as served.
+ * A backlog that drains slowly after a stall looks level too, so a request that mostly waited for a connection is never slow service.
  */
 final class SlowPeriods {
     private static final long CHECK_EVERY_NANOS = 1_000_000_000L;
@@ -61,11 +62,12 @@ final class SlowPeriods {
         return Long.MAX_VALUE;
     }
 
-    /** True if a request that started at a time and took so long belongs to slow service. */
-    boolean covers(int kind, long start, long nanos) {
+    /** True if a request that took so long belongs to slow service. */
+    boolean covers(long number, long nanos) {
+        long start = log.start(number);
         for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > start; i--) {
             if (periods.get(i).from <= start && nanos <= periods.get(i).limitNanos) {
-                return nanos < timeouts[kind];
+                return nanos < timeouts[log.kind(number)] && !log.queued(number);
             }
         }
         return false;
@@ -74,7 +76,10 @@ final class SlowPeriods {
     private boolean isLateSuccess(long number) {
         long nanos = log.end(number) - log.start(number);
         int kind = log.kind(number);
-        return log.succeeded(number) && nanos > limits.limitNanos(kind) && nanos < timeouts[kind];
+        return log.succeeded(number)
+                && !log.queued(number)
+                && nanos > limits.limitNanos(kind)
+                && nanos < timeouts[kind];
     }
 
     private void check(long from) {

@@ -154,6 +154,20 @@ class OutageDefinitionTest {
         assertThat(farFailover("{rto: 20s, within: 1s}").objective().verdict()).isEqualTo(Verdict.MISSED);
     }
 
+    /** The pool is 88 % busy, so the waits after the pause fall too slowly to tell them from slow service by their slope. */
+    @Test
+    void aBacklogThatDrainsSlowlyDoesNotHideTheStallBeforeIt() {
+        RunResult result = VerdictCases.run(
+                MULTI_AZ.replace("aurora-multi-az", "self-managed"),
+                workload("app", "us-east-1", "arrivals: 40/s, transactions: [{name: t, writes: 1, work: 220ms}]"),
+                "workload.app.connections.pool=10",
+                "workload.app.timeout=30s",
+                "duration=120s",
+                "faults=[{id: f, at: 10s, for: 6s, pause: {role: database}}]");
+        assertThat(writes(result, "f").seconds()).isGreaterThan(20);
+        assertThat(writes(result, "f").from()).isCloseTo(10, within(0.5));
+    }
+
     private static FaultResult farFailover(String objective) {
         RunResult result = VerdictCases.run(
                 "{regions: [ap-northeast-1, ap-south-1], witness: ap-northeast-3, shards: 1}",
