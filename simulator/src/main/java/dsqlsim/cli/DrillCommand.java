@@ -98,6 +98,12 @@ final class DrillCommand implements Callable<Integer> {
     private List<String> injections = List.of();
 
     @Option(
+            names = "--trust-inject",
+            description = "Count a command that no client noticed as a fault that the system survived. Default: it"
+                    + " verifies nothing.")
+    private boolean trustInject;
+
+    @Option(
             names = "--fault-type",
             paramLabel = "TYPE",
             description = "The objective that judges the faults: application, infrastructure, zone or region."
@@ -226,6 +232,7 @@ final class DrillCommand implements Callable<Integer> {
                 share,
                 rows,
                 commands,
+                trustInject,
                 type(scenario),
                 quiet);
     }

@@ -27,6 +27,7 @@ public interface Driller {
      * @param urls each {@code [REGION=]URL}; they may contain passwords
      * @param passwordCommand empty without one
      * @param loadedRows the most rows of each table that are loaded before the run
+     * @param trustsCommands true if a command that no client noticed counts as a fault
      * @param quiet true if no line is to be logged for each second
      */
     record DrillRequest(
@@ -38,6 +39,7 @@ public interface Driller {
             double scale,
             int loadedRows,
             List<FaultCommand> injections,
+            boolean trustsCommands,
             Disruption faultType,
             boolean quiet) {}
 

@@ -6,12 +6,14 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.measure.UsersAway;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The faults of a drill: the user's commands, or without any the outages that were seen. */
@@ -21,7 +23,16 @@ final class DrillFaults {
     /** A fault that was only seen begins this long before its first unserved request. */
     private static final long LEAD_NANOS = 1_000_000L;
 
+    private static final String INJECTION = "injection";
+    private static final String UNNOTICED =
+            "no client noticed the command: if you know that it caused the fault, pass --trust-inject";
+    /** An outage that began less long before a command may consist of requests that the command itself interrupted. */
+    private static final long IN_FLIGHT_NANOS = 1_000_000_000L;
+
     private record Start(String id, String kind, String description, long atNanos) {}
+
+    /** It must observe the replay. */
+    final FaultEvidence evidence;
 
     private final DrillRequest request;
     private final List<Start> starts = new ArrayList<>();
@@ -40,6 +51,7 @@ final class DrillFaults {
         if (starts.isEmpty() && firstLossNanos.isPresent()) {
             starts.add(new Start("data-loss", "data-loss", "observed", firstLossNanos.getAsLong()));
         }
+        evidence = new FaultEvidence(all(), request.scenario().workloads().size());
     }
 
     /** The time from which the live pass looks for outages. */
@@ -72,14 +84,15 @@ final class DrillFaults {
         for (int i = 0; i < commands.started(); i++) {
             long at = request.injections().get(i).atNanos();
             boolean joins = !starts.isEmpty()
-                    && (at == last().atNanos
+                    && (at - last().atNanos <= IN_FLIGHT_NANOS
                             || outages.stream()
-                                    .anyMatch(each -> each.from() * 1e9 < at - LEAD_NANOS && at < each.to() * 1e9));
+                                    .anyMatch(
+                                            each -> each.from() * 1e9 < at - IN_FLIGHT_NANOS && at < each.to() * 1e9));
             if (joins) {
                 warnings.add(InjectedCommands.name(i) + " ran at " + Figures.moment(at / 1e9)
                         + ", and counts as part of fault '" + last().id + "'.");
             } else {
-                starts.add(new Start("inject-" + (i + 1), "injection", InjectedCommands.name(i), at));
+                starts.add(new Start("inject-" + (i + 1), INJECTION, InjectedCommands.name(i), at));
             }
             commands.failure(i).ifPresent(clause -> failures.putIfAbsent(last().id, clause));
             if (commands.isRunning(i)) {
@@ -112,13 +125,27 @@ final class DrillFaults {
         return faults;
     }
 
-    /** Returns the reason why a fault's command proves nothing, as a clause; null if it succeeded. */
-    String failure(String faultId) {
-        return failures.get(faultId);
+    /**
+     * Returns the reason why the measurement of a fault verifies nothing, as a clause. One noticed fault among {@code all} is enough,
+     * because other commands may prepare it or clean up.
+     */
+    Optional<String> whyUnverified(FaultResult fault, List<FaultResult> all) {
+        boolean unnoticed = !request.trustsCommands() && all.stream().noneMatch(evidence::wasNoticed);
+        return Optional.ofNullable(failures.get(fault.id()))
+                .or(evidence::missingBaseline)
+                .or(() -> evidence.hiddenStall(fault))
+                .or(() -> unnoticed && fault.kind().equals(INJECTION) ? Optional.of(UNNOTICED) : Optional.empty());
     }
 
-    List<String> warnings() {
-        return warnings;
+    List<String> warnings(List<FaultResult> all) {
+        List<String> sentences = new ArrayList<>(warnings);
+        if (all.stream().anyMatch(evidence::wasNoticed)) {
+            all.stream()
+                    .filter(each -> each.kind().equals(INJECTION) && !evidence.wasNoticed(each))
+                    .forEach(each -> sentences.add("No client noticed " + each.description()
+                            + ". If it was meant to cause a fault, check that it did."));
+        }
+        return sentences;
     }
 
     private static Fault fault(DrillRequest request, Start start, long lastsNanos) {

@@ -97,7 +97,7 @@ public final class JdbcDriller implements Driller {
 
         private RunResult replay(AnswerRecording recording, LiveResult live, MarkAudit audit, DrillFaults faults) {
             Pass pass = new Pass(request, DrillGateway.Wire.NONE, audit::isLost);
-            RunResult result = pass.run(faults.all(), live.endNanos(), List.of(), simulation -> {
+            RunResult result = pass.run(faults.all(), live.endNanos(), List.of(faults.evidence), simulation -> {
                         recording.replay(arrival -> pass.deliver(simulation, arrival.atNanos(), arrival));
                         simulation.runUntil(live.endNanos());
                     })

@@ -68,11 +68,12 @@ final class LivePass {
                 background.execute(() -> log.accept(line));
             }
         });
+        FirstTrouble trouble = new FirstTrouble(DrillFaults.firstNanos(request));
         try {
             Trial trial = pass.run(
                     DrillFaults.provisional(request),
                     request.durationNanos(),
-                    List.of(recording, status),
+                    List.of(recording, status, trouble),
                     simulation -> {
                         try (wire) {
                             pace(simulation, interrupted, now -> {
@@ -84,7 +85,7 @@ final class LivePass {
                         }
                         endNanos = simulation.now();
                     });
-            return new LiveResult(endNanos, pass.digest(), trial.away(), schedule, wire.otherErrors());
+            return new LiveResult(endNanos, pass.digest(), trouble.trimmed(trial.away()), schedule, wire.otherErrors());
         } finally {
             background.shutdown();
         }

@@ -9,6 +9,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario.Expectation;
 import java.util.ArrayList;
@@ -39,7 +40,10 @@ final class MeasuredResult {
     static RunResult of(
             RunResult replayed, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<String> notes) {
         List<FaultResult> judged = replayed.faults().stream()
-                .map(each -> qualified(each, measurement, faults.failure(each.id())))
+                .map(each -> qualified(
+                        each,
+                        measurement,
+                        faults.whyUnverified(each, replayed.faults()).orElse(null)))
                 .toList();
         List<ExpectationResult> expectations = expectations(replayed, request, measurement, judged);
         Map<String, Double> metrics = new LinkedHashMap<>(replayed.metrics());
@@ -63,8 +67,8 @@ final class MeasuredResult {
                 .build();
     }
 
-    private static FaultResult qualified(FaultResult fault, DrillFacts measurement, String failedCommand) {
-        String unverified = measurement.onSchedule() ? failedCommand : measurement.whyUnverified();
+    private static FaultResult qualified(FaultResult fault, DrillFacts measurement, String doubt) {
+        String unverified = measurement.onSchedule() ? doubt : measurement.whyUnverified();
         FaultDetail detail = new FaultDetail(null, unverified, fault.findings().failingLoad());
         FaultResult qualified = Judge.qualified(fault.toBuilder().detail(detail).build());
         if (measurement.audit() != null) {
@@ -79,7 +83,7 @@ final class MeasuredResult {
         List<Expectation> stated = request.scenario().expectations().stream()
                 .filter(MeasuredResult::canJudge)
                 .toList();
-        String failedCommand = faults.stream()
+        String doubt = faults.stream()
                 .map(each -> each.findings().notCompleted())
                 .filter(each -> each != null)
                 .findFirst()
@@ -91,10 +95,13 @@ final class MeasuredResult {
             if (reason == null && loss && measurement.audit() == null) {
                 reason = UNREAD;
             } else if (reason == null && (loss || stated.get(i).metric().endsWith("rto"))) {
-                reason = failedCommand;
+                reason = doubt;
             }
             ExpectationResult result = replayed.expectations().get(i);
             judged.add(reason == null ? result : Judge.unverified(result, reason));
+        }
+        if (faults.isEmpty() && !request.scenario().objectives().isEmpty()) {
+            judged.add(new ExpectationResult("objectives", null, Verdict.UNKNOWN, 0, null, doubt));
         }
         return judged;
     }
@@ -107,7 +114,7 @@ final class MeasuredResult {
                     + ". Use an idle machine, or lower --scale.");
         }
         warnings.addAll(notes);
-        warnings.addAll(faults.warnings());
+        warnings.addAll(faults.warnings(replayed.faults()));
         List<String> skipped = request.scenario().expectations().stream()
                 .filter(each -> !canJudge(each))
                 .map(Expectation::text)
@@ -130,6 +137,9 @@ final class MeasuredResult {
                 .append(request.faultType().label());
         if (request.scale() < 1) {
             command.append(" --scale ").append(request.scale());
+        }
+        if (request.trustsCommands()) {
+            command.append(" --trust-inject");
         }
         request.injections()
                 .forEach(each -> command.append(" --inject ")

@@ -21,10 +21,13 @@ final class PatroniCluster {
     private final Process[] agents = new Process[2];
     private int primary;
 
-    PatroniCluster(Sandbox sandbox, Timers timers) throws Exception {
+    static void requirePrograms() {
         ExternalTool.PATRONI.require(ExternalTool.find("patroni").isPresent()
                 && ExternalTool.find("etcd").isPresent()
                 && (ExternalTool.find("haproxy").isPresent() || new File("/usr/sbin/haproxy").exists()));
+    }
+
+    PatroniCluster(Sandbox sandbox, Timers timers) throws Exception {
         this.sandbox = sandbox;
         String store = "127.0.0.1:" + Sandbox.freePort();
         String peer = "http://127.0.0.1:" + Sandbox.freePort();
@@ -74,6 +77,7 @@ final class PatroniCluster {
         Files.writeString(sandbox.folder.resolve("haproxy.cfg"), """
                 defaults
                   mode tcp
+                  retries 2
                   timeout connect 4s
                   timeout client 30m
                   timeout server 30m

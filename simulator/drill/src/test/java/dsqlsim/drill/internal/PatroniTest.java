@@ -9,6 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.SoftAssertions;
@@ -54,49 +58,69 @@ class PatroniTest {
         }
     }
 
+    /** The drills mostly wait, so four clusters run at once. The simulations follow, so that they do not disturb the drills. */
     @Test
-    void defaultTimers() throws Exception {
-        compare(new Timers(30, 10, 10, 3, 3, 2));
-    }
-
-    @Test
-    void shortTimers() throws Exception {
-        compare(new Timers(20, 4, 5, 1, 2, 2));
-    }
-
-    private static void compare(Timers timers) throws Exception {
+    void theSimulationPredictsEachDowntime() throws Exception {
+        PatroniCluster.requirePrograms();
+        List<Callable<List<Drilled>>> clusters = new ArrayList<>();
+        for (Timers timers : List.of(new Timers(30, 10, 10, 3, 3, 2), new Timers(20, 4, 5, 1, 2, 2))) {
+            clusters.add(() -> drill(timers, RealFault.MACHINE_LOSS, RealFault.PROCESS_CRASH));
+            clusters.add(() -> drill(timers, RealFault.PAUSE, RealFault.SWITCHOVER));
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
         SoftAssertions softly = new SoftAssertions();
-        try (Sandbox sandbox = new Sandbox()) {
-            PatroniCluster cluster = new PatroniCluster(sandbox, timers);
-            for (RealFault fault : RealFault.values()) {
-                double[] measured = new double[LOOP_POSITIONS.length];
-                for (int i = 0; i < measured.length; i++) {
-                    measured[i] = measure(cluster, fault, LOOP_POSITIONS[i] * timers.loopWait());
-                    System.out.printf(Locale.ROOT, "ttl %d, %s: %.1f s%n", timers.ttl(), fault, measured[i]);
+        try {
+            for (Future<List<Drilled>> cluster : threads.invokeAll(clusters)) {
+                for (Drilled each : cluster.get()) {
+                    compare(each, softly);
                 }
-                Arrays.sort(measured);
-                double[] simulated = simulate(timers, fault);
-                double median = simulated[SEEDS / 2];
-                System.out.printf(
-                        Locale.ROOT,
-                        "| %d s | %s | %.1f, %.1f, %.1f | %.1f (%.1f to %.1f) |%n",
-                        timers.ttl(),
-                        fault,
-                        measured[0],
-                        measured[1],
-                        measured[2],
-                        median,
-                        simulated[0],
-                        simulated[SEEDS - 1]);
-                softly.assertThat(Arrays.stream(measured))
-                        .as("%s", fault)
-                        .allMatch(each -> each >= simulated[0] && each <= simulated[SEEDS - 1]);
-                softly.assertThat(Math.abs(median - measured[1]))
-                        .as("error of the median for %s", fault)
-                        .isLessThanOrEqualTo(Math.max(3, measured[1] / 4));
             }
+        } finally {
+            threads.shutdown();
         }
         softly.assertAll();
+    }
+
+    /** The downtimes of one fault, in ascending order. */
+    private record Drilled(Timers timers, RealFault fault, List<Double> seconds) {}
+
+    private static List<Drilled> drill(Timers timers, RealFault... faults) throws Exception {
+        List<Drilled> drilled = new ArrayList<>();
+        try (Sandbox sandbox = new Sandbox()) {
+            PatroniCluster cluster = new PatroniCluster(sandbox, timers);
+            for (RealFault fault : faults) {
+                List<Double> seconds = new ArrayList<>();
+                for (double position : LOOP_POSITIONS) {
+                    seconds.add(measure(cluster, fault, position * timers.loopWait()));
+                }
+                drilled.add(new Drilled(timers, fault, seconds.stream().sorted().toList()));
+            }
+        }
+        return drilled;
+    }
+
+    private static void compare(Drilled drilled, SoftAssertions softly) throws Exception {
+        List<Double> measured = drilled.seconds;
+        double[] simulated = simulate(drilled.timers, drilled.fault);
+        double median = simulated[SEEDS / 2];
+        String row = String.format(
+                Locale.ROOT,
+                "| %d s | %s | %.1f, %.1f, %.1f | %.1f (%.1f to %.1f) |",
+                drilled.timers.ttl(),
+                drilled.fault,
+                measured.get(0),
+                measured.get(1),
+                measured.get(2),
+                median,
+                simulated[0],
+                simulated[SEEDS - 1]);
+        System.out.println(row);
+        softly.assertThat(measured)
+                .as("%s", row)
+                .allMatch(each -> each >= simulated[0] && each <= simulated[SEEDS - 1]);
+        softly.assertThat(Math.abs(median - measured.get(1)))
+                .as("error of the median in %s", row)
+                .isLessThanOrEqualTo(Math.max(3, measured.get(1) / 4));
     }
 
     private static double[] simulate(Timers timers, RealFault fault) throws Exception {
@@ -160,6 +184,7 @@ class PatroniTest {
         Thread.sleep(500); // A killed agent must be gone before heal() looks for it.
         cluster.heal();
         assertThat(result.run().measured().audit()).isNotNull();
+        System.out.println(fault + ": " + result.run().measured());
         assertThat(result.faults()).as("outages that were seen").isNotEmpty();
         return result.faults().stream().mapToDouble(Drills::writeRto).max().orElseThrow();
     }

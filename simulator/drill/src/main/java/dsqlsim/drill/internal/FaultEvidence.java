@@ -1,0 +1,121 @@
+package dsqlsim.drill.internal;
+
+import dsqlsim.fault.Fault;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Figures;
+import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Observer;
+import dsqlsim.txn.Outcome;
+import dsqlsim.txn.Plan;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks the measurement of each fault against plain counts. The outage finder compares requests with those before the first fault, so
+ * it can miss an outage of a real system that was slow or idle then.
+ */
+final class FaultEvidence implements Observer {
+    /** The time by which a stall may exceed the RTO, unless the objective tolerates more latency. */
+    private static final double MARGIN_SECONDS = 1;
+
+    /** The time before the first fault, or from one fault to the next. */
+    private static final class Stretch {
+        long commits;
+        long writes;
+        long errors;
+        /** The longest time for which a transaction waited while no other of its workload and operation committed. */
+        long stallNanos;
+    }
+
+    private final List<Fault> faults;
+    private final List<Stretch> stretches;
+    /** By workload, the time of the last commit of a read and of a write. */
+    private final long[][] lastCommitNanos;
+
+    private int current;
+    private boolean offersWrites;
+
+    FaultEvidence(List<Fault> faults, int workloads) {
+        this.faults = faults;
+        stretches = Stream.generate(Stretch::new).limit(faults.size() + 1L).toList();
+        lastCommitNanos = new long[workloads][2];
+    }
+
+    private Stretch at(long nowNanos) {
+        while (current < faults.size() && faults.get(current).atNanos() <= nowNanos) {
+            current++;
+        }
+        return stretches.get(current);
+    }
+
+    @Override
+    public void offered(int workload, int region, long transaction, Plan plan, long now) {
+        offersWrites |= !plan.readOnly();
+    }
+
+    @Override
+    public void connected(
+            int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
+        if (!succeeded) {
+            at(now).errors++;
+        }
+    }
+
+    @Override
+    public void ended(Attempt attempt) {
+        Stretch stretch = at(attempt.endedAt);
+        if (attempt.outcome == Outcome.COMMITTED) {
+            long[] last = lastCommitNanos[attempt.plan.workload];
+            int operation = attempt.plan.readOnly() ? 0 : 1;
+            long waited = attempt.endedAt - Math.max(last[operation], attempt.startedAt + attempt.plan.workNanos);
+            stretch.stallNanos = Math.max(stretch.stallNanos, waited);
+            last[operation] = attempt.endedAt;
+            stretch.commits++;
+            if (!attempt.plan.readOnly()) {
+                stretch.writes++;
+            }
+        } else if (!attempt.outcome.aborted()) {
+            stretch.errors++;
+        }
+    }
+
+    /** Returns a clause if too little happened before the first fault to judge any. */
+    Optional<String> missingBaseline() {
+        Stretch before = stretches.get(0);
+        boolean missing = offersWrites ? before.writes == 0 : before.commits == 0;
+        return missing
+                ? Optional.of("no " + (offersWrites ? "write" : "transaction") + " committed before the fault")
+                : Optional.empty();
+    }
+
+    /** Returns a clause if transactions stalled for longer than the fault's RTO says. */
+    Optional<String> hiddenStall(FaultResult fault) {
+        double stall = after(fault).stallNanos / 1e9;
+        Double within = fault.objective() == null ? null : fault.objective().within();
+        double explained =
+                rto(fault) + stretches.get(0).stallNanos / 1e9 + Math.max(MARGIN_SECONDS, within == null ? 0 : within);
+        return stall > explained
+                ? Optional.of("transactions stalled for " + Figures.duration(stall)
+                        + ", which was not counted as an outage: service was slow before or after it, so lower --scale")
+                : Optional.empty();
+    }
+
+    /** Returns true if a fault caused an outage, a loss or errors of a load that had none. */
+    boolean wasNoticed(FaultResult fault) {
+        return rto(fault) > 0 || fault.rpo().lost() > 0 || (after(fault).errors > 0 && stretches.get(0).errors == 0);
+    }
+
+    private Stretch after(FaultResult fault) {
+        return stretches.get(1 + faults.stream().map(Fault::id).toList().indexOf(fault.id()));
+    }
+
+    private static double rto(FaultResult fault) {
+        double longest = 0;
+        for (RecoveryTime each : fault.rto()) {
+            longest = Math.max(longest, each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY);
+        }
+        return longest;
+    }
+}
