@@ -25,6 +25,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -138,16 +139,31 @@ class AssessmentDrillsTest {
         readsBack(folder, dsql, "dsql-single-region", "connection-failure: {target: us-east-1, share: 30%}");
         readsBack(folder, aurora, "aurora-multi-az", "failover: {to: us-east-1}");
         readsBack(folder, aurora, "aurora-multi-az", "crash: {role: writer, region: us-east-1}");
+        // The files do not show the zones of the subnets, and FIS cannot stop a zone's storage.
+        assertThat(imported(
+                        folder,
+                        aurora,
+                        "aurora-multi-az",
+                        "zone-outage: us-east-1a",
+                        "--value",
+                        "Experiment@us-east-1.action.0.zone=us-east-1a"))
+                .contains("failover: {to: us-east-1}", "partition: {isolate: [us-east-1a], clients: only}");
     }
 
     private static void readsBack(Path folder, String database, String architecture, String fault) throws Exception {
+        assertThat(imported(folder, database, architecture, fault)).contains(fault);
+    }
+
+    private static String imported(Path folder, String database, String architecture, String fault, String... options)
+            throws Exception {
         Map<String, String> templates = AssessmentDrills.of(assessed(CELL.formatted(architecture, fault)), Map.of())
                 .scenarios();
         Path experiment =
                 Files.writeString(folder.resolve("drill.json"), templates.get("drills/own-instance.fis.json"));
         Path stack = Files.writeString(folder.resolve("database.yaml"), database);
-        assertThat(InfrastructureRun.of("cloudformation", stack + "@us-east-1", experiment + "@us-east-1")
-                        .text())
-                .contains(fault);
+        List<String> arguments =
+                new ArrayList<>(List.of("cloudformation", stack + "@us-east-1", experiment + "@us-east-1"));
+        arguments.addAll(List.of(options));
+        return InfrastructureRun.of(arguments.toArray()).text();
     }
 }

@@ -6,6 +6,7 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
 import dsqlsim.report.ResultJson;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +15,16 @@ import java.util.TreeMap;
 /**
  * The way to cause a simulated fault on a real system.
  *
- * @param template an AWS FIS experiment template; null unless {@code import} reads an action of FIS as this kind of fault
+ * @param template an AWS FIS experiment template; null if FIS has no action for this kind of fault
  */
 record DrillMethod(String text, String template) {
     /** A template affects only resources with this tag, so that it does nothing until its user opts in. */
     static final String TAG = "dsqlsim-drill";
 
     private static final String TAGGED = " with the tag " + TAG + "=true";
+
+    /** The time for which subnets are blocked if the fault lasts. It leaves time for a runbook. */
+    private static final long BLOCKED_MINUTES = 30;
 
     /** Returns the method for the first fault of a cell's scenario. */
     static DrillMethod of(Scenario scenario) {
@@ -46,18 +50,17 @@ record DrillMethod(String text, String template) {
         if (fault.action() instanceof ConnectionFailure failure) {
             boolean named = failure.endpoints() != null && !failure.endpoints().isEmpty();
             String region = named ? failure.endpoints().get(0).region() : home;
-            long minutes = fault.lasts() ? 5 : Math.max(1, (long) Math.ceil(fault.forNanos() / 60e9));
             Map<String, String> parameters = Map.of(
                     "duration",
-                    "PT" + minutes + "M",
+                    duration(fault, 5),
                     "percentage",
                     Long.toString(Math.max(1, Math.round(100 * failure.share()))));
-            return fis(
+            return fis(new FisStep(
                     "aws:dsql:cluster-connection-failure",
                     parameters,
                     "Clusters",
                     "aws:dsql:cluster",
-                    "the cluster in " + region);
+                    "the cluster in " + region));
         }
         return manual(
                 switch (fault.kind()) {
@@ -71,20 +74,24 @@ record DrillMethod(String text, String template) {
         List<Target> targets = fault.action().targets();
         Target target = targets.isEmpty() ? null : targets.get(0);
         if (fault.kind().equals("crash") && target != null && "writer".equals(target.role())) {
-            DrillMethod reboot =
-                    fis("aws:rds:reboot-db-instances", Map.of(), "DBInstances", "aws:rds:db", "the writer");
-            return new DrillMethod(
-                    reboot.text + " The writer returns, so this can be quicker than its loss.", reboot.template);
+            return fis(new FisStep("aws:rds:reboot-db-instances", Map.of(), "DBInstances", "aws:rds:db", "the writer"))
+                    .and("The writer returns, so this can be quicker than its loss.");
         }
         if (fault.kind().equals("failover") && target != null && home.equals(target.region())) {
-            return fis(
-                    "aws:rds:failover-db-cluster", Map.of(), "Clusters", "aws:rds:cluster", "the cluster in " + home);
+            return fis(failover(home));
+        }
+        if (fault.kind().equals("zone-outage")) {
+            return fis(blocked(fault, "the subnets of the writer's zone"), failover(home))
+                    .and("That omits the time in which Aurora detects the failure.");
+        }
+        if (fault.kind().equals("region-outage")) {
+            return fis(blocked(fault, "the database's subnets in the region"))
+                    .and(
+                            "Then follow your runbook. A real outage also stops replication, and can stop the control plane.");
         }
         return manual(
                 switch (fault.kind()) {
-                    case "zone-outage" ->
-                        "Block the zone's subnets, and fail the cluster over. That omits the time in which Aurora detects the failure.";
-                    case "region-outage", "partition", "failover" ->
+                    case "partition", "failover" ->
                         "Block the clients' route to the region, and follow your runbook. A real outage can also stop the control plane.";
                     case "connection-failure" ->
                         "Block the clients' route to the endpoint, and close their connections.";
@@ -94,6 +101,13 @@ record DrillMethod(String text, String template) {
     }
 
     private static DrillMethod ownMachines(Fault fault) {
+        if (fault.kind().equals("zone-outage")) {
+            return fis(blocked(fault, "the subnets of the zone")).and("Outside AWS, power off the zone's machines.");
+        }
+        if (fault.kind().equals("region-outage")) {
+            return fis(blocked(fault, "the subnets of the region"))
+                    .and("Outside AWS, power off the region's machines. Then follow your runbook.");
+        }
         return manual(
                 switch (fault.kind()) {
                     case "crash" ->
@@ -101,8 +115,6 @@ record DrillMethod(String text, String template) {
                                 ? "Kill the database and its agent on that machine."
                                 : "Kill the database process.";
                     case "pause" -> "Stop the machine's processes with SIGSTOP.";
-                    case "zone-outage" -> "Power off the machines in the zone.";
-                    case "region-outage" -> "Power off the machines in the region, and follow your runbook.";
                     case "partition", "connection-failure" -> "Drop the packets on those links with a firewall rule.";
                     case "rolling-restart" -> "Restart the database on one machine after the other.";
                     case "failover", "switchover" -> "Order a switchover, as with 'patronictl switchover'.";
@@ -110,19 +122,62 @@ record DrillMethod(String text, String template) {
                 });
     }
 
-    private static DrillMethod fis(
-            String action, Map<String, String> parameters, String targetKey, String resourceType, String resource) {
-        Map<String, Object> target = new TreeMap<>(
-                Map.of("resourceType", resourceType, "resourceTags", Map.of(TAG, "true"), "selectionMode", "ALL"));
-        Map<String, Object> step = new TreeMap<>(Map.of(
-                "actionId", action, "parameters", new TreeMap<>(parameters), "targets", Map.of(targetKey, "database")));
+    /** Blocks subnets for the length of a fault. {@code import} reads that as a partition of the clients. */
+    private static FisStep blocked(Fault fault, String subnets) {
+        Map<String, String> parameters = Map.of("duration", duration(fault, BLOCKED_MINUTES), "scope", "all");
+        return new FisStep("aws:network:disrupt-connectivity", parameters, "Subnets", "aws:ec2:subnet", subnets);
+    }
+
+    private static FisStep failover(String home) {
+        return new FisStep(
+                "aws:rds:failover-db-cluster", Map.of(), "Clusters", "aws:rds:cluster", "the cluster in " + home);
+    }
+
+    private static String duration(Fault fault, long lastingMinutes) {
+        return "PT" + (fault.lasts() ? lastingMinutes : Math.max(1, (long) Math.ceil(fault.forNanos() / 60e9))) + "M";
+    }
+
+    private DrillMethod and(String sentences) {
+        return new DrillMethod(text + " " + sentences, template);
+    }
+
+    /** An action of FIS, and the resources that it affects. */
+    private record FisStep(
+            String action, Map<String, String> parameters, String targetKey, String resourceType, String resource) {}
+
+    /** The steps start together. */
+    private static DrillMethod fis(FisStep... steps) {
+        Map<String, Object> targets = new TreeMap<>();
+        Map<String, Object> actions = new TreeMap<>();
+        List<String> phrases = new ArrayList<>();
+        for (FisStep step : steps) {
+            targets.put(
+                    step.targetKey,
+                    new TreeMap<>(Map.of(
+                            "resourceType",
+                            step.resourceType,
+                            "resourceTags",
+                            Map.of(TAG, "true"),
+                            "selectionMode",
+                            "ALL")));
+            actions.put(
+                    phrases.isEmpty() ? "drill" : "drill" + (phrases.size() + 1),
+                    new TreeMap<>(Map.of(
+                            "actionId",
+                            step.action,
+                            "parameters",
+                            new TreeMap<>(step.parameters),
+                            "targets",
+                            Map.of(step.targetKey, step.targetKey))));
+            phrases.add(step.action + " on " + step.resource);
+        }
+        String what = String.join(", and ", phrases) + TAGGED;
         Map<String, Object> template = new LinkedHashMap<>();
-        template.put("description", "Drill of " + resource + TAGGED);
+        template.put("description", "Drill: " + what);
         template.put("roleArn", "arn:aws:iam::ACCOUNT:role/ROLE");
         template.put("stopConditions", List.of(Map.of("source", "none")));
-        template.put("targets", Map.of("database", target));
-        template.put("actions", Map.of("drill", step));
-        return new DrillMethod(
-                "Run the FIS action " + action + " on " + resource + TAGGED + ".", ResultJson.text(template));
+        template.put("targets", targets);
+        template.put("actions", actions);
+        return new DrillMethod("Run the FIS action " + what + ".", ResultJson.text(template));
     }
 }
