@@ -10,12 +10,15 @@ import dsqlsim.engine.SqlMessages.ConnectionRefused;
 import dsqlsim.engine.SqlMessages.SqlConnect;
 import dsqlsim.engine.SqlMessages.SqlOpen;
 import dsqlsim.engine.SqlMessages.SqlRequest;
+import dsqlsim.kernel.Event;
 import dsqlsim.world.World;
 
 /** The clients' side of databases with sessions. It adds a site to the world for every zone. */
 public final class SqlGateway extends SessionGateway {
     /** A client that has no address to try, or is turned away at once. */
     private static final long AT_ONCE = 1_000_000L;
+
+    private static final int RETRY_KIND = 409;
 
     private final Directory directory;
     private final Injections injections;
@@ -28,10 +31,23 @@ public final class SqlGateway extends SessionGateway {
 
     @Override
     public void connect(Connection connection) {
-        ClientSite site = site(connection);
         Instance to = target(connection, connection.readers);
         if (to == null || injections.refuses(connection.id, connection.servingRegion)) {
             refuseAfter(connection, AT_ONCE);
+        } else {
+            connect(connection, to, 0);
+        }
+    }
+
+    private void connect(Connection connection, Instance to, int retries) {
+        ClientSite site = site(connection);
+        long waitNanos = directory.retryAfterNanos(to, retries);
+        if (waitNanos > 0) {
+            world.simulation().after(waitNanos, new Event.Deferred(RETRY_KIND, () -> {
+                if (connection.server != ClientEnd.CLOSED) {
+                    connect(connection, to, retries + 1);
+                }
+            }));
         } else if (to.up()) {
             world.send(site, to, new SqlConnect(connection, site, connection.readers));
         } else if (!to.lostPower()) {
@@ -109,6 +125,11 @@ public final class SqlGateway extends SessionGateway {
 
         /** The database for a read-only transaction that asked for a reader; null for the one where the connection goes. */
         Instance forReading(Connection connection, ClientSite site);
+
+        /** Returns the time for which a proxy holds a new connection before it tries its target again; 0 if it does not. */
+        default long retryAfterNanos(Instance target, int retries) {
+            return 0;
+        }
     }
 
     /** A client's end of its connection: a session where it writes, one where it only reads, or both; each when it is needed. */

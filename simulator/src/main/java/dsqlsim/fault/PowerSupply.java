@@ -21,7 +21,7 @@ final class PowerSupply {
             zonesDown[region] = new int[geography.zones(region)];
         }
         world.onAdmission(node -> {
-            if (node.zone < 0 && !servicesUp(node.region)) {
+            if (isService(node) && !servicesUp(node.region)) {
                 world.cutPower(node);
             }
         });
@@ -54,7 +54,7 @@ final class PowerSupply {
         zonesDown[region][geography.regions().get(region).zones().indexOf(place.zone())] += change;
         boolean after = servicesUp(region);
         for (Node node : world.nodes()) {
-            if (node.region == region && node.zone < 0 && before != after) {
+            if (node.region == region && isService(node) && before != after) {
                 if (after) {
                     world.restart(node);
                 } else {
@@ -62,6 +62,11 @@ final class PowerSupply {
                 }
             }
         }
+    }
+
+    /** Operators, DNS and other outside nodes have no zone either, but no outage stops them. */
+    private static boolean isService(Node node) {
+        return node.zone < 0 && node.failsWithPlace();
     }
 
     private boolean servicesUp(int region) {

@@ -828,6 +828,14 @@ self-managed.start-timeout:
   plausible: 0s to 10m
   documented: <patroni>
 
+self-managed.max-lag:
+  note: Largest lag at which an agent promotes the standby (maximum_lag_on_failover). Beyond it, operators must. Each written row counts as limits.row-size.
+  size: 1MiB
+  or: unlimited
+  ideal: unlimited
+  plausible: 1MiB to 100MiB
+  documented: <patroni>
+
 self-managed.agent-restart-time:
   note: Time for an agent to restart the database, including crash recovery. It grows with the log since the last checkpoint. If only restart-time is set, that applies.
   distribution: lognormal(p50 3.5s, p99 15s)
@@ -857,11 +865,18 @@ self-managed.agent-promote-time:
   inferred: <patroni-drills>
 
 self-managed.shutdown-time:
-  note: Time for which the primary shuts down in a planned switchover, before it releases the lease.
+  note: Time for which the primary's database shuts down in a planned switchover.
   distribution: lognormal(p50 0.4s, p99 2s)
   ideal: 0ms
   plausible: 0.1s to 10s
   inferred: <patroni-drills>
+
+self-managed.shutdown-poll:
+  note: Interval at which the agent checks whether that shutdown has ended. Only then does it release the lease.
+  duration: 1s
+  ideal: 0ms
+  plausible: 0.1s to 1s
+  documented: <patroni>
 
 self-managed.proxy:
   note: With automatic failover, a proxy such as HAProxy sends clients to the machine that holds the lease. With 'off', clients follow after the time in repoint.
@@ -885,6 +900,19 @@ self-managed.proxy-fall:
   number: 3
   plausible: 1 to 5
   inferred: <haproxy>
+
+self-managed.proxy-retries:
+  note: Number of times that the proxy tries a closed port again while the client's new connection waits (retries).
+  number: 2
+  plausible: 0 to 3
+  inferred: <haproxy>
+
+self-managed.proxy-retry-wait:
+  note: Time between those tries.
+  duration: 1s
+  ideal: 0ms
+  plausible: 0.1s to 1s
+  documented: HAProxy 2.6, configuration manual, 'retries'
 
 self-managed.promote-time:
   note: Time for operators to promote the standby.

@@ -115,6 +115,45 @@ class AutomaticFailoverTest {
     }
 
     @Test
+    void theAgentsPollAndTheProxysRetriesAddToTheDowntime() {
+        RunResult result = Told.run(
+                CLUSTER,
+                "faults=[{id: f, at: 20s, switchover: {to: us-east-1}}]",
+                "self-managed.shutdown-time=1100ms",
+                "self-managed.proxy-interval=100ms",
+                "self-managed.proxy-retries=0");
+        assertThat(Told.at(result, "primary-stopped")).isEqualTo(22.0);
+        String[] crash = {
+            "faults=[{id: f, at: 20s, for: 1ms, crash: {role: database}}]",
+            "self-managed.restart-time=2s",
+            "self-managed.loop-wait=100ms",
+            "workload.app.connections.pool=2",
+            "workload.app.timeout=20s",
+            "self-managed.proxy-retry-wait=6s"
+        };
+        assertWithin(downtimes(crash), 5.5, 6.5);
+    }
+
+    /** The standby is cut off from the primary for 75 s, at 20 rows of 1 KiB a second. */
+    @Test
+    void aStandbyThatLagsTooMuchWaitsForOperators() {
+        String lag = "faults=[{at: 1s, for: 75s, partition: {between: [[us-east-1a], [us-east-1b]]}},"
+                + " {id: f, at: 75s, crash: {role: database}}]";
+        String[] operators = {lag, "duration=300s", "compare.decision-time=2m", "self-managed.repoint=1s"};
+        RunResult refused = Told.run(CLUSTER, operators);
+        assertThat(refused.events())
+                .anyMatch(each ->
+                        each.type().equals("operation-refused") && each.detail().contains("self-managed.max-lag"))
+                .noneMatch(each -> each.type().equals("agent-promoted"));
+        assertThat(VerdictCases.writes(refused, "f").seconds()).isBetween(120.0, 200.0);
+        for (String setting : List.of("self-managed.max-lag=unlimited", "limits.row-size=100B")) {
+            RunResult promoted = Told.run(CLUSTER, lag, setting);
+            assertThat(VerdictCases.writes(promoted, "f").seconds()).isLessThan(40);
+            assertThat(lost(promoted)).isEqualTo(lost(refused)).isGreaterThan(1024);
+        }
+    }
+
+    @Test
     void aSwitchoverWithoutAStandbyIsRejected() {
         RunResult result =
                 Told.run(CLUSTER, "faults=[{at: 10s, crash: {role: standby}}, {at: 20s, switchover: {to: us-east-1}}]");
@@ -140,6 +179,15 @@ class AutomaticFailoverTest {
             assertThat(result.events()).noneMatch(each -> each.type().equals("standby-promoted"));
             assertThat(Told.rto(result, "us-east-1", "write")).isPositive();
         }
+    }
+
+    @Test
+    void thePrimaryStopsWhileTheLeaseStoreLacksItsQuorum() {
+        RunResult result = Told.run(
+                CLUSTER,
+                "faults=[{at: 5s, for: 60s, zone-outage: us-east-1b}, {id: f, at: 20s, for: 45s, zone-outage: us-east-1c}]");
+        assertThat(Told.at(result, "stepped-down")).isBetween(30.0, 40.0);
+        assertThat(VerdictCases.writes(result, "f").seconds()).isBetween(25.0, 52.0);
     }
 
     @Test

@@ -14,6 +14,9 @@ final class AgentConfig {
     final Distribution restartTime;
     final Distribution promoteTime;
     final Distribution shutdownTime;
+    final long shutdownPoll;
+    final double maxLagBytes;
+    final double rowBytes;
 
     /** False if clients reach a new primary only after {@code self-managed.repoint}. */
     final boolean proxied;
@@ -21,6 +24,8 @@ final class AgentConfig {
     final long proxyInterval;
     final int proxyRise;
     final int proxyFall;
+    final int proxyRetries;
+    final long proxyRetryWait;
 
     AgentConfig(Settings settings) {
         lease = settings.distribution("self-managed.failover-after");
@@ -32,10 +37,15 @@ final class AgentConfig {
         restartTime = ownOrStated(settings, "self-managed.agent-restart-time", "self-managed.restart-time");
         promoteTime = ownOrStated(settings, "self-managed.agent-promote-time", "self-managed.promote-time");
         shutdownTime = settings.distribution("self-managed.shutdown-time");
+        shutdownPoll = settings.nanos("self-managed.shutdown-poll");
+        maxLagBytes = settings.number("self-managed.max-lag");
+        rowBytes = settings.number("limits.row-size");
         proxied = settings.on("self-managed.proxy");
         proxyInterval = settings.nanos("self-managed.proxy-interval");
         proxyRise = (int) settings.number("self-managed.proxy-rise");
         proxyFall = (int) settings.number("self-managed.proxy-fall");
+        proxyRetries = (int) settings.number("self-managed.proxy-retries");
+        proxyRetryWait = settings.nanos("self-managed.proxy-retry-wait");
     }
 
     /** A scenario that states only the general parameter means it for the agents too. */

@@ -20,7 +20,10 @@ final class Agents {
     /** The shortest lease. It bounds the number of loops in a run. */
     private static final long MIN_LEASE_NANOS = 100_000_000L;
 
-    private static final long CATCH_UP_POLL_NANOS = 50_000_000L;
+    /** The shortest interval at which an agent checks its stopping database. */
+    private static final long MIN_POLL_NANOS = 1_000_000L;
+
+    private static final String LAGS = "the standby lags by more than self-managed.max-lag";
 
     private final Site site;
     private final Desk desk;
@@ -28,6 +31,7 @@ final class Agents {
     private final AgentConfig config;
     private final long loopNanos;
     private final long retryNanos;
+    private final long pollNanos;
     /** One store for each full region. The cluster uses the one in the region where its operators last set it up. */
     private final List<LeaseStore> stores = new ArrayList<>();
 
@@ -49,6 +53,9 @@ final class Agents {
     /** True from a takeover by operators until the new primary first renews the lease. */
     private boolean suspended;
 
+    /** The primary's log position, in rows, that its agent stored with the last renewal. The standby's lag is measured from it. */
+    private long publishedRows;
+
     private long restartBeganNanos;
     private long switchoverDeadlineNanos;
 
@@ -61,6 +68,7 @@ final class Agents {
         // A healthy primary must renew in time, and one that cannot must stop before its lease expires.
         loopNanos = Math.min(config.loopWait, leaseNanos / 2);
         retryNanos = Math.min(config.retryTimeout, leaseNanos - loopNanos - 1);
+        pollNanos = Math.max(MIN_POLL_NANOS, config.shutdownPoll);
         for (int region = 0; region < world.geography().fullRegions(); region++) {
             stores.add(new LeaseStore(world, region, leaseNanos, this::onLeaseExpired));
         }
@@ -80,14 +88,23 @@ final class Agents {
         watchStandby();
     }
 
+    /** The agent's answer to a health check. It claims to lead until it releases the lease, even while its database is down. */
     private boolean leads(Machine machine) {
-        return machine == holder && (store.held() || suspended) && !machine.fenced();
+        return machine == holder && (store.held() || suspended) && (!machine.fenced() || shutdown.isSet());
     }
 
     /** Returns true if the standby's agent would take a free lease now. */
     boolean canTakeOver() {
+        return hasStandby() && !standbyLags();
+    }
+
+    private boolean hasStandby() {
         Machine standby = site.standby;
         return !suspended && standby != null && standby.accepts() && store.serves(standby);
+    }
+
+    private boolean standbyLags() {
+        return (publishedRows - site.standby.shownRows()) * config.rowBytes > config.maxLagBytes;
     }
 
     /** Returns true if the primary cannot renew its lease, or has lost it to the standby. */
@@ -146,14 +163,21 @@ final class Agents {
             }
         } else if (primary.state() != MachineUse.PRIMARY || (tooSlow && canTakeOver())) {
             if (store.held() && holder == primary) {
+                if (primary.isStarting()) {
+                    primary.fence();
+                }
                 store.release();
                 desk.tell(EventTypes.LEASE_RELEASED, primary);
                 desk.tell(EventTypes.FAILURE_DETECTED, primary);
+                noteIfStandbyLags();
             }
         } else if (holder == primary || !store.held()) {
             holder = primary;
             suspended = false;
             store.renew();
+            if (primary.accepts()) {
+                publishedRows = primary.shownRows();
+            }
             demotion.cancel();
             unfence(primary);
         }
@@ -192,6 +216,13 @@ final class Agents {
                     primary.up() ? primary.paused() || !world.reachable(site.standby, primary) : primary.lostPower();
             election.set(sample(config.electionTime, "election") + (silent ? config.peerTimeout : 0));
         }
+        noteIfStandbyLags();
+    }
+
+    private void noteIfStandbyLags() {
+        if (hasStandby() && standbyLags()) {
+            world.observer().noted(EventTypes.OPERATION_REFUSED, "automatic failover", LAGS, world.now());
+        }
     }
 
     private void campaign() {
@@ -217,6 +248,7 @@ final class Agents {
         desk.tell(EventTypes.AGENT_PROMOTED, holder);
         desk.tell(EventTypes.STANDBY_PROMOTED, holder);
         site.makePrimary(holder, holder.onDisk());
+        publishedRows = holder.shownRows();
         if (planned) {
             rejoin.set(sample(config.restartTime, "rejoin"));
         }
@@ -264,6 +296,7 @@ final class Agents {
         store.release();
         store = stores.get(site.primary.region);
         holder = site.primary;
+        publishedRows = holder.shownRows();
         former = null;
         suspended = true;
     }
@@ -279,8 +312,11 @@ final class Agents {
         if (!primary.accepts() || leaseAtRisk()) {
             return Optional.of("the primary is not available");
         }
-        if (!canTakeOver() || !world.reachable(primary, site.standby)) {
+        if (!hasStandby() || !world.reachable(primary, site.standby)) {
             return Optional.of("no standby is available");
+        }
+        if (standbyLags()) {
+            return Optional.of(LAGS);
         }
         if (region != null && world.geography().regionIndex(region) != site.standby.region) {
             return Optional.of("the standby is not in " + region);
@@ -288,7 +324,8 @@ final class Agents {
         desk.tell(EventTypes.SWITCHOVER_ORDERED, site.standby);
         store.renew();
         primary.fence();
-        long stopNanos = sample(config.shutdownTime, "shutdown");
+        long polls = (sample(config.shutdownTime, "shutdown") + pollNanos - 1) / pollNanos;
+        long stopNanos = polls * pollNanos;
         switchoverDeadlineNanos = world.now() + stopNanos + retryNanos;
         shutdown.set(stopNanos);
         return Optional.empty();
@@ -303,7 +340,7 @@ final class Agents {
             campaign();
         } else if (possible && world.now() < switchoverDeadlineNanos) {
             store.renew();
-            shutdown.set(CATCH_UP_POLL_NANOS);
+            shutdown.set(pollNanos);
         } else {
             desk.tell(EventTypes.SWITCHOVER_ABANDONED, primary);
             primaryLoop(primary);

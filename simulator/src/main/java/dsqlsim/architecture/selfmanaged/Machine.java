@@ -37,7 +37,7 @@ final class Machine extends Instance {
     /** True if it has come up with what is on its disk. */
     private boolean running;
 
-    /** True while its agent keeps the primary stopped, for a switchover or because it cannot renew the lease. */
+    /** True while its agent keeps the primary stopped, for a switchover or because it lacks the lease. */
     private boolean fenced;
 
     // ---- durable
@@ -48,6 +48,8 @@ final class Machine extends Instance {
 
     private long shown;
     private long shownLsn;
+    /** The rows in the log up to {@link #shownLsn}. Only the difference between a primary and its standby has a meaning. */
+    private long shownRows;
 
     private long diskFreeAt;
 
@@ -87,6 +89,10 @@ final class Machine extends Instance {
         return shownLsn;
     }
 
+    long shownRows() {
+        return shownRows;
+    }
+
     long shownTimestamp() {
         return shown;
     }
@@ -124,6 +130,7 @@ final class Machine extends Instance {
     /** Follows a primary, beginning with a copy of what that shows. */
     void follow(Machine primary) {
         take(primary.timeline, primary.rows.copy(), primary.shownLsn, primary.shown);
+        shownRows = primary.shownRows;
         state = MachineUse.STANDBY;
         primary.shipping.to(this, onDisk);
     }
@@ -244,6 +251,7 @@ final class Machine extends Instance {
             Redo redo = logged.poll();
             shown = redo.timestamp;
             shownLsn = redo.lsn;
+            shownRows += redo.rows.length;
             install(redo);
         }
     }
@@ -291,6 +299,7 @@ final class Machine extends Instance {
         }
         shown = redo.timestamp;
         shownLsn = redo.lsn;
+        shownRows += redo.rows.length;
         lastTimestamp = Math.max(lastTimestamp, redo.timestamp);
     }
 

@@ -50,6 +50,12 @@ final class Proxy {
         return markedUp.get(turn);
     }
 
+    /** Returns the time after which the proxy tries a machine's closed port again, or 0 if it passes the result to the client. */
+    long retryAfterNanos(Machine machine, int retries) {
+        boolean closed = machine.up() ? desk.sees(machine) && !machine.accepts() : !machine.lostPower();
+        return closed && retries < config.proxyRetries ? config.proxyRetryWait : 0;
+    }
+
     /** Returns true while a health check is about to change the routing. */
     boolean isChanging() {
         return backends.stream().anyMatch(each -> each.healthy() != markedUp.contains(each.machine));

@@ -108,6 +108,11 @@ final class Site {
         }
 
         @Override
+        public long retryAfterNanos(Instance target, int retries) {
+            return proxy == null ? 0 : proxy.retryAfterNanos((Machine) target, retries);
+        }
+
+        @Override
         public Instance forReading(Connection connection, ClientSite from) {
             Machine standby = site.standby;
             return standby != null && standby.accepts() && standby.up() ? standby : null;
