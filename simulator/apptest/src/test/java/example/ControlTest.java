@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.SimulatedApp.AppCode;
+import dsqlsim.apptest.control.Actor;
+import dsqlsim.kernel.Simulation;
 import java.io.Serializable;
 import java.security.SecureRandom;
 import java.sql.Connection;
@@ -53,6 +55,21 @@ class ControlTest {
 
     private static Connection connect(SimulatedApp app) throws SQLException {
         return app.dataSource().getConnection();
+    }
+
+    @Test
+    void anIdleClusterSkipsMostOfItsEvents() {
+        List<Long> fired = new ArrayList<>();
+        run("1", () -> {
+            Simulation simulation =
+                    Actor.current().scheduler().cluster().run().world().simulation();
+            for (int millis : new int[] {8_000, 1_000, 1_000, 18_000}) {
+                long before = simulation.fired();
+                Thread.sleep(millis);
+                fired.add((simulation.fired() - before) * 1_000 / millis);
+            }
+        });
+        assertThat(fired.get(3)).as("events per second, of %s", fired).isLessThan(fired.get(2) / 4);
     }
 
     @Test

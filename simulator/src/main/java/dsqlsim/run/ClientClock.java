@@ -47,9 +47,9 @@ final class ClientClock {
         skipping = false;
     }
 
-    /** Schedules an action by this clock. */
-    Event after(long delayNanos, Runnable action) {
-        Event timer = new ClientTimer(now() + Math.min(delayNanos, Simulation.LAST_NANOS), action);
+    /** Schedules an action by this clock. A {@code routine} action does not end an idle period. */
+    Event after(long delayNanos, boolean routine, Runnable action) {
+        Event timer = new ClientTimer(now() + Math.min(delayNanos, Simulation.LAST_NANOS), routine, action);
         simulation.after(delayNanos, timer);
         return timer;
     }
@@ -57,10 +57,12 @@ final class ClientClock {
     /** An event that postpones itself by the time that was skipped since it was scheduled. */
     private final class ClientTimer extends Event {
         private final long dueNanos;
+        private final boolean routine;
         private final Runnable action;
 
-        ClientTimer(long dueNanos, Runnable action) {
+        ClientTimer(long dueNanos, boolean routine, Runnable action) {
             this.dueNanos = dueNanos;
+            this.routine = routine;
             this.action = action;
         }
 
@@ -72,6 +74,11 @@ final class ClientClock {
             } else {
                 simulation.after(skipping ? Math.max(left, RECHECK_NANOS) : left, this);
             }
+        }
+
+        @Override
+        protected boolean routine() {
+            return routine;
         }
 
         @Override

@@ -132,7 +132,12 @@ public final class LiveRun {
 
     /** Schedules an action as an event of the run. Skipped time does not count towards the delay. */
     public Event after(long delayNanos, Runnable action) {
-        return clock.after(delayNanos, action);
+        return clock.after(delayNanos, false, action);
+    }
+
+    /** Schedules an action that sends no request, so that the design may continue to skip routine work. */
+    public void afterRoutine(long delayNanos, Runnable action) {
+        clock.after(delayNanos, true, action);
     }
 
     /** Schedules an action after a delay that includes skipped time. */

@@ -21,7 +21,7 @@ final class MeetingSearch {
     /** The most meetings in one search. */
     private static final int MEETINGS_MAX = 60;
 
-    /** The most simulated time of all meetings together, because even an idle cluster costs about a CPU second per 15 minutes. */
+    /** The most simulated time of all meetings together, because even an idle cluster costs CPU time. */
     private static final long SIMULATED_NANOS_MAX = Duration.ofHours(12).toNanos();
 
     /** The most actors that are also held back alone. */

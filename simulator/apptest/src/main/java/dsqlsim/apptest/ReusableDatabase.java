@@ -114,7 +114,9 @@ final class ReusableDatabase implements SqlBackend.BackendSource {
         admin.script(
                 "begin; select dsqlsim.restore(" + new SplittableRandom(scenario.seed()).nextLong(1L << 32, 1L << 62)
                         + "); commit; begin isolation level repeatable read; select 1");
-        return new ServedCluster(scenario, this, options, runs++ > 0);
+        ServedCluster cluster = new ServedCluster(scenario, this, options, runs++ > 0);
+        cluster.expectOnlyScheduledRequests();
+        return cluster;
     }
 
     /** Offers the database to later runs, unless its schema has changed. */

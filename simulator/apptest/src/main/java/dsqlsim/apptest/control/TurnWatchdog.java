@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits for an actor's turn to end, and explains a turn that waits for something outside the simulation. */
 final class TurnWatchdog {
     private static final Duration SAMPLE = Duration.ofMillis(25);
-    /** The interval while a waiting actor holds a monitor, because only sampling ends a turn that blocks on it. */
+    /** The first interval while a waiting actor holds a monitor, because only sampling ends a turn that blocks on it. */
     private static final Duration MONITOR_SAMPLE = Duration.ofNanos(250_000);
 
     private static final int TIMED_WAIT_SAMPLES = 3;
@@ -64,8 +64,9 @@ final class TurnWatchdog {
     }
 
     private boolean endsWithinSample() throws InterruptedException {
-        long interval = (scheduler.monitors.isAnyHeld() ? MONITOR_SAMPLE : SAMPLE).toNanos();
+        long interval = (samples == 0 && scheduler.monitors.isAnyHeld() ? MONITOR_SAMPLE : SAMPLE).toNanos();
         for (long waited = 0; waited < SAMPLE.toNanos(); waited += interval) {
+            interval = Math.max(interval, waited / 2);
             if (scheduler.turnEnded.tryAcquire(interval, TimeUnit.NANOSECONDS)
                     || actor.running && scheduler.monitors.suspendIfBlocked(actor)) {
                 return true;

@@ -71,6 +71,7 @@ public final class ServedCluster implements AutoCloseable {
     private final Set<WireSession> sessions = new LinkedHashSet<>();
     private ClientBackend inspector;
     private long epochMicros = EPOCH_MICROS;
+    private boolean requestsAreEvents;
     /** The value of {@link #now} at time zero of the current run. */
     private long originNanos;
 
@@ -112,7 +113,16 @@ public final class ServedCluster implements AutoCloseable {
 
     private void trim() {
         log.trim(ageLimitNanos);
-        after(TRIM_NANOS, this::trim);
+        if (requestsAreEvents) {
+            run.afterRoutine(TRIM_NANOS, this::trim);
+        } else {
+            after(TRIM_NANOS, this::trim);
+        }
+    }
+
+    /** Declares that only scheduled events send requests. The cluster then stays idle between them, which makes long waits cheap. */
+    public void expectOnlyScheduledRequests() {
+        requestsAreEvents = true;
     }
 
     // ---- time
