@@ -1,6 +1,7 @@
 package example;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.apptest.AppInstance;
 import dsqlsim.apptest.DsqlTest;
@@ -11,6 +12,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,61 @@ class FalseAlarmTest {
                 }
             });
             app.run();
+        }
+    }
+
+    /** Like many libraries, it guards a registry with a static lock. */
+    static class LockedRegistry {
+        private static final ReentrantLock LOCK = new ReentrantLock();
+
+        static String register(SimulatedApp app) throws SQLException {
+            LOCK.lock();
+            try {
+                return Bank.sql(app.dataSource(), "select 'registered'");
+            } finally {
+                LOCK.unlock();
+            }
+        }
+
+        @DsqlTest(faults = FaultType.CRASH, runs = 3)
+        void twoProcesses(SimulatedApp app) {
+            app.restartable("one", () -> register(app))
+                    .restartable("two", () -> register(app))
+                    .run();
+        }
+
+        /** The second thread crashes in the lock's queue. */
+        @DsqlTest(faults = FaultType.CRASH, runs = 3)
+        @SuppressWarnings("FutureReturnValueIgnored") // The run waits for the task.
+        void twoThreads(SimulatedApp app) {
+            app.restartable("one", () -> {
+                Executors.newSingleThreadExecutor().submit(() -> register(app));
+                register(app);
+            });
+            app.run();
+        }
+    }
+
+    @Test
+    void aCrashFreesTheLockOfALibrary() {
+        assertThat(Outcomes.of(LockedRegistry.class, "twoProcesses")).contains("passed", "2 of 2 single faults");
+        assertThat(Outcomes.of(LockedRegistry.class, "twoThreads")).contains("passed", "Discarded runs");
+    }
+
+    @Test
+    void aCrashDoesNotFreeTheLockOfAFake() {
+        ReentrantLock lock = new ReentrantLock();
+        class LockService {
+            void acquire() {
+                lock.lock();
+            }
+        }
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1,crash@1"))) {
+            app.restartable("job", () -> {
+                new LockService().acquire();
+                Bank.sql(app.dataSource(), "select 1");
+            });
+            assertThatThrownBy(app::run).hasMessageContaining("which has crashed");
         }
     }
 

@@ -7,7 +7,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dsqlsim.apptest.AppInstance;
 import dsqlsim.apptest.DsqlTest;
 import dsqlsim.apptest.FaultType;
+import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
+import dsqlsim.apptest.Situation;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -139,6 +142,73 @@ class FalsePassTest {
         }
 
         @DsqlTest(runs = 1)
+        void swallowsARefusalInAConstructor(SimulatedApp app) {
+            quietly(app.schema(Bank.SCHEMA).dataSource(), "truncate payment");
+            app.actor("reader", () -> Bank.sql(app.dataSource(), "select 1")).run();
+        }
+
+        @DsqlTest(runs = 1)
+        void swallowsARefusalAtShutdown(SimulatedApp app) {
+            app.schema(Bank.SCHEMA)
+                    .<AutoCloseable>instance("shop", () -> () -> quietly(app.dataSource(), "truncate payment"));
+            app.actor("reader", () -> Bank.sql(app.dataSource(), "select 1")).run();
+        }
+
+        @DsqlTest(runs = 1)
+        void onlyInspectsTheServer(SimulatedApp app) {
+            app.schema(Bank.SCHEMA).instance("shop", () -> Bank.sql(app.dataSource(), "select version()"));
+            app.actor("customer", () -> {}).run();
+        }
+
+        @DsqlTest(replay = "1,lose-reply@9")
+        void replaysAStalePlan(SimulatedApp app) {
+            Bank.payment(app, false);
+        }
+
+        @DsqlTest(replay = "1,conflict@1")
+        @MustCover(Situation.UNKNOWN_COMMITTED)
+        void replaysWithoutItsSituation(SimulatedApp app) {
+            Bank.payment(app, true);
+        }
+
+        @DsqlTest(
+                faults = {},
+                runs = 1)
+        void hasANightlyTimer(SimulatedApp app) {
+            expiry(app, 86_400, EXPIRE, BUY);
+        }
+
+        /** It commits twelve times, either to the same row or to a new one. */
+        private static void ticks(SimulatedApp app, String write) {
+            app.schema("create table tick (id int primary key, n int); insert into tick values (0, 0)");
+            Executors.newSingleThreadExecutor().submit(() -> {
+                try (Connection connection = app.dataSource().getConnection()) {
+                    connection.setAutoCommit(false);
+                    for (int tick = 1; tick <= 12; tick++) {
+                        Bank.sql(connection, write.formatted(tick));
+                        connection.commit();
+                    }
+                }
+                return null;
+            });
+            app.actor("reader", () -> {}).run();
+        }
+
+        @DsqlTest(
+                faults = {FaultType.CONFLICT, FaultType.DROP_CONNECTION},
+                runs = 1)
+        void hasAHeartbeat(SimulatedApp app) {
+            ticks(app, "update tick set n = %d");
+        }
+
+        @DsqlTest(
+                faults = {FaultType.CONFLICT, FaultType.DROP_CONNECTION},
+                runs = 1)
+        void hasAWorker(SimulatedApp app) {
+            ticks(app, "insert into tick values (%d, 0)");
+        }
+
+        @DsqlTest(runs = 1)
         void expectsARefusal(SimulatedApp app) {
             app.schema(Bank.SCHEMA).tolerate("0A000").actor("cleaner", () -> {
                 quietly(app.dataSource(), "truncate payment");
@@ -198,6 +268,37 @@ class FalsePassTest {
     void aSwallowedRefusalFailsUnlessItIsExpected() {
         assertThat(outcome("swallowsARefusal")).contains("FAILED", "swallowed", "app.allow(\"truncate\")");
         assertThat(outcome("expectsARefusal")).contains("passed", "a refusal was tolerated", "rule 'truncate'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"swallowsARefusalInAConstructor", "swallowsARefusalAtShutdown"})
+    void aRefusalOutsideTheActorsFails(String method) {
+        assertThat(outcome(method)).contains("FAILED", "swallowed", "app.allow(\"truncate\")");
+    }
+
+    @Test
+    void aTestThatTestsNothingFailsOrSaysSo() {
+        assertThat(outcome("onlyInspectsTheServer")).contains("FAILED", "No actor sent SQL");
+        assertThat(outcome("replaysAStalePlan")).contains("FAILED", "No fault of the plan 1,lose-reply@9 struck");
+        assertThat(outcome("replaysWithoutItsSituation")).contains("FAILED", "must cover [UNKNOWN_COMMITTED]");
+        assertThat(outcome("hasANightlyTimer")).contains("passed", "a timer was due after more than 65 minutes");
+    }
+
+    /** Both drop the connection at four writes and four COMMITs, and at no BEGIN. */
+    @Test
+    void onlyTheCommitsOfAHeartbeatAreSampled() {
+        assertThat(outcome("hasAHeartbeat")).contains("0 of 12 single faults").doesNotContain("BEGIN");
+        assertThat(outcome("hasAWorker")).contains("0 of 20 single faults");
+    }
+
+    @Test
+    void aBudgetWithAUnitIsRejected() {
+        System.setProperty("dsqlsim.seconds", "60s");
+        try {
+            assertThat(outcome("staysOnTime")).contains("-Ddsqlsim.seconds must be a whole number, but it is '60s'");
+        } finally {
+            System.clearProperty("dsqlsim.seconds");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dsqlsim.apptest;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.primitives.Ints;
 import dsqlsim.apptest.control.VirtualAgent;
 import dsqlsim.apptest.internal.RunSetup;
 import java.lang.reflect.Method;
@@ -27,17 +28,28 @@ final class DsqlExtension implements ParameterResolver, InvocationInterceptor {
         return null; // Each run gets its own.
     }
 
+    /** Reads a system property. Unlike {@link Long#getLong}, it rejects a value such as {@code 60s}. */
+    private static long number(String property, long fallback) {
+        String text = System.getProperty(property, "").strip();
+        try {
+            return text.isEmpty() ? fallback : Long.decode(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "-D" + property + " must be a whole number, but it is '" + text + "'", e);
+        }
+    }
+
     @Override
     public void interceptTestMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) {
         invocation.skip();
         Method method = call.getExecutable();
         DsqlTest test = AnnotationSupport.findAnnotation(method, DsqlTest.class).orElseThrow();
-        int runs = Integer.getInteger("dsqlsim.runs", test.runs());
+        int runs = Ints.saturatedCast(number("dsqlsim.runs", test.runs()));
         checkArgument(
                 (runs > 0 || runs == FaultSearch.AUTOMATIC) && test.maxFaults() >= 0,
                 "runs must be positive, and maxFaults must not be negative");
-        int seconds = Integer.getInteger("dsqlsim.seconds", test.seconds());
+        int seconds = Ints.saturatedCast(number("dsqlsim.seconds", test.seconds()));
         checkArgument(seconds >= 0, "seconds must not be negative, but it is %s", seconds);
         int appIndex = List.of(method.getParameterTypes()).indexOf(SimulatedApp.class);
         checkArgument(appIndex >= 0, "a @DsqlTest method needs a parameter of type SimulatedApp");
@@ -52,14 +64,15 @@ final class DsqlExtension implements ParameterResolver, InvocationInterceptor {
         series.bindToThisThread();
         try {
             FaultPlan replayed = FaultPlan.replayed();
-            if (replayed == null && !test.replay().isEmpty()) {
+            boolean regression = replayed == null && !test.replay().isEmpty();
+            if (regression) {
                 replayed = FaultPlan.parse(test.replay());
             }
             if (replayed == null) {
-                long firstSeed = Long.getLong(FaultPlan.SEED, 1);
+                long firstSeed = number(FaultPlan.SEED, 1);
                 runner.search(new FaultSearch(test, runs, firstSeed, RunSetup.of(context)::isCostly), seconds);
             } else {
-                runner.replay(replayed);
+                runner.replay(replayed, regression);
             }
         } finally {
             series.endRun(null);

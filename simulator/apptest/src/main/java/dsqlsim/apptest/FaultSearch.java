@@ -67,6 +67,7 @@ final class FaultSearch {
     private int singleLimit;
     private int singlesTotal;
     private int singlesStruck;
+    private int singlesMissed;
     private int calmRuns;
     private int discardedRuns;
     /** The single fault of the current run, or null. */
@@ -145,6 +146,9 @@ final class FaultSearch {
                 meetings.planProbes(monitor.meeting.actors());
             }
         }
+        if (calm && repeating) {
+            singlesMissed++;
+        }
         repeating = single != null && calm && !repeating;
         if (single != null && !calm) {
             singlesStruck++;
@@ -164,7 +168,7 @@ final class FaultSearch {
         List<SiteExecution> targets = new ArrayList<>();
         run.executions.forEach((site, count) -> {
             for (int number = 1; number <= count; number++) {
-                if (!site.background() || site.commit() || number <= POLLS_STRUCK || number == count) {
+                if (!run.isPreamble(site) && (!run.isPoll(site) || number <= POLLS_STRUCK || number == count)) {
                     targets.add(new SiteExecution(site, number, number == count));
                 }
             }
@@ -173,7 +177,7 @@ final class FaultSearch {
         targets.sort(
                 Comparator.comparing((SiteExecution each) -> !each.last).thenComparing(each -> !each.site.commit()));
         targets.stream()
-                .collect(Collectors.groupingBy(each -> rank(each.site), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(each -> rank(run, each.site), TreeMap::new, Collectors.toList()))
                 .values()
                 .forEach(this::addSingles);
         singlesTotal = singles.size();
@@ -185,11 +189,11 @@ final class FaultSearch {
         }
     }
 
-    private static int rank(FaultSite site) {
-        if (site.housekeeping() || site.inspectsServerAtStart()) {
+    private static int rank(FaultTargets run, FaultSite site) {
+        if (site.isIncidental()) {
             return 2;
         }
-        return site.background() && !site.commit() ? 1 : 0;
+        return run.isPoll(site) ? 1 : 0;
     }
 
     /** Each round strikes each execution once, so a search that ends early is still spread out. */
@@ -207,7 +211,7 @@ final class FaultSearch {
 
     private void planFollowUps(FaultTargets run) {
         for (FaultSite site : run.executions.keySet()) {
-            if (run.plan().faults().size() < maxFaults && known.putIfAbsent(site, 0) == null) {
+            if (run.plan().faults().size() < maxFaults && !run.isPreamble(site) && known.putIfAbsent(site, 0) == null) {
                 for (FaultType type : admittedBy(site)) {
                     SearchStep step = new SearchStep(run.plan(), List.of(strongest(type, site, 1)));
                     followUps.add(random.nextInt(followUps.size() + 1), step);
@@ -265,11 +269,16 @@ final class FaultSearch {
                 + " with combined or random faults"
                 + (meetings.runs() == 0 ? "." : ", " + meetings.runs() + " with late actors.") + meetings.summary();
         if (discardedRuns > 0) {
-            text += "\nDiscarded runs, in which a crashed thread kept several shared monitors: " + discardedRuns + ".";
+            text += "\nDiscarded runs, in which a crashed thread blocked a shared lock: " + discardedRuns + ".";
         }
-        return singlesStruck == singlesTotal
-                ? text
-                : text + "\nThe search is incomplete. To try every single fault, allow more than " + singlesTotal
-                        + " runs.";
+        if (singlesMissed > 0) {
+            text += "\nSingle faults whose statement did not recur: " + singlesMissed + ".";
+        }
+        if (singles.isEmpty() && !repeating) {
+            return text;
+        }
+        boolean lacksRuns = requestedRuns != AUTOMATIC || singlesTotal > SINGLE_FAULTS_MAX;
+        return text + "\nThe search is incomplete."
+                + (lacksRuns ? " To try every single fault, allow more than " + singlesTotal + " runs." : "");
     }
 }

@@ -61,6 +61,11 @@ record FaultSite(
                 && INSPECTS_SERVER.matcher(sql).matches();
     }
 
+    /** Returns true if a pool or a mapper sends it by itself, so that it is no work of the application. */
+    boolean isIncidental() {
+        return housekeeping || inspectsServerAtStart();
+    }
+
     @Override
     public String toString() {
         String text = sql.isEmpty() ? "(empty statement)" : Ascii.truncate(sql, SQL_CHARACTERS, "...");

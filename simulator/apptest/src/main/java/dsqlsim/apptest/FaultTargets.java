@@ -1,5 +1,9 @@
 package dsqlsim.apptest;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import dsqlsim.apptest.internal.RunStart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +14,9 @@ import java.util.Map;
 final class FaultTargets {
     /** A fault that has struck one execution of a site. */
     record FaultHit(FaultType type, FaultSite site, int execution) {}
+
+    /** A background commit counts as a heartbeat if it writes the same rows more often than this. The steps of a workflow are fewer. */
+    private static final int WORKFLOW_STEPS_MAX = 10;
 
     /** The number of executions of each site, in the order of their first execution. */
     final Map<FaultSite, Integer> executions = new LinkedHashMap<>();
@@ -23,6 +30,13 @@ final class FaultTargets {
     private final List<AimedFault> faults;
     /** The aims that have not struck yet. */
     private final List<FaultAim> aims;
+
+    /** The executions of BEGIN that the driver sent together with the next statement. */
+    private final Multiset<FaultSite> preambles = HashMultiset.create(); // Looked up, never iterated.
+
+    /** The different lists of rows that the commits of each site wrote. */
+    private final SetMultimap<FaultSite, List<String>> writtenRows =
+            HashMultimap.create(); // Looked up, never iterated.
 
     private int commits;
     private int statements;
@@ -55,6 +69,27 @@ final class FaultTargets {
 
     boolean hadOutage() {
         return hadOutage;
+    }
+
+    void notePreamble(FaultSite site) {
+        preambles.add(site);
+    }
+
+    /** Returns true for a BEGIN that always travelled with the next statement. A fault has the same effect on either. */
+    boolean isPreamble(FaultSite site) {
+        return preambles.count(site) == executions.get(site);
+    }
+
+    void noteRows(FaultSite site, List<String> rows) {
+        writtenRows.put(site, rows);
+    }
+
+    /** Returns true for background work that may repeat without end: a statement, or the commit of a heartbeat. */
+    boolean isPoll(FaultSite site) {
+        return site.background()
+                && (!site.commit()
+                        || executions.get(site) > WORKFLOW_STEPS_MAX
+                                && writtenRows.get(site).size() == 1);
     }
 
     /** Counts an execution of a site, and returns the faults that strike it. At most one fault strikes a commit. */

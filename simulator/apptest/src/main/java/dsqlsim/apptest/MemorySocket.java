@@ -41,6 +41,8 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
     Actor user;
     /** The template of the last statement that may have written. It identifies the next commit. */
     String lastWrite = "";
+    /** The BEGIN that the current packet has started with, until the packet's next statement; else null. */
+    FaultSite begin;
     /** Nothing that the client sends, including its disconnection, arrives before this time. */
     long heldUntil;
 
@@ -107,7 +109,10 @@ final class MemorySocket extends Socket implements WireSession.SessionPeer {
             monitor.meeting.sending(user);
         }
         heldUntil = Math.max(heldUntil, scheduler.now() + monitor.nextPause());
-        deliver(() -> session.receive(bytes));
+        deliver(() -> {
+            begin = null;
+            session.receive(bytes);
+        });
     }
 
     /** Events at the same time fire in any order, so one event at a time takes the arrivals from a queue. */

@@ -18,7 +18,13 @@ import org.jspecify.annotations.Nullable;
 /** Checks the invariants, conditions and exceptions of one run, and keeps its first problem. */
 final class RunChecks {
     /** A reason for a run to fail. Problems with the same cause have the same kind. */
-    record FirstProblem(String kind, String text, @Nullable Throwable cause) {}
+    record FirstProblem(String kind, String text, @Nullable Throwable cause) {
+        boolean isRefusal() {
+            return kind.startsWith(REFUSAL);
+        }
+    }
+
+    private static final String REFUSAL = "refusal ";
 
     private record SqlInvariant(String name, String sql, boolean mustBeTrue) {}
 
@@ -194,7 +200,7 @@ final class RunChecks {
             monitor.remarks.add("a refusal was tolerated: " + description);
         } else if (refusal == null) {
             refusal = new FirstProblem(
-                    "refusal " + (rule == null ? state : rule),
+                    REFUSAL + (rule == null ? state : rule),
                     "A statement of '" + actor.name() + "' was refused, and the application swallowed the error: "
                             + description + "\n"
                             + (hint.equals(SqlRule.LIMIT_HINT) ? hint : "DSQL would refuse it too.")

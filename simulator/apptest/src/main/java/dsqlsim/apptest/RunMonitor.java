@@ -53,7 +53,7 @@ final class RunMonitor implements ClusterListener {
     /** Runs for each new committed state while faults are active. */
     Runnable afterCommit = () -> {};
 
-    /** Runs for each error that the cluster sends to a thread of the application. */
+    /** Runs for each error that the cluster sends, except to the test's own thread after the run. */
     BiConsumer<Actor, SqlError> afterError = (actor, error) -> {};
 
     boolean timerPending;
@@ -184,7 +184,12 @@ final class RunMonitor implements ClusterListener {
         if (!active) {
             return;
         }
-        List<AimedFault> faults = targets.execute(FaultSite.of(socket.user, template, false));
+        FaultSite site = FaultSite.of(socket.user, template, false);
+        if (socket.begin != null) {
+            targets.notePreamble(socket.begin);
+        }
+        socket.begin = template.startsWith("BEGIN") ? site : null;
+        List<AimedFault> faults = targets.execute(site);
         if (isExhausted()) {
             scheduler.interrupt();
         }
@@ -224,7 +229,7 @@ final class RunMonitor implements ClusterListener {
     public void failed(int session, SqlError error) {
         Actor user = sockets.get(session).user;
         user.noteError();
-        if (!user.isTest()) {
+        if (!user.isTest() || !over) { // Before the run, the test's thread constructs the application.
             afterError.accept(user, error);
         }
         if (error.state().equals("40001")) {
@@ -244,6 +249,12 @@ final class RunMonitor implements ClusterListener {
     @Override
     public void sending(int session, long attempt) {
         outcomes.sent(attempt, sockets.get(session).user.name(), scheduler.now());
+    }
+
+    @Override
+    public void writing(int session, Supplier<List<String>> rows) {
+        MemorySocket socket = sockets.get(session);
+        targets.noteRows(FaultSite.of(socket.user, socket.lastWrite, true), rows.get());
     }
 
     @Override

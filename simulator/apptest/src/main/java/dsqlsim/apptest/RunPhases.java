@@ -132,6 +132,10 @@ final class RunPhases {
     /** Lets the application's own threads finish their work, and waits for the conditions of {@link SimulatedApp#eventually}. */
     void drainThreads() {
         monitor.timerPending = scheduler.lastTimerDue(cluster.now() + TIMERS_NANOS) > 0;
+        if (scheduler.lastTimerDue(Long.MAX_VALUE) >= Math.max(deadline, cluster.now() + TIMERS_NANOS)) {
+            monitor.remarks.add(
+                    "a timer was due after more than 65 minutes, so it was not tested; shorten its period in the test");
+        }
         scheduler.drain(
                 () -> checks.isSound() && !monitor.isExhausted(), () -> checks.unmetCondition() != null, deadline);
         requireFinished();

@@ -25,6 +25,8 @@ final class RunSeries {
         final BitSet struck = new BitSet();
         /** The number of executions in the first run without faults. */
         int executions;
+        /** True if it is a BEGIN that shares the faults of the next statement. */
+        boolean preamble;
     }
 
     /** The test in the form of Maven's {@code -Dtest}. */
@@ -90,7 +92,9 @@ final class RunSeries {
         mostStatements = Math.max(mostStatements, targets.statements());
         run.situations.forEach(each -> covered.merge(each, 1, Integer::sum));
         targets.plan().faults().forEach(each -> plannedTypes.add(each.type()));
-        targets.executions.keySet().forEach(site -> sites.computeIfAbsent(site, key -> new SiteCoverage()));
+        for (FaultSite site : targets.executions.keySet()) {
+            sites.computeIfAbsent(site, key -> new SiteCoverage()).preamble |= targets.isPreamble(site);
+        }
         targets.hits.forEach(hit -> sites.get(hit.site()).struck.set(hit.execution()));
         if (targets.hits.isEmpty() && !hadCalmRun) {
             hadCalmRun = true;
@@ -135,7 +139,7 @@ final class RunSeries {
 
     /** Fails if the runs did not test what they should. */
     void verifyCoverage() {
-        if (runs > 0 && mostStatements == 0) {
+        if (runs > 0 && sites.keySet().stream().allMatch(FaultSite::isIncidental)) {
             throw new AssertionError("No actor sent SQL to the simulated cluster in any run, so nothing was tested."
                     + " Give the application app.dataSource(...), and call it inside app.actor(...).");
         }
@@ -157,6 +161,7 @@ final class RunSeries {
         List<FaultSite> missed = sites.keySet().stream()
                 .filter(site -> !site.sender().equals(FaultSite.CRASHED)
                         && types.stream().anyMatch(site::admits))
+                .filter(site -> !sites.get(site).preamble)
                 .filter(site -> sites.get(site).struck.isEmpty() || unstruck(site) > 0)
                 .toList();
         if (!missed.isEmpty()) {

@@ -57,14 +57,26 @@ final class SearchRunner {
         }
     }
 
-    /** Libraries may start threads only once per JVM, which shifts the first run. A plan with threads therefore runs twice. */
-    void replay(FaultPlan plan) {
+    /**
+     * Libraries may start threads only once per JVM, which shifts the first run. A plan with threads therefore runs twice.
+     *
+     * @param regression true if the plan is part of the test, which must then fail when it no longer tests anything
+     */
+    void replay(FaultPlan plan, boolean regression) {
         series.replaying = true;
         SimulatedApp app = new SimulatedApp(plan);
         AppFailure first = attempt(app);
         AppFailure second = app.monitor().scheduler.adoptedRoles().isEmpty() ? null : attempt(new SimulatedApp(plan));
         if (first != null || second != null) {
             throw second == null || first != null && first.isEscape() ? first : second;
+        }
+        if (regression) {
+            if (!plan.faults().isEmpty() && app.monitor().targets.hits.isEmpty()) {
+                throw new AssertionError(
+                        "No fault of the plan " + plan + " struck, so it tested nothing. A change to the SQL can move"
+                                + " the faults. Remove replay from @DsqlTest to search again.");
+            }
+            series.verifyCoverage();
         }
         System.out.println("dsqlsim: " + series.test + " passed the plan " + plan + ", without a search. "
                 + app.monitor().targets.hits.size() + " of its " + plan.faults().size() + " faults struck.");

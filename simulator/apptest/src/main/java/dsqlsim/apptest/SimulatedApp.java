@@ -417,7 +417,8 @@ public final class SimulatedApp implements AutoCloseable {
         }
         AppFailure failure = failure();
         close();
-        return failure;
+        checks.checkRefusals(); // Requests after the run, and the shutdown of instances.
+        return failure == null && checks.problem() != null && checks.problem().isRefusal() ? failure() : failure;
     }
 
     /** Releases the database, and gives the calling thread its real clock back. */

@@ -49,7 +49,7 @@ public final class ActorScheduler implements AutoCloseable {
     /** True if an actor has interrupted the test's thread while that thread advances the simulation. */
     volatile boolean testInterrupted;
 
-    /** True if the escape is a monitor that could not be taken from a crashed thread. */
+    /** True if the escape is a monitor or a lock that could not be taken from a crashed thread. */
     volatile boolean inconclusive;
 
     private final Supplier<ServedCluster> starter;
@@ -288,6 +288,9 @@ public final class ActorScheduler implements AutoCloseable {
             group.crashed = true;
             actors.stream().filter(Actor::hasCrashed).forEach(Actor::cancelWakeUp);
             monitors.wakeEntrants(lock -> true);
+            actors.stream()
+                    .filter(each -> !each.hasCrashed() && CrashedLocks.affects(each))
+                    .forEach(this::wake);
             scheduleWoken();
         }
     }

@@ -6,11 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Reads private state of {@code java.util.concurrent}. {@link JdkBridge} must have opened the packages. */
+/** Accesses private state of {@code java.util.concurrent}. {@link JdkBridge} must have opened the packages. */
 final class JdkInternals {
     private static final Field OWNER = field(AbstractOwnableSynchronizer.class.getName(), "exclusiveOwnerThread");
     private static final Field WORKERS = field(ThreadPoolExecutor.class.getName(), "workers");
@@ -46,6 +47,18 @@ final class JdkInternals {
     /** The thread that holds a blocker exclusively, or null. */
     static @Nullable Thread exclusiveOwner(@Nullable Object blocker) {
         return blocker instanceof AbstractOwnableSynchronizer ? (Thread) read(OWNER, blocker) : null;
+    }
+
+    /** Releases all holds of a lock's owner, and wakes the next waiter. */
+    static void forceUnlock(AbstractQueuedSynchronizer lock) {
+        try {
+            OWNER.set(lock, Thread.currentThread());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+        while (exclusiveOwner(lock) != null) {
+            lock.release(1);
+        }
     }
 
     static List<Thread> workers(ThreadPoolExecutor executor) {

@@ -36,6 +36,7 @@ final class ParkWaits {
         }
         try {
             actor.requireLive();
+            CrashedLocks.beforePark(actor, blocker);
             if (!actor.permit && nanos > 0 && !actor.thread.isInterrupted()) {
                 actor.await(WaitReason.PARK, nanos == Long.MAX_VALUE ? Actor.FOREVER : nanos, blocker);
             }

@@ -21,6 +21,9 @@ public interface ClusterListener {
     /** A session's commit has lost a conflict to the transaction {@code winner}. {@code row} is null if it is unknown. */
     default void conflicted(int session, String row, long winner) {}
 
+    /** A session is about to commit writes. Each element of {@code rows} names a table and a key. {@link #committing} follows. */
+    default void writing(int session, Supplier<List<String>> rows) {}
+
     /** A session commits writes, and no fault is queued for it. The result is the fault to apply, or null. */
     default CommitFault committing(int session, Supplier<String> writes) {
         return null;

@@ -103,9 +103,15 @@ final class Committer {
 
     private CommitFault nextFault(SqlTransaction transaction) {
         CommitFault queued = faults.isEmpty() ? cluster.commitFaults.poll() : faults.poll();
-        return queued != null
-                ? queued
-                : cluster.listener.committing(session.id(), () -> transaction.describeWrites(cluster.engine.catalog()));
+        if (queued != null) {
+            return queued;
+        }
+        cluster.listener.writing(
+                session.id(),
+                () -> transaction.writes.keySet().stream()
+                        .map(row -> row.table() + row.label())
+                        .toList());
+        return cluster.listener.committing(session.id(), () -> transaction.describeWrites(cluster.engine.catalog()));
     }
 
     private void acknowledged(SqlTransaction transaction) {
