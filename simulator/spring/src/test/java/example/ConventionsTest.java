@@ -11,22 +11,37 @@ import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.spring.DsqlSpringBoot;
 import dsqlsim.spring.SpringService;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.DatabaseInitializationSettings;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportSelector;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.TestPropertySource;
@@ -38,6 +53,8 @@ import org.springframework.web.client.RestClient;
 @DsqlSpringBoot(ConventionsTest.Checkout.class)
 @ActiveProfiles("audit")
 @TestPropertySource(locations = "/conventions.properties", properties = "greeting=inlined")
+@Import(ConventionsTest.Receipt.class)
+@ConventionsTest.WithVouchers
 class ConventionsTest {
     interface Broker {
         void send(String message);
@@ -54,8 +71,35 @@ class ConventionsTest {
         }
     }
 
+    static class Numbers {
+        private int last;
+
+        @Cacheable("numbers")
+        public int next() {
+            return ++last;
+        }
+    }
+
     @ImportAutoConfiguration({DataSourceAutoConfiguration.class, JdbcTemplateAutoConfiguration.class})
+    @Import(DatabaseInitializationDependencyConfigurer.class)
+    @EnableCaching
     static class Checkout {
+        @Bean
+        CacheManager caches() {
+            return new ConcurrentMapCacheManager();
+        }
+
+        @Bean
+        Numbers numbers() {
+            return new Numbers();
+        }
+
+        /** The migrations create this bean, and so need the fake too. */
+        @Bean
+        DataSourceScriptDatabaseInitializer initializer(DataSource source, Prices prices) {
+            return new DataSourceScriptDatabaseInitializer(source, new DatabaseInitializationSettings());
+        }
+
         @Bean
         @Qualifier("outbound")
         Broker broker() {
@@ -82,16 +126,64 @@ class ConventionsTest {
         void isRefused(SimulatedApp app) {}
     }
 
+    @DsqlSpringBoot(Checkout.class)
+    static class WithAnAutowiredField {
+        @Autowired
+        Till till;
+
+        @DsqlTest
+        void isRefused(SimulatedApp app) {}
+    }
+
+    @DsqlSpringBoot(Checkout.class)
+    @ActiveProfiles("audit")
+    @TestPropertySource(properties = "spring.profiles.active=production")
+    static class WithTwoProfiles {
+        @DsqlTest
+        void isRefused(SimulatedApp app) {}
+    }
+
+    /** A bean has the name of its configuration class, which is legal for an imported class. */
+    static class Receipt {
+        @Bean
+        String receipt() {
+            return "imported";
+        }
+    }
+
+    static class VoucherSelector implements ImportSelector {
+        static class Vouchers {
+            @Bean
+            Integer voucher() {
+                return 5;
+            }
+        }
+
+        @Override
+        public String[] selectImports(AnnotationMetadata importer) {
+            return new String[] {Vouchers.class.getName()};
+        }
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Import(VoucherSelector.class)
+    @interface WithVouchers {}
+
     @DsqlTest(
             faults = {},
-            runs = 1)
-    void fakesProfilesAndPropertiesApply(SimulatedApp app, SpringService service) throws Exception {
+            runs = 2)
+    void fakesImportsProfilesAndPropertiesApply(SimulatedApp app, SpringService service) throws Exception {
         List<String> sent = new ArrayList<>();
         service.provide(Broker.class, sent::add);
         service.provide(Prices.class, String::length);
         app.actor("clerk", () -> service.run(Till.class, Till::sell)).run();
         assertThat(sent).containsExactly("total 6");
-        Environment environment = service.instance().get().getEnvironment();
+        ApplicationContext context = service.instance().get();
+        assertThat(List.of("receipt", "voucher")).map(context::getBean).containsExactly("imported", 5);
+        assertThat(context.getBeanNamesForType(ConventionsTest.class)).isEmpty();
+        Numbers numbers = context.getBean(Numbers.class); // Each context has a new bean, with Spring's proxy around it.
+        assertThat(List.of(numbers.next(), numbers.next())).containsExactly(1, 1);
+        Environment environment = context.getEnvironment();
         assertThat(List.of("profile.file", "greeting", "farewell"))
                 .map(environment::getProperty)
                 .containsExactly("read", "inlined", "from the file");
@@ -100,15 +192,21 @@ class ConventionsTest {
 
     @Test
     void anUnsupportedAnnotationIsRefused() {
+        assertThat(failureOf(WithATestBean.class))
+                .hasMessageContainingAll("does not support @TestBean", "WithATestBean.prices", "provide");
+        assertThat(failureOf(WithAnAutowiredField.class)).hasMessageContainingAll("@Autowired", "service.call");
+        assertThat(failureOf(WithTwoProfiles.class)).hasMessageContainingAll("'audit'", "'production'");
+    }
+
+    private static Throwable failureOf(Class<?> test) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(WithATestBean.class))
+                                .selectors(selectClass(test))
                                 .build(),
                         listener);
-        assertThat(listener.getSummary().getFailures().get(0).getException())
-                .hasMessageContainingAll("does not support @TestBean", "WithATestBean.prices", "provide");
+        return listener.getSummary().getFailures().get(0).getException();
     }
 
     @Test

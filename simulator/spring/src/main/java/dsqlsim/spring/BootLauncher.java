@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -13,7 +14,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.Ordered;
@@ -66,14 +67,17 @@ final class BootLauncher {
         }
     }
 
-    private final List<Class<?>> sources;
+    private final AppDefinition definition;
     private final String url;
     private final Map<String, String> properties;
+    private final List<BeanReplacement> beans;
 
-    BootLauncher(List<Class<?>> sources, String url, Map<String, String> properties) {
-        this.sources = sources;
+    BootLauncher(AppDefinition definition, String url, Map<String, String> overrides, List<BeanReplacement> beans) {
+        this.definition = definition;
         this.url = url;
-        this.properties = properties;
+        this.beans = beans;
+        properties = new LinkedHashMap<>(definition.properties());
+        properties.putAll(overrides);
     }
 
     /** Runs the application's database initializers, such as Flyway, and creates none of its other beans. */
@@ -87,20 +91,30 @@ final class BootLauncher {
         }
     }
 
-    ConfigurableApplicationContext start(List<BeanReplacement> beans) {
+    ConfigurableApplicationContext start() {
         SpringApplication application = application(NO_MIGRATIONS);
         application.setApplicationContextFactory(BootLauncher::context);
-        ApplicationContextInitializer<GenericApplicationContext> provider =
-                context -> beans.forEach(each -> each.applyTo(context));
-        application.addInitializers(provider);
         return application.run();
+    }
+
+    /** Spring parses each importing test class as a configuration class. Its definition is abstract, so it never becomes a bean. */
+    private void addTestBeans(GenericApplicationContext context) {
+        for (Class<?> importer : definition.importers()) {
+            new AnnotatedBeanDefinitionReader(context)
+                    .registerBean(
+                            importer,
+                            importer.getName(),
+                            null,
+                            bean -> ((AbstractBeanDefinition) bean).setAbstract(true));
+        }
+        beans.forEach(each -> each.applyTo(context));
     }
 
     /** A servlet application gets a mock servlet context if spring-test is present. No application gets a web server. */
     private static ConfigurableApplicationContext context(WebApplicationType type) {
         boolean mock = type == WebApplicationType.SERVLET
                 && ClassUtils.isPresent("org.springframework.mock.web.MockServletContext", null);
-        return mock ? MockServletContexts.create() : new AnnotationConfigApplicationContext();
+        return mock ? MockServletContexts.create() : new ClassCaches.PlainContext();
     }
 
     private SpringApplication application(Map<String, String> phase) {
@@ -108,6 +122,7 @@ final class BootLauncher {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("spring.datasource.url", url);
         values.put("spring.datasource.driver-class-name", "org.postgresql.Driver");
+        values.put("spring.test.database.replace", "none");
         values.put("spring.main.banner-mode", "off");
         values.put("spring.main.log-startup-info", "false");
         values.put("spring.main.register-shutdown-hook", "false");
@@ -119,7 +134,8 @@ final class BootLauncher {
         values.put("logging.register-shutdown-hook", "false");
         values.putAll(properties);
         values.putAll(phase);
-        SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
+        SpringApplication application =
+                new SpringApplication(definition.sources().toArray(Class<?>[]::new));
         application.addListeners(new EnvironmentStep(
                 Ordered.HIGHEST_PRECEDENCE,
                 environment -> environment.getPropertySources().addFirst(new MapPropertySource("dsqlsim", values))));
@@ -128,6 +144,9 @@ final class BootLauncher {
                     LoggingApplicationListener.DEFAULT_ORDER - 1, environment -> silence(environment, values)));
         }
         application.addInitializers(context -> redirectOtherUrls(context.getEnvironment(), values));
+        ApplicationContextInitializer<GenericApplicationContext> testBeans = this::addTestBeans;
+        application.addInitializers(testBeans);
+        ClassCaches.applyTo(application);
         return application;
     }
 

@@ -3,11 +3,10 @@ package dsqlsim.spring;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** A context that creates only the beans that initialize the database. Schedulers and runners do not start, so they write nothing. */
-final class MigrationContext extends AnnotationConfigApplicationContext {
+final class MigrationContext extends ClassCaches.PlainContext {
     private static final String JPA_FACTORY = "jakarta.persistence.EntityManagerFactory";
 
     /** The context is not closed, because Hibernate may then drop its tables. Its threads end with the migrations' run. */

@@ -2,9 +2,11 @@ package dsqlsim.spring;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.util.MethodInvoker;
@@ -27,6 +29,10 @@ final class MockBeans {
         private final @Nullable Field field;
 
         private final Object template;
+
+        /** The answers of each of the template's stubs before the first run. */
+        private final IdentityHashMap<Object, List<Object>> answers =
+                new IdentityHashMap<>(); // Looked up, never iterated.
 
         MockBean(ResolvableType type, MergedAnnotation<?> annotation, Object test, @Nullable Field field) {
             this.type = type;
@@ -51,11 +57,21 @@ final class MockBeans {
 
         BeanReplacement renew() {
             call(MOCKITO, "clearInvocations", (Object) new Object[] {template});
-            String name = field != null && field.isAnnotationPresent(Qualifier.class)
-                    ? field.getAnnotation(Qualifier.class).value()
-                    : annotation.getString("name");
-            return new BeanReplacement(
-                    type, name, assignMock(call("org.mockito.AdditionalAnswers", "delegatesTo", template)), true);
+            rewindStubs();
+            Object mock = assignMock(call("org.mockito.AdditionalAnswers", "delegatesTo", template));
+            return new MockReplacement(type, annotation.getString("name"), field, mock);
+        }
+
+        /** A stub such as {@code thenThrow(busy).thenReturn(ok)} removes each answer from a queue, which no public method refills. */
+        @SuppressWarnings("unchecked") // The queue holds Mockito's answers.
+        private void rewindStubs() {
+            for (Object stub : (Collection<?>) call(call(MOCKITO, "mockingDetails", template), "getStubbings")) {
+                Collection<Object> queue =
+                        (Collection<Object>) new DirectFieldAccessor(stub).getPropertyValue("answers");
+                List<Object> original = answers.computeIfAbsent(stub, key -> List.copyOf(queue));
+                queue.clear();
+                queue.addAll(original);
+            }
         }
     }
 

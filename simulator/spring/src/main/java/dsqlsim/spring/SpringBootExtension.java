@@ -23,22 +23,20 @@ final class SpringBootExtension implements BeforeEachCallback, ParameterResolver
 
     /** Creates the instances of each run. */
     private static final class Services implements RunSetup {
-        private final List<Class<?>> sources;
-        private final Map<String, String> properties;
+        private final AppDefinition definition;
         private final MockBeans mocks;
         private final List<Class<?>> parameters;
         private SpringService first;
 
-        Services(List<Class<?>> sources, Map<String, String> properties, MockBeans mocks, List<Class<?>> parameters) {
-            this.sources = sources;
-            this.properties = properties;
+        Services(AppDefinition definition, MockBeans mocks, List<Class<?>> parameters) {
+            this.definition = definition;
             this.mocks = mocks;
             this.parameters = parameters;
         }
 
         @Override
         public void prepare(SimulatedApp app, Object[] arguments) {
-            first = SpringService.add(app, "service", sources, properties, mocks.renew());
+            first = SpringService.add(app, "service", definition, mocks.renew());
             int count = 0;
             for (int i = 0; i < arguments.length; i++) {
                 if (parameters.get(i) == SpringService.class) {
@@ -76,7 +74,8 @@ final class SpringBootExtension implements BeforeEachCallback, ParameterResolver
         if (!test.get().replay().isEmpty()) {
             properties.putIfAbsent(BootLauncher.ROOT_LOG_LEVEL, "info");
         }
-        RunSetup.register(context, new Services(sources, properties, new MockBeans(tests), types));
+        AppDefinition definition = new AppDefinition(sources, conventions.importers(), properties);
+        RunSetup.register(context, new Services(definition, new MockBeans(tests), types));
     }
 
     /** Looks at the method, its class, and the classes around a nested class. */

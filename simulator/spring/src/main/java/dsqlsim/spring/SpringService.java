@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.ResolvableType;
 
 /**
  * One instance of a Spring Boot application in one run. Its context starts at the first call or in {@link SimulatedApp#run}, and again
@@ -20,9 +19,7 @@ import org.springframework.core.ResolvableType;
  */
 public final class SpringService {
     private final SimulatedApp app;
-    private final List<Class<?>> sources;
-    /** The properties that all instances of the application and its migrations share. */
-    private final Map<String, String> shared;
+    private final AppDefinition definition;
 
     /** The mocks that all instances share. */
     private final List<BeanReplacement> mocks;
@@ -34,17 +31,11 @@ public final class SpringService {
     private boolean started;
     private int beanCount;
 
-    private SpringService(
-            SimulatedApp app,
-            String name,
-            List<Class<?>> sources,
-            Map<String, String> shared,
-            List<BeanReplacement> mocks) {
+    private SpringService(SimulatedApp app, String name, AppDefinition definition, List<BeanReplacement> mocks) {
         this.mocks = mocks;
         beans = new ArrayList<>(mocks);
         this.app = app;
-        this.sources = sources;
-        this.shared = shared;
+        this.definition = definition;
         url = app.jdbcUrl();
         instance = app.instance(name, this::start);
     }
@@ -57,7 +48,7 @@ public final class SpringService {
      * @param properties overrides of the form {@code key=value}
      */
     public static SpringService add(SimulatedApp app, String name, List<Class<?>> sources, String... properties) {
-        return add(app, name, sources, parse(properties), List.of());
+        return add(app, name, new AppDefinition(sources, List.of(), parse(properties)), List.of());
     }
 
     static Map<String, String> parse(String... properties) {
@@ -72,31 +63,24 @@ public final class SpringService {
         return parsed;
     }
 
-    static SpringService add(
-            SimulatedApp app,
-            String name,
-            List<Class<?>> sources,
-            Map<String, String> parsed,
-            List<BeanReplacement> mocks) {
-        checkArgument(!sources.isEmpty(), "name at least one application class");
-        List<Class<?>> classes = List.copyOf(sources);
+    /** The migrations run at the first connection, and so use the fakes that the test has provided to this instance by then. */
+    static SpringService add(SimulatedApp app, String name, AppDefinition definition, List<BeanReplacement> mocks) {
+        SpringService service = new SpringService(app, name, definition, mocks);
         String url = app.jdbcUrl();
         app.migrate(
-                name + " " + classes.stream().map(Class::getName).toList() + (parsed.isEmpty() ? "" : " " + parsed),
-                source -> new BootLauncher(classes, url, parsed).migrate());
-        return new SpringService(app, name, classes, parsed, mocks);
+                name + " " + definition.describe(),
+                source -> new BootLauncher(definition, url, Map.of(), service.beans).migrate());
+        return service;
     }
 
     /** Adds another instance of the same application. It shares nothing that was set on this one. */
     public SpringService addReplica(String name) {
-        return new SpringService(app, name, sources, shared, mocks);
+        return new SpringService(app, name, definition, mocks);
     }
 
     private ConfigurableApplicationContext start() {
         started = true;
-        Map<String, String> properties = new LinkedHashMap<>(shared);
-        properties.putAll(own);
-        ConfigurableApplicationContext context = new BootLauncher(sources, url, properties).start(beans);
+        ConfigurableApplicationContext context = new BootLauncher(definition, url, own, beans).start();
         beanCount = context.getBeanDefinitionCount();
         return context;
     }
@@ -127,8 +111,8 @@ public final class SpringService {
     /** Replaces the application's beans of a type with an object of the test. It survives crashes, so it can be the fake of an outside system. */
     public <B> SpringService provide(Class<B> type, B bean) {
         requireUnstarted("provide");
-        beans.removeIf(each -> each.type().toClass() == type);
-        beans.add(new BeanReplacement(ResolvableType.forClass(type), "", bean, false));
+        beans.removeIf(each -> each.type() == type);
+        beans.add(new BeanReplacement.ProvidedBean(type, bean));
         return this;
     }
 

@@ -39,15 +39,26 @@ final class TestConventions {
 
     /** The remedy for each annotation that is refused. Looked up, never iterated. */
     private static final Map<String, String> REFUSED = Map.of(
-            CONTEXT + "bean.override.mockito.MockitoSpyBean", PROVIDE,
-            CONTEXT + "bean.override.mockito.MockitoSpyBeans", PROVIDE,
-            CONTEXT + "bean.override.convention.TestBean", PROVIDE,
-            BOOT + "mock.mockito.MockBean", PROVIDE,
-            BOOT + "mock.mockito.SpyBean", PROVIDE,
-            CONTEXT + "DynamicPropertySource", "Call service.property(key, value).",
-            CONTEXT + "ContextConfiguration", "List the classes in @DsqlSpringBoot.",
-            CONTEXT + "jdbc.Sql", "Call app.schemaResource(name).",
-            CONTEXT + "jdbc.SqlGroup", "Call app.schemaResource(name).");
+            CONTEXT + "bean.override.mockito.MockitoSpyBean",
+            PROVIDE,
+            CONTEXT + "bean.override.mockito.MockitoSpyBeans",
+            PROVIDE,
+            CONTEXT + "bean.override.convention.TestBean",
+            PROVIDE,
+            BOOT + "mock.mockito.MockBean",
+            PROVIDE,
+            BOOT + "mock.mockito.SpyBean",
+            PROVIDE,
+            CONTEXT + "DynamicPropertySource",
+            "Call service.property(key, value).",
+            CONTEXT + "ContextConfiguration",
+            "List the classes in @DsqlSpringBoot.",
+            "org.springframework.beans.factory.annotation.Autowired",
+            "Each run has its own context. Call its beans with service.call(type, ...).",
+            CONTEXT + "jdbc.Sql",
+            "Call app.schemaResource(name).",
+            CONTEXT + "jdbc.SqlGroup",
+            "Call app.schemaResource(name).");
 
     /** The test class, after the classes that enclose it if it is nested. */
     private final List<Class<?>> classes;
@@ -83,13 +94,17 @@ final class TestConventions {
         });
     }
 
-    /** The classes that the test imports, and its nested {@code @TestConfiguration} classes. */
+    /** The test classes that import configuration, directly or through another annotation. */
+    List<Class<?>> importers() {
+        return classes.stream()
+                .filter(type -> annotations(type).isPresent(IMPORT))
+                .toList();
+    }
+
+    /** The test's nested {@code @TestConfiguration} classes. */
     List<Class<?>> sources() {
         List<Class<?>> sources = new ArrayList<>();
         for (Class<?> type : classes) {
-            annotations(type).stream(IMPORT)
-                    .filter(each -> each.getDistance() == 0)
-                    .forEach(each -> sources.addAll(List.of(each.getClassArray("value"))));
             Stream.of(type.getDeclaredClasses())
                     .filter(each -> annotations(each).isPresent(BOOT + "context.TestConfiguration"))
                     .sorted(Comparator.comparing(Class::getName))
@@ -125,7 +140,14 @@ final class TestConventions {
                 }
             }
             if (merged.getActiveProfiles().length > 0) {
-                properties.put("spring.profiles.active", String.join(",", merged.getActiveProfiles()));
+                String profiles = String.join(",", merged.getActiveProfiles());
+                String other = properties.put("spring.profiles.active", profiles);
+                checkState(
+                        other == null || other.equals(profiles),
+                        "%s selects the profiles '%s' with @ActiveProfiles, and '%s' with spring.profiles.active. Keep one of them.",
+                        testClass.getName(),
+                        profiles,
+                        other);
             }
             return properties;
         }

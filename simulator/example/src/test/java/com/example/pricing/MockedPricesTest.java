@@ -9,6 +9,7 @@ import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.spring.DsqlSpringBoot;
 import dsqlsim.spring.SpringService;
 import org.junit.jupiter.api.BeforeEach;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration;
@@ -16,16 +17,20 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
-/** A mock replaces an outside system. Each run has its own, so it sees neither the calls nor the stubs of an earlier run. */
+/**
+ * A mock replaces an outside system. Each run has its own, so it sees neither the calls nor the stubs of an earlier run. The name of the
+ * field selects one of the two beans of its type.
+ */
 @DsqlSpringBoot(MockedPricesTest.Checkout.class)
 class MockedPricesTest {
     interface Prices {
         int of(String item);
     }
 
-    record Till(Prices prices, JdbcTemplate jdbc) {
+    record Till(Prices prices, Prices deposits, JdbcTemplate jdbc) {
         int total() {
-            return jdbc.queryForObject("select ? + ?", Integer.class, prices.of("tea"), prices.of("jam"));
+            return jdbc.queryForObject(
+                    "select ? + ? + ?", Integer.class, prices.of("tea"), prices.of("jam"), deposits.of("jam"));
         }
     }
 
@@ -37,8 +42,13 @@ class MockedPricesTest {
         }
 
         @Bean
-        Till till(Prices prices, JdbcTemplate jdbc) {
-            return new Till(prices, jdbc);
+        Prices deposits() {
+            return item -> 1;
+        }
+
+        @Bean
+        Till till(@Qualifier("prices") Prices prices, @Qualifier("deposits") Prices deposits, JdbcTemplate jdbc) {
+            return new Till(prices, deposits, jdbc);
         }
     }
 
@@ -47,15 +57,15 @@ class MockedPricesTest {
 
     @BeforeEach
     void stubForAllRuns() {
-        when(prices.of("tea")).thenReturn(3);
+        when(prices.of("tea")).thenReturn(3).thenThrow(new IllegalStateException("asked twice"));
     }
 
     @DsqlTest(
             faults = {},
             runs = 3)
     void addsThePrices(SimulatedApp app, SpringService service) {
-        when(prices.of("jam")).thenReturn(4).thenThrow(new IllegalStateException("asked twice"));
-        app.actor("clerk", () -> assertEquals(7, service.call(Till.class, Till::total)));
+        when(prices.of("jam")).thenReturn(4);
+        app.actor("clerk", () -> assertEquals(8, service.call(Till.class, Till::total)));
         app.run();
         verify(prices).of("tea");
     }
