@@ -12,10 +12,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.batch.core.scope.context.SynchronizationManagerSupport;
 
 /** Common behaviour of libraries does not fail a correct application. */
 @Tag("slow")
@@ -76,6 +80,43 @@ class FalseAlarmTest {
             });
             app.run();
         }
+    }
+
+    /** Each step registers itself in a static field, and a crash leaves the entry behind. */
+    static class StepRegistries {
+        private static final SynchronizationManagerSupport BATCH = new SynchronizationManagerSupport() {};
+        private static final List<String> OTHER = new ArrayList<>();
+
+        private static void step(SimulatedApp app, List<String> running) throws SQLException {
+            assertThat(running).isEmpty();
+            running.add("step");
+            Bank.sql(app.dataSource(), "select 1");
+            running.clear();
+        }
+
+        @DsqlTest(faults = FaultType.CRASH, runs = 3)
+        void springBatch(SimulatedApp app) {
+            app.restartable("job", () -> step(app, BATCH.running)).run();
+        }
+
+        /** Only a later run finds the entry, because the restart does not run the step. */
+        @DsqlTest(faults = FaultType.CRASH, runs = 3)
+        void unknownLibrary(SimulatedApp app) {
+            AtomicInteger starts = new AtomicInteger();
+            app.restartable("job", () -> {
+                if (starts.incrementAndGet() == 1) {
+                    step(app, OTHER);
+                }
+            });
+            app.run();
+        }
+    }
+
+    @Test
+    void staticStateOfACrashIsSeparatedOrNamed() {
+        assertThat(Outcomes.of(StepRegistries.class, "springBatch")).contains("passed 3 runs");
+        assertThat(Outcomes.of(StepRegistries.class, "unknownLibrary"))
+                .contains("FAILED", "An earlier run has left state behind");
     }
 
     @Test

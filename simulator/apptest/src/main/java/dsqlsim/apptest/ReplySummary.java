@@ -42,6 +42,9 @@ final class ReplySummary {
                 history.accept("-> ERROR " + reply.field('C') + " " + reply.field('M')
                         + (rule == null ? "" : " (rule '" + rule + "')"));
                 rows.clear();
+            } else if (reply.type() == 's') { // The client's fetch size has suspended the query.
+                history.accept("-> rows so far: " + describe(rows));
+                rows.clear();
             } else if (reply.type() == 'C') {
                 String tag = reply.reader().text();
                 if (tag.equals("ROLLBACK") && committing) {

@@ -17,6 +17,9 @@ final class SearchRunner {
     private final RunSeries series;
     private final Consumer<SimulatedApp> test;
 
+    /** The plan of the search's first run, once it has passed. */
+    private @Nullable FaultPlan firstPassed;
+
     SearchRunner(RunSeries series, Consumer<SimulatedApp> test) {
         this.series = series;
         this.test = test;
@@ -50,6 +53,9 @@ final class SearchRunner {
         AppFailure failure = attempt(app);
         if (failure == null) {
             search.learn(step, app.monitor());
+            if (search.runs() == 1) {
+                firstPassed = app.monitor().targets.plan();
+            }
         } else if (app.monitor().scheduler.isInconclusive() && search.runs() > 1) {
             search.discard();
         } else {
@@ -116,6 +122,10 @@ final class SearchRunner {
         if (again == null || !again.history().equals(best.history())) {
             note += "\nWarning: this plan gave another history when it ran again, so the replay may differ. Look for"
                     + " state that outlives a run, such as fields of the test, static counters and caches.";
+        } else if (firstPassed != null && attempt(new SimulatedApp(firstPassed)) != null) {
+            note +=
+                    "\nWarning: the first run passed, but fails when it runs again. An earlier run has left state behind, for"
+                            + " example in a static field that a crash did not clean up. A replay may pass.";
         }
         if (best.plan().start().late() != null) {
             note +=

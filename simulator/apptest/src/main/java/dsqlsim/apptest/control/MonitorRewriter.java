@@ -19,6 +19,10 @@ final class MonitorRewriter extends MethodVisitor {
     private static final Set<String> PROCESS_SINGLETONS =
             Set.of("org/quartz/impl/SchedulerRepository", "org/quartz/utils/DBConnectionManager");
 
+    /** Spring Batch registers running jobs and steps by their ids, which every run uses again. A crash leaves an entry behind. */
+    private static final String BATCH_REGISTRY =
+            "org/springframework/batch/core/scope/context/SynchronizationManagerSupport";
+
     private final ClassReader type;
     private final int access;
     private final boolean mayRunThread;
@@ -70,12 +74,25 @@ final class MonitorRewriter extends MethodVisitor {
             super.visitInsn(Opcodes.DUP);
             guard("beforeBlock");
         } else if (opcode == Opcodes.ARETURN && returnsSingleton) {
-            changed.run();
-            super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, GUARD, "ownSingleton", "(Ljava/lang/Object;)Ljava/lang/Object;", false);
-            super.visitTypeInsn(Opcodes.CHECKCAST, type.getClassName());
+            ownSingleton(type.getClassName());
         }
         super.visitInsn(opcode);
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+        super.visitFieldInsn(opcode, owner, name, descriptor);
+        if (opcode == Opcodes.GETSTATIC && descriptor.equals("L" + BATCH_REGISTRY + ";")) {
+            ownSingleton(BATCH_REGISTRY);
+        }
+    }
+
+    /** Replaces the object on the stack with the one of the caller's instance. */
+    private void ownSingleton(String className) {
+        changed.run();
+        super.visitMethodInsn(
+                Opcodes.INVOKESTATIC, GUARD, "ownSingleton", "(Ljava/lang/Object;)Ljava/lang/Object;", false);
+        super.visitTypeInsn(Opcodes.CHECKCAST, className);
     }
 
     private void guard(String method) {
