@@ -135,7 +135,7 @@ final class LoggedSession {
                 || StatementTemplates.isDefinition(sql);
         broken.addAll(
                 dependsOnValues
-                        ? refusals.check(sql.textWithEnglish(entry.parameters), position)
+                        ? refusals.check(sql.textWithLanguages(entry.parameters), position)
                         : refusals.check(sql.text(), sql.form, position));
         for (int i = 0; sql.form.contains("set_config") && i < sql.words.size(); i++) {
             String name = sql.follows(i, "set_config", "(", LoggedSql.VALUE) ? sql.values.get(i + 2) : null;

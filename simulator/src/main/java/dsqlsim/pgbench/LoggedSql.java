@@ -155,12 +155,13 @@ final class LoggedSql {
         return query.substring(from, to);
     }
 
-    /** The same with each parameter written out that names the text search configuration {@code english}, which DSQL lacks. */
-    String textWithEnglish(List<String> parameters) {
+    /** The same with each parameter written out that names a text search configuration that DSQL lacks. */
+    String textWithLanguages(List<String> parameters) {
         String text = text();
         for (int i = 0; i < parameters.size(); i++) {
-            if (parameters.get(i) != null && SqlText.namesEnglish(parameters.get(i))) {
-                text = text.replaceAll("\\$" + (i + 1) + "\\b", "'english'");
+            String language = parameters.get(i) == null ? "" : SqlText.languageOf(parameters.get(i));
+            if (!language.isEmpty()) {
+                text = text.replaceAll("\\$" + (i + 1) + "\\b", "'" + language + "'");
             }
         }
         return text;

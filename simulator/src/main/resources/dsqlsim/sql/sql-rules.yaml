@@ -4,6 +4,7 @@
 #
 # match:     a regular expression over tokens. They are in lower case, and each is followed by one space.
 #            A quoted name becomes ", and a string becomes ' unless it is one short word.
+#            A string that names a language of text search becomes 'ts:LANGUAGE'.
 #            Quotes around built-in names are dropped. A statement inside EXPLAIN, WITH or the like is matched on its own too.
 #            The group "name" replaces {name}, {Name} or {NAME} in the message.
 # needs:     texts of which every match contains one. They only spare common statements the slower expression.
@@ -11,6 +12,7 @@
 # allow:     makes the entry an allow list. It refuses a part that starts with none of these expressions,
 #            unless another entry covers that part. Turning off the more specific rule is then enough.
 # catalog:   a query that counts offending objects. DDL that raises the count is refused. With match, only matching DDL is.
+#            DROP, GRANT, REVOKE, COMMENT and DDL on roles or routines are not inspected.
 # offenders: the same, but the query returns a name for each object.
 # offline:   matches a part that certainly breaks a catalog rule. It stands in for the query where there is no PostgreSQL.
 # lifted:    DSQL has accepted such statements since this date, so the rule is not in force.
@@ -283,7 +285,8 @@ rules:
   - id: tablesample
     sqlstate: "0A000"
     message: TABLESAMPLE clause not supported
-    match: ' tablesample '
+    match: '(?<! as| \.) tablesample (?!from )\S+ (\. \S+ )?\( '
+    needs: [tablesample]
     source: recordings
   - id: tablesample
     sqlstate: "0A000"
@@ -302,16 +305,17 @@ rules:
     part: body
     match: ' for (share (?!in |, )|no key update )'
     source: recordings
+  # DSQL has only the configuration simple. github.com/yoshuacas/pgrest-lambda measured this in August 2026.
   - id: english-text-search
     sqlstate: "42704"
-    message: text search configuration "english" does not exist
-    match: &english "(to_ts(vector|query)| ts_(headline|debug)) \\( ('english'|\\( 'english' \\)) (: : \\S+ )*,\
-      | 'english' (: :|as) (pg_catalog \\. )?regconfig | regconfig 'english' "
-    needs: [english]
+    message: text search configuration "{name}" does not exist
+    match: &english "((to_ts(vector|query)| ts_(headline|debug)) \\( (\\( )?(?='\\S+ (\\) )?(: : \\S+ )*,)\
+      | (?='\\S+ (: :|as) (pg_catalog \\. )?regconfig )| regconfig )'ts:(?<name>\\w+)' "
+    needs: ["'ts:"]
     source: recordings
   - id: english-text-search
     sqlstate: "42704"
-    message: text search configuration "english" does not exist
+    message: text search configuration "{name}" does not exist
     part: body
     match: *english
     source: recordings

@@ -52,8 +52,9 @@ final class ClusterAddresses {
         this.certificate = certificate;
         host = address.isAnyLocalAddress() ? "127.0.0.1" : InetAddresses.toAddrString(address);
         String authority = host.contains(":") ? "[" + host + "]" : host;
+        String login = needsToken ? "admin:" + token : "admin"; // Some clients read nothing but the URL.
         for (String region : regions) {
-            urls.put(region, "postgresql://admin@" + authority + ":" + (firstPort + urls.size()) + "/postgres");
+            urls.put(region, "postgresql://" + login + "@" + authority + ":" + (firstPort + urls.size()) + "/postgres");
         }
     }
 

@@ -74,15 +74,11 @@ final class ServeInputs {
     }
 
     private static SqlRules rulesOf(ServeFlags flags) {
-        if (flags.isolate && flags.enforced.contains("login-database")) {
-            throw new IllegalArgumentException(
-                    "--enforce: the rule 'login-database' excludes --isolate, which accepts any name");
-        }
         String option = "--allow";
         try {
             SqlRules rules = SqlRules.bundled().without(flags.allowed);
             option = "--enforce";
-            rules = rules.with(flags.enforced);
+            rules = (flags.isolate ? rules.withIsolation() : rules).with(flags.enforced);
             return flags.strict ? rules.withStrict() : flags.strictLogin ? rules.withStrictLogin() : rules;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(option + ": " + e.getMessage() + ". See --list-rules.", e);

@@ -180,5 +180,6 @@ create or replace function dsqlsim.base32(hex text) returns text language sql im
       substring(('x' || hex || '0')::bit(132) from n * 5 + 1 for 5)::bit(5)::int + 1, 1), '' order by n)
     from generate_series(0, 25) n);
 
-create or replace function sys.current_session_id() returns text language sql stable
-  return dsqlsim.base32(md5(coalesce(current_setting('dsqlsim.session', true), '')));
+create or replace function sys.current_session_id() returns text language sql stable security definer
+  return dsqlsim.base32(md5(concat(coalesce(hashtextextended(nullif(current_setting('dsqlsim.session', true), ''), 0),
+    pg_sequence_last_value('information_schema.dsqlsim_session')))));

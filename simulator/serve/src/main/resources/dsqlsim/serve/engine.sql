@@ -34,12 +34,14 @@ call dsqlsim.set_aside('transaction_timestamp()', 'dsqlsim_real_transaction_time
 call dsqlsim.set_aside('pg_sleep(float8)', 'dsqlsim_real_sleep');
 call dsqlsim.set_aside('set_config(text, text, boolean)', 'dsqlsim_set');
 
--- RESET ALL in a routine empties dsqlsim.now, so the engine first copies it to this sequence.
+-- RESET ALL in a routine empties dsqlsim.now and dsqlsim.session, so the engine first copies them to these sequences.
+create sequence if not exists information_schema.dsqlsim_session minvalue -9223372036854775808;
 create sequence if not exists information_schema.dsqlsim_clock minvalue -9223372036854775807;
 create or replace function dsqlsim.keep_clock() returns void language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 begin
   perform dsqlsim.require_statement('select dsqlsim.keep_clock(');
   perform setval('information_schema.dsqlsim_clock', current_setting('dsqlsim.now')::bigint);
+  perform setval('information_schema.dsqlsim_session', hashtextextended(current_setting('dsqlsim.session'), 0));
 end $$;
 create or replace function dsqlsim.kept_clock() returns timestamptz language plpgsql stable security definer set search_path = pg_catalog, pg_temp as $$
 begin
@@ -182,6 +184,7 @@ create or replace function sys.wait_for_job(job_id text, out succeeded boolean) 
 declare
   running boolean;
 begin
+  perform dsqlsim.request('job', '', '');
   select failure is null, status = 'processing' and age(xmin) > 0 into succeeded, running
     from information_schema.dsqlsim_job j where j.job_id = wait_for_job.job_id;
   if job_id !~ '^[a-z2-7]{26}$' then

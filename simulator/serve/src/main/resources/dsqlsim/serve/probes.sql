@@ -1,4 +1,4 @@
--- Recognizes DDL that changes nothing. The class Definitions runs it between dsqlsim.begin_probe and dsqlsim.is_unchanged.
+-- Recognizes DDL that changes nothing. The class UnchangedDdl runs it between dsqlsim.begin_probe and dsqlsim.is_unchanged.
 
 -- Describes the relations, routines and schemas of some names, with their privileges and comments. "wide" adds the objects in those
 -- schemas. "rewritten" tells whether the current transaction has written one of these rows.

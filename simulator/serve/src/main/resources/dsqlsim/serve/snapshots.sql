@@ -15,7 +15,8 @@ declare
   state record;
 begin
   perform dsqlsim.require_statement('select * from dsqlsim.sequence_states(');
-  ids = array(select seqrelid from pg_sequence where seqrelid <> 'information_schema.dsqlsim_clock'::regclass order by 1);
+  ids = array(select seqrelid from pg_sequence
+    where seqrelid <> all ('{information_schema.dsqlsim_clock, information_schema.dsqlsim_session}'::regclass[]) order by 1);
   last_values = '{}';
   called = '{}';
   foreach id in array ids loop

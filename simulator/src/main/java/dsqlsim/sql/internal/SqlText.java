@@ -1,9 +1,11 @@
 package dsqlsim.sql.internal;
 
+import com.google.common.base.Ascii;
 import dsqlsim.sql.internal.SqlToken.TokenType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -20,7 +22,17 @@ public record SqlText(String source, int from, int to, List<SqlToken> tokens, St
             + "|sys|wait_for_job|dsql(_audit)?|(small|big)?serial[248]?|int[248]|box|circle|line|lseg|path|polygon|pglz|lz4"
             + "|btree_index|bernoulli");
 
-    private static final Pattern ENGLISH = Pattern.compile("(?i) *(\"?pg_catalog\"?\\.)?\"?english\"? *");
+    /** The text search configurations that PostgreSQL has besides {@code simple}. */
+    private static final Set<String> LANGUAGES = Set.of(
+            ("arabic armenian basque catalan danish dutch english finnish french german greek hindi hungarian indonesian"
+                            + " irish italian lithuanian nepali norwegian portuguese romanian russian serbian spanish"
+                            + " swedish tamil turkish yiddish")
+                    .split(" ", -1));
+
+    private static final Pattern CONFIGURATION = Pattern.compile("(?i) *(?:\"?pg_catalog\"?\\.)?\"?([a-z]{5,10})\"? *");
+    private static final Pattern DSQL_SETTING = Pattern.compile("(dsql|dsql_audit)\\.(\\w+)");
+    /** The words that can stand before the name of a setting. */
+    private static final Set<String> SETTING_PREFIX = Set.of("alter", "system", "set", "reset", "local", "session");
 
     private static final Set<String> DDL =
             Set.of("create", "drop", "comment", "grant", "revoke", "truncate", "refresh");
@@ -30,8 +42,19 @@ public record SqlText(String source, int from, int to, List<SqlToken> tokens, St
 
     private static SqlText of(String source, int from, int to, List<SqlToken> tokens) {
         StringBuilder normalized = new StringBuilder(tokens.isEmpty() ? " " : "");
+        // The open parentheses, each as the token before it.
+        List<String> calls = new ArrayList<>();
+        String previous = "";
         for (SqlToken token : tokens) {
-            normalized.append(canonical(token)).append(' ');
+            if (token.is("(")) {
+                calls.add(previous);
+            } else if (token.is(")") && !calls.isEmpty()) {
+                calls.remove(calls.size() - 1);
+            }
+            // In these functions, FOR separates arguments, and does not start a locking clause.
+            String call = token.is("for") && !calls.isEmpty() ? calls.get(calls.size() - 1) : "";
+            previous = call.equals("substring") || call.equals("overlay") ? "," : canonical(token);
+            normalized.append(previous).append(' ');
         }
         return new SqlText(source, from, to, tokens, normalized.toString());
     }
@@ -41,12 +64,40 @@ public record SqlText(String source, int from, int to, List<SqlToken> tokens, St
                 && BUILT_IN.matcher(token.value()).matches()) {
             return token.value();
         }
-        return token.type() == TokenType.STRING && namesEnglish(token.value()) ? "'english'" : token.normalized();
+        String language = token.type() == TokenType.STRING ? languageOf(token.value()) : "";
+        return language.isEmpty() ? token.normalized() : "'ts:" + language + "'";
     }
 
-    /** Returns true if PostgreSQL reads a value as the text search configuration {@code english}. */
-    public static boolean namesEnglish(String value) {
-        return value.length() >= "english".length() && ENGLISH.matcher(value).matches();
+    /** The language whose text search configuration PostgreSQL reads from a value, or the empty string. */
+    public static String languageOf(String value) {
+        Matcher name = CONFIGURATION.matcher(value);
+        String language = name.matches() ? Ascii.toLowerCase(name.group(1)) : "";
+        return LANGUAGES.contains(language) ? language : "";
+    }
+
+    /** Adds a token. {@code U&"name"} becomes one token, and a quoted setting such as {@code "dsql.name"} becomes three. */
+    private static void append(List<SqlToken> tokens, SqlToken token) {
+        int count = tokens.size();
+        if (token.type() != TokenType.QUOTED_NAME || count < 1) {
+            tokens.add(token);
+            return;
+        }
+        Matcher setting = DSQL_SETTING.matcher(Ascii.toLowerCase(token.value()));
+        if (setting.matches() && tokens.stream().allMatch(each -> SETTING_PREFIX.contains(each.value()))) {
+            int dot = token.from() + 1 + setting.end(1);
+            tokens.add(new SqlToken(TokenType.WORD, setting.group(1), token.from(), dot));
+            tokens.add(new SqlToken(TokenType.SYMBOL, ".", dot, dot + 1));
+            tokens.add(new SqlToken(TokenType.WORD, setting.group(2), dot + 1, token.to()));
+        } else if (count > 1
+                && tokens.get(count - 2).is("u")
+                && tokens.get(count - 2).from() == token.from() - 2
+                && tokens.get(count - 1).is("&")
+                && BUILT_IN.matcher(token.value()).matches()) {
+            tokens.remove(count - 1);
+            tokens.set(count - 2, new SqlToken(token.type(), token.value(), token.from() - 2, token.to()));
+        } else {
+            tokens.add(token);
+        }
     }
 
     /** Splits text at its semicolons. Text without any token gives one empty statement. */
@@ -74,7 +125,7 @@ public record SqlText(String source, int from, int to, List<SqlToken> tokens, St
                 from = token.to();
                 continue;
             }
-            tokens.add(token);
+            append(tokens, token);
         }
         if (!tokens.isEmpty() || statements.isEmpty()) {
             statements.add(of(text, from, text.length(), tokens));

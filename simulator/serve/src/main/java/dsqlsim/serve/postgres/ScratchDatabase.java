@@ -159,6 +159,7 @@ public final class ScratchDatabase implements SqlBackend.BackendSource, AutoClos
     SqlBackend open(String database, Map<String, String> settings) {
         Map<String, String> all = new LinkedHashMap<>(DEFAULTS);
         all.put("dsql.enable_batched_nestloop", "on");
+        all.put("default_text_search_config", "pg_catalog.simple");
         all.putAll(settings);
         String role = all.remove(USER);
         if (!dropped) { // A private server runs in UTC, and a role's own time zone must not be overridden.

@@ -53,6 +53,7 @@ final class ServerProcess {
             "shared_buffers=64MB",
             "dynamic_shared_memory_type=mmap",
             "temp_file_limit=1GB",
+            "default_text_search_config=pg_catalog.simple",
             "dsql_audit.log=none",
             "dsql_audit.log_parameter=off",
             "dsql_audit.log_parameter_max_size=0",

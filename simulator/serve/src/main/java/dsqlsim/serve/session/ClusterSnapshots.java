@@ -213,6 +213,7 @@ final class ClusterSnapshots {
     }
 
     private void restoreImage() {
+        cluster.schema.unchanged.clear();
         uncaptured = null;
         try {
             withoutSessions(database::restore);

@@ -48,6 +48,9 @@ final class Committer {
             cache.refresh();
             throw refusal(transaction, Outcome.ABORTED_OCC_CATALOG);
         }
+        if (transaction.claimsRows() && session.enforcer.rules().enforces("stale-catalog") && cache.missesChange()) {
+            throw refusal(transaction, Outcome.ABORTED_OCC_CATALOG);
+        }
         if (transaction.definitions.isEmpty()) {
             keys.checkDeferred();
             send(transaction, then);

@@ -34,6 +34,10 @@ final class DdlDraft {
             long bytes,
             StepKind kind,
             List<FilledTable> filled) {
+        boolean isReplayed() {
+            return kind != StepKind.UNCHANGED && kind != StepKind.REWRITE;
+        }
+
         boolean changesTablesOnly() {
             return kind != StepKind.OTHER_DDL;
         }
@@ -44,8 +48,10 @@ final class DdlDraft {
         /** CREATE TABLE, CREATE INDEX or ALTER TABLE. */
         TABLE_DDL,
         OTHER_DDL,
-        /** DDL that has changed nothing, and is not replayed. */
+        /** DDL that has written nothing. */
         UNCHANGED,
+        /** DDL that has written the same definitions again. Only the rule {@code stale-catalog} counts it as a change. */
+        REWRITE,
         /** It gives a table the rows that it had in the draft. */
         SETTLEMENT,
         /** It repeats writes, or completes or checks the step before it. */
@@ -77,7 +83,7 @@ final class DdlDraft {
         List<String> script = new ArrayList<>(List.of("set constraints all immediate"));
         String current = null;
         for (DraftStep step : steps) {
-            if (step.kind == StepKind.UNCHANGED) {
+            if (!step.isReplayed()) {
                 continue;
             }
             if (!step.settings.equals(current)) {

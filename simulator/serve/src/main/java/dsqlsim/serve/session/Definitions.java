@@ -25,8 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a transaction from its first DDL statement on. Its statements run in a {@link DdlDraft} and take effect when its commit is
@@ -39,6 +37,9 @@ final class Definitions {
     private static final long POLL_NANOS = 2_000_000;
     private static final String FOLLOW_CLOCK = "select dsqlsim.follow_clock()";
     private static final Pattern CLOCK_KEYWORD = Pattern.compile("(?i)current_(date|time)|localtime");
+
+    /** The first words of DDL that cannot add an object that the census counts. Neither can DDL on roles and routines. */
+    private static final Set<String> HARMLESS = Set.of("drop", "grant", "revoke", "comment", "aws");
 
     /** Limits a query to the columns, indexes and constraints of the relations that the draft has created or locked exclusively. */
     private static final String OWN_RELATIONS = "with own as materialized (select array(select relation from pg_locks"
@@ -99,57 +100,8 @@ final class Definitions {
                 backend.sql.query("select current_setting($1)", name).get(0).get(0));
     }
 
-    /** Returns true if a statement has a form that often changes nothing, and would see the committed state. */
-    boolean mayChangeNothing(SqlStatement statement) {
-        SqlTransaction transaction = link.transaction();
-        return statement.kind() == SqlKind.DDL
-                && (statement.has("if not exists")
-                        || statement.has("if exists")
-                        || statement.has("owner to")
-                        || rewrites(statement))
-                && transaction.catalogVersion == cluster.schema.version()
-                && transaction.writes.isEmpty()
-                && !transaction.changesCatalog();
-    }
-
-    /** Returns true if probes.sql describes everything that a statement can write, given the names in it. */
-    private static boolean rewrites(SqlStatement statement) {
-        return !statement.has("u &")
-                && (Set.of("grant", "revoke", "comment").contains(statement.word(0))
-                        || statement.word(1).equals("or")
-                                && Set.of("function", "procedure", "view").contains(statement.word(3)));
-    }
-
-    /** Tries DDL without a draft. If it changes nothing, it is added to the transaction. Otherwise the result is null. */
-    @Nullable
-    Evaluation addIfUnchanged(SqlStatement statement, List<PgMessage> messages) {
-        Set<String> used = statement.names();
-        IntStream.range(1, statement.length())
-                .filter(i -> statement.word(i).equals("."))
-                .forEach(i -> used.add(statement.word(i - 1)));
-        String names = "'" + TextArrays.write(used).replace("'", "''") + "'";
-        String arguments = "(" + (rewrites(statement) ? names : "null") + ", " + statement.has("in schema") + ")";
-        Evaluation result = cluster.engine.tryOut(
-                backend,
-                null,
-                link.transaction().nowMicros(),
-                List.of("select dsqlsim.begin_probe" + arguments),
-                messages,
-                List.of("select dsqlsim.is_unchanged" + arguments));
-        if (result.error != null
-                && result.error.field('C').equals("57014")) { // A cancelled statement must not run again.
-            throw new SqlError(result.error);
-        }
-        if (result.error != null || !result.rowsAfter.get(0).get(0).equals("t")) {
-            return null;
-        }
-        result.requests.clear();
-        draft.recordDdl("", description(statement), StepKind.UNCHANGED, List.of());
-        link.transaction().step("ddl");
-        return result;
-    }
-
-    private static String description(SqlStatement statement) {
+    /** The text of a statement for reports. */
+    static String description(SqlStatement statement) {
         return statement.text().strip().replaceFirst(";$", "");
     }
 
@@ -164,12 +116,15 @@ final class Definitions {
                 settleBefore(statement);
             }
             String files = mayFill ? draft.tableFiles() : null;
-            List<String> before = census(statement, rules);
+            boolean inspected = routine || !HARMLESS.contains(statement.word(0)) && !definesRoleOrRoutine(statement);
+            List<String> before = inspected ? census(statement, rules) : List.of();
             Evaluation result = draft.execute(messages, true, routine);
             RoutineDdl nested = new RoutineDdl(result);
             return ClusterErrors.checked(result, () -> {
-                List<String> after = census(statement, rules);
-                enforcer.enforce(rules.brokenBy(statement, before, after), statement);
+                List<String> after = inspected ? census(statement, rules) : List.of();
+                if (inspected) {
+                    enforcer.enforce(rules.brokenBy(statement, before, after), statement);
+                }
                 if (routine) {
                     nested.check(enforcer, before, after);
                 }
@@ -185,6 +140,11 @@ final class Definitions {
         });
     }
 
+    private static boolean definesRoleOrRoutine(SqlStatement statement) {
+        return Set.of("role", "user", "function", "procedure")
+                .contains(statement.word(statement.word(1).equals("or") ? 3 : 1));
+    }
+
     /** Counts the objects that break rules. CREATE TABLE changes no other table, so its cost need not grow with the schema. */
     private List<String> census(SqlStatement statement, SqlRules rules) {
         boolean isolated = statement.word(0).equals("create")
@@ -193,7 +153,7 @@ final class Definitions {
                 && !statement.has("select");
         return (isolated
                         ? backend.queryPrepared("dsqlsim census", OWN_RELATIONS + rules.census())
-                        : backend.sql.query(rules.census()))
+                        : backend.queryPrepared("dsqlsim full census", rules.census()))
                 .get(0);
     }
 

@@ -73,7 +73,8 @@ final class QueryPortal {
         PgMessage last = result.getLast();
         returnsRows = replies.size() > 1
                 || last.type() != 'C'
-                || last.reader().text().matches("(SELECT|FETCH) .*")
+                || last.reader().text().startsWith("SELECT ")
+                || last.reader().text().startsWith("FETCH ")
                 || sql().has("returning");
     }
 

@@ -107,27 +107,40 @@ final class RuleEnforcer {
         return broken;
     }
 
+    /** Checks a statement that has run {@code sys.wait_for_job} in a way that its text may not show. The result is as of {@link #check}. */
+    List<SqlRule> checkJobWait(SqlStatement statement) {
+        SqlRule rule = rules().get("select-wait-for-job");
+        if (statement.blockFreeCommand().equals("sys.wait_for_job")
+                || rules().brokenBy(statement).contains(rule)) {
+            return List.of();
+        }
+        enforce(rule.id());
+        return rules().needsStrict(rule) ? List.of(rule) : List.of();
+    }
+
     /** Checks a startup parameter. {@code ignored} is true if dsqlsim leaves it out. */
     void checkStartupSetting(String name, boolean ignored) {
         if (ignored && !name.startsWith("enable_")) {
             check(set(name));
-        } else if (isUnsupported(name)) {
-            enforce("login-settings", name);
         }
+        checkListed("login-settings", name);
     }
 
     /** Checks a call of {@code set_config}. */
     void checkSetConfig(String name, boolean local) {
         if (DialectRules.isCheckedAsSet(name, local)) {
             check(set(name));
-        } else if (isUnsupported(name)) {
-            enforce("set-config", name);
+        } else {
+            checkListed("set-config", name);
         }
     }
 
-    /** Returns true if DSQL's list of settings lacks a name, unless that list is turned off. */
-    private boolean isUnsupported(String name) {
-        return DialectRules.bundled().lacksSetting(name) && rules().enforces("settings");
+    /** Applies a rule if DSQL lacks a setting. The rule is off with the rule {@code settings}, unless it is enforced by name. */
+    private void checkListed(String id, String name) {
+        if ((rules().enforces("settings") || rules().enforcesByName(id))
+                && DialectRules.bundled().lacksSetting(name)) {
+            enforce(id, name);
+        }
     }
 
     private static SqlStatement set(String name) {

@@ -39,8 +39,8 @@ final class SchemaChanges {
             this.session = session;
         }
 
-        /** Throws OC001 once if another session has changed anything in the catalog since this one last got that error. */
-        void requireCurrent() {
+        /** Returns true once if another session has changed anything in the catalog. The caller must then throw OC001. */
+        boolean missesChange() {
             owesRetry = false;
             if (seenChanges == 0 && abandonedCaches > 0) { // It is the retry of a session that closed after its OC001.
                 abandonedCaches--;
@@ -49,8 +49,8 @@ final class SchemaChanges {
             if (seenChanges < (session == lastAuthor ? changesBeforeLastAuthor : changes)) {
                 refresh();
                 owesRetry = true;
-                throw ClusterErrors.catalogConflict();
             }
+            return owesRetry;
         }
 
         /** Leaves a refreshed cache to a new session. Otherwise a client that retries on a new connection could never succeed. */
@@ -103,6 +103,9 @@ final class SchemaChanges {
             firstUsedAt.clear();
         }
     }
+
+    /** The answers to DDL that changes nothing in the current catalog. */
+    final UnchangedDdl.KnownAnswers unchanged = new UnchangedDdl.KnownAnswers();
 
     private final ServedCluster cluster;
     private final Map<String, Integer> createdAt = new LinkedHashMap<>();
@@ -206,8 +209,12 @@ final class SchemaChanges {
     void apply(SqlTransaction transaction) {
         release(transaction);
         if (!transaction.changesCatalog()) {
+            if (transaction.definitions.stream().anyMatch(step -> step.kind() == DdlDraft.StepKind.REWRITE)) {
+                changedBy(transaction.session);
+            }
             return;
         }
+        unchanged.clear();
         RelationCatalog before = cluster.engine.catalog();
         try {
             cluster.engine.define(

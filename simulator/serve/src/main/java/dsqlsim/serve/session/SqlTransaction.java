@@ -191,7 +191,7 @@ final class SqlTransaction implements TransactionView {
 
     /** Returns true if it has DDL that its commit must apply. */
     boolean changesCatalog() {
-        return definitions.stream().anyMatch(step -> step.kind() != DdlDraft.StepKind.UNCHANGED);
+        return definitions.stream().anyMatch(DraftStep::isReplayed);
     }
 
     boolean changesAnything() {

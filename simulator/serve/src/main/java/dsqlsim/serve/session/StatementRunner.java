@@ -37,6 +37,7 @@ final class StatementRunner {
     private final ClientBackend backend;
     private final ReplyBuffer replies;
     private final Definitions definitions;
+    private final UnchangedDdl unchangedDdl;
     private final DeferredKeys keys;
     private final RowStatements rows;
     private final ControlFunctions control;
@@ -55,6 +56,7 @@ final class StatementRunner {
         pipeline = new QueryPipeline(replies::add);
         settings = new SessionSettings(backend.sql, replies::add);
         definitions = new Definitions(cluster, enforcer, link, backend);
+        unchangedDdl = new UnchangedDdl(cluster, link, backend);
         keys = new DeferredKeys(cluster, link, backend);
         catalogCache = cluster.schema.new CatalogCache(session.id());
         committer = new Committer(cluster, session, link, definitions, keys, catalogCache);
@@ -75,12 +77,7 @@ final class StatementRunner {
 
     private SqlStatement admitted(SqlStatement sql) {
         block.admit(sql);
-        for (SqlRule rule : enforcer.check(sql)) {
-            replies.add(PgMessage.report("WARNING", "01000", "DSQL would refuse this: " + rule.message())
-                    .withField(
-                            'H',
-                            DialectRules.bundled().instead(rule.id()) + " With --strict, dsqlsim refuses it too."));
-        }
+        enforcer.check(sql).forEach(this::warn);
         if (replies.encoding != null) {
             replies.encoding.admit(sql);
         }
@@ -91,6 +88,12 @@ final class StatementRunner {
                 .adapt(sql)
                 .withResolvedDates(definitions::parseError)
                 .orElseThrow(() -> enforcer.rules().get("no-untyped-dates").refusal(sql));
+    }
+
+    /** Tells the client that only its default keeps a strict rule from refusing the statement. */
+    private void warn(SqlRule rule) {
+        replies.add(PgMessage.report("WARNING", "01000", "DSQL would refuse this: " + rule.message())
+                .withField('H', DialectRules.bundled().instead(rule.id()) + " With --strict, dsqlsim refuses it too."));
     }
 
     /** Has PostgreSQL answer the queued messages. They read only the catalog, so they need no view. */
@@ -225,9 +228,9 @@ final class StatementRunner {
         if (!definitions.areOpen()) {
             keys.checkDeferred();
         }
-        if (definitions.mayChangeNothing(portal.sql())) {
+        if (unchangedDdl.mayApply(portal.sql())) {
             drain();
-            Evaluation unchanged = definitions.addIfUnchanged(portal.sql(), pipeline.executing(portal));
+            Evaluation unchanged = unchangedDdl.add(portal.sql(), () -> pipeline.executing(portal));
             if (unchanged != null) {
                 finish(portal, limit, unchanged);
                 return;
@@ -281,8 +284,8 @@ final class StatementRunner {
     }
 
     private void requireCurrentCatalog() {
-        if (enforcer.rules().enforces("stale-catalog")) {
-            catalogCache.requireCurrent();
+        if (enforcer.rules().enforces("stale-catalog") && catalogCache.missesChange()) {
+            throw ClusterErrors.catalogConflict();
         }
     }
 
@@ -291,7 +294,7 @@ final class StatementRunner {
         requireCurrentTables();
         List<SqlStatement> texts = sql.equals(portal.sql()) ? List.of(sql) : List.of(sql, portal.sql());
         StatementReach reach = cluster.engine.reach(backend.sql, texts, portal::parameters);
-        if (reach.isIndirect() || !reach.tables().isEmpty()) {
+        if (reach.isIndirect() || reach.usesSequences() || !reach.tables().isEmpty()) {
             requireCurrentCatalog();
         }
         enforcer.enforce(enforcer.rules().brokenByParameters(sql, portal::parameters), sql);
@@ -333,6 +336,9 @@ final class StatementRunner {
         }
         double sleepSeconds = 0;
         double timeoutSeconds = 0;
+        if (result.requests.removeIf(request -> request.what().equals("job"))) {
+            enforcer.checkJobWait(portal.sql()).forEach(this::warn);
+        }
         List<String> changedSettings = new ArrayList<>();
         for (FunctionRequest request : result.requests) {
             switch (request.what()) {

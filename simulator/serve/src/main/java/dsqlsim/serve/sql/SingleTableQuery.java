@@ -50,8 +50,12 @@ public final class SingleTableQuery {
 
     /** Recognizes a statement, or returns null. */
     public static SingleTableQuery of(SqlStatement statement) {
-        SingleTableQuery query = new SingleTableQuery(statement.tokens());
-        return query.parse() ? query : null;
+        if (!statement.recognized) {
+            SingleTableQuery query = new SingleTableQuery(statement.tokens());
+            statement.singleTable = query.parse() ? query : null;
+            statement.recognized = true;
+        }
+        return statement.singleTable;
     }
 
     /** The name of the table, without its schema. */

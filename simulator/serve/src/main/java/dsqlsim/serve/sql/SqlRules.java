@@ -2,6 +2,7 @@ package dsqlsim.serve.sql;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dsqlsim.sql.internal.DialectRules;
 import dsqlsim.sql.internal.RuleEntry;
 import dsqlsim.sql.internal.SqlText;
@@ -41,14 +42,21 @@ public final class SqlRules {
     /** The rules that are off by default and have been turned on. {@link #off} overrides them. */
     private final Set<String> strict;
 
-    private SqlRules(Set<String> off, Set<String> strict) {
+    /** The rules that have been turned on by their own names. */
+    private final Set<String> named;
+    /** True if each database name has a cluster of its own. */
+    private final boolean isolated;
+
+    private SqlRules(Set<String> off, Set<String> strict, Set<String> named, boolean isolated) {
         this.off = off;
         this.strict = strict;
+        this.named = named;
+        this.isolated = isolated;
     }
 
     /** Returns all bundled rules. */
     public static SqlRules bundled() {
-        return new SqlRules(Set.of(), Set.of());
+        return new SqlRules(Set.of(), Set.of(), Set.of(), false);
     }
 
     private static SqlRule rule(RuleEntry entry) {
@@ -59,7 +67,12 @@ public final class SqlRules {
     public SqlRules without(Collection<String> ids) {
         Set<String> next = new LinkedHashSet<>(off);
         next.addAll(resolve(ids));
-        return new SqlRules(next, strict);
+        return new SqlRules(next, strict, Sets.difference(named, next).immutableCopy(), isolated);
+    }
+
+    /** Returns the rules of isolated clusters, which cannot enforce {@code login-database}. */
+    public SqlRules withIsolation() {
+        return new SqlRules(off, strict, named, true);
     }
 
     /**
@@ -73,9 +86,14 @@ public final class SqlRules {
                         "the rule '" + id + "' cannot be enforced, because DSQL lifted it on " + get(id).lifted());
             }
         }
+        if (isolated && ids.contains("login-database")) {
+            throw new IllegalArgumentException("the rule 'login-database' excludes --isolate, which accepts any name");
+        }
         Set<String> next = new LinkedHashSet<>(off);
         next.removeAll(resolve(ids));
-        return new SqlRules(next, strict).withStrict(entry -> ids.contains(entry.id));
+        Set<String> chosen = new LinkedHashSet<>(named);
+        chosen.addAll(ids);
+        return new SqlRules(next, strict, chosen, isolated).withStrict(entry -> ids.contains(entry.id));
     }
 
     /** Adds the rules of {@code --strict-login}, except those that are turned off. */
@@ -93,7 +111,7 @@ public final class SqlRules {
         BY_NAME.values().stream()
                 .filter(entry -> entry.strict && chosen.test(entry))
                 .forEach(entry -> next.add(entry.id));
-        return new SqlRules(off, next);
+        return new SqlRules(off, next, named, isolated);
     }
 
     private Set<String> resolve(Collection<String> ids) {
@@ -136,6 +154,11 @@ public final class SqlRules {
         return isEnforced(get(id));
     }
 
+    /** Returns true if a rule has been turned on by its own name, and not by default or as one of a group. */
+    public boolean enforcesByName(String id) {
+        return named.contains(id);
+    }
+
     /** Returns true if a rule is off by default, and {@code --strict-login} turns it on. */
     public boolean needsStrictLogin(SqlRule rule) {
         RuleEntry entry = BY_NAME.get(rule.id());
@@ -162,12 +185,14 @@ public final class SqlRules {
         }
         List<String> values = parameters.get();
         for (int i = 0; i < values.size(); i++) {
-            if (values.get(i) != null && SqlText.namesEnglish(values.get(i))) {
-                text = text.replace(" $ " + (i + 1) + " ", " 'english' ");
+            String language = values.get(i) == null ? "" : SqlText.languageOf(values.get(i));
+            if (!language.isEmpty()) {
+                text = text.replace(" $ " + (i + 1) + " ", " 'ts:" + language + "' ");
             }
         }
         SqlRule rule = get("english-text-search");
-        return rule.pattern().matcher(text).find() && !rule.covers(statement) ? List.of(rule) : List.of();
+        Matcher match = rule.pattern().matcher(text);
+        return match.find() && !rule.covers(statement) ? List.of(rule.about(match.group("name"))) : List.of();
     }
 
     /** A query whose only row holds the findings of each rule that inspects the catalog. */

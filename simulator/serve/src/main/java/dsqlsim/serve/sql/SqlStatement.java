@@ -36,6 +36,10 @@ public final class SqlStatement {
     /** The texts that replace tokens in {@link #executable}, by their index. */
     private final Map<Integer, String> edits;
 
+    // The result of SingleTableQuery.of, which a prepared statement needs at each execution.
+    boolean recognized;
+    SingleTableQuery singleTable;
+
     /** If {@code kind} is null, the tokens decide it. */
     private SqlStatement(SqlText lexed, SqlKind kind, Map<Integer, String> edits) {
         this.lexed = lexed;

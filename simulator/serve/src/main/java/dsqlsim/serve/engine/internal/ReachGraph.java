@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +38,9 @@ public final class ReachGraph {
     /** The routines of operators, casts and domains. A statement can run them without naming them. */
     private final List<String> ambient = new ArrayList<>();
 
+    /** The reach of each statement that a client can execute again, unless it depends on the parameters. */
+    private final Map<SqlStatement, StatementReach> known = new WeakHashMap<>();
+
     public ReachGraph(List<List<String>> rows) {
         for (List<String> row : rows) {
             String kind = row.get(0);
@@ -62,6 +66,18 @@ public final class ReachGraph {
      * @param parameters their parameters, which are needed only if they can become dynamic SQL
      */
     public StatementReach of(List<SqlStatement> statements, Supplier<List<String>> parameters) {
+        SqlStatement only = statements.size() == 1 ? statements.get(0) : null;
+        StatementReach reach = known.get(only);
+        if (reach == null) {
+            reach = search(statements, parameters);
+            if (only != null && !reach.dynamic) {
+                known.put(only, reach);
+            }
+        }
+        return reach;
+    }
+
+    private StatementReach search(List<SqlStatement> statements, Supplier<List<String>> parameters) {
         ReachSearch search = new ReachSearch();
         ambient.forEach(name -> search.use(name, false));
         for (SqlStatement statement : statements) {
