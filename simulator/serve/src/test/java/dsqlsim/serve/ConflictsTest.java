@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("campaign")
 class ConflictsTest {
     private static final String SCHEMA = """
             create table parent (id bigint primary key, code text unique, n int check (n >= 0));
@@ -144,7 +147,7 @@ class ConflictsTest {
             // The planted bug skips every eighth row, so the accounts take eight consecutive numbers.
             clients.get(0).run("update account set balance = 100");
             Random random = new Random(1);
-            for (int round = 0; round < 25; round++) {
+            for (int round = 0; round < Campaign.size(10, 25); round++) {
                 for (VirtualClient client : clients) {
                     client.post(PgMessage.of(
                             'Q',

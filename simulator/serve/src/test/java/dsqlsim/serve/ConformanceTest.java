@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
-import dsqlsim.serve.postgres.EmbeddedServer;
-import dsqlsim.serve.postgres.RunDirectory;
-import dsqlsim.serve.postgres.ScratchDatabase;
+import dsqlsim.serve.engine.internal.RestorableDatabase;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.StartupCodes;
 import dsqlsim.serve.sql.SqlRules;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,26 +39,21 @@ class ConformanceTest {
     private static final String BYTES =
             "substr((select string_agg(sha512(int4send(g)), '') from generate_series(0, $1 / 64) g), 1, $1)";
 
-    private static RunDirectory directory;
-    private static EmbeddedServer server;
+    private static RestorableDatabase database;
     private static VirtualCluster served;
 
     private final Map<String, VirtualClient> clients = new LinkedHashMap<>();
     private String job = "";
 
     @BeforeAll
-    static void start() throws IOException, InterruptedException {
-        directory = new RunDirectory(Path.of(System.getProperty("java.io.tmpdir")));
-        server = new EmbeddedServer(directory);
-        served = new VirtualCluster(
-                ScratchDatabase.adopt(server.fastestAddress()), "", SqlRules.bundled(), "catalog.job-time=100ms");
+    static void start() throws IOException {
+        database = SharedPostgres.template().copy();
+        served = new VirtualCluster(database, false, "catalog.job-time=100ms");
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         served.close();
-        server.close();
-        directory.close();
         assertThat(served.cluster.recording().defects()).isEmpty();
     }
 
@@ -157,7 +149,7 @@ class ConformanceTest {
     void strictLoginRefusesWhatDsqlRefuses() {
         served.connect(0).run("create role unmapped login");
         served.cluster.close();
-        served = new VirtualCluster(served.database, "", SqlRules.bundled().withStrictLogin());
+        served = new VirtualCluster(database, SqlRules.bundled().withStrictLogin(), false);
         String now = "20260101T000000Z";
         String admin = token("DbConnectAdmin", now, 900);
         String user = token("DbConnect", now, 900);

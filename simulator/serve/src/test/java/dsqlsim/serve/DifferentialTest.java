@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("campaign")
 class DifferentialTest {
-    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(100, 500);
+    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(50, 500);
     private static final List<String> SETTINGS = List.of(
             "set datestyle = 'SQL, DMY'",
             "set timezone = 'Asia/Kolkata'",
@@ -113,7 +113,7 @@ class DifferentialTest {
         }
         PostgresAddress plain =
                 new PostgresAddress(admin.host(), admin.port(), "differential", admin.user(), admin.password());
-        int statements = Integer.getInteger("dsqlsim.steps", Campaign.size(400, 100_000));
+        int statements = Integer.getInteger("dsqlsim.steps", Campaign.size(150, 100_000));
         try (VirtualCluster cluster = new VirtualCluster("", SqlRules.bundled().without(List.of("all")))) {
             while (compared < statements) {
                 compareOneSchema(cluster, plain);

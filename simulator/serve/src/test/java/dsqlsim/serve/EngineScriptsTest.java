@@ -1,11 +1,10 @@
 package dsqlsim.serve;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.Resources;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.sql.SqlRules;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the scripts on row moves, locks, DDL, keys and transaction state. All share one cluster, in which DSQL's rules are off. */
 @Tag("slow")
+@Tag("campaign")
 class EngineScriptsTest {
     private static VirtualCluster served;
 
@@ -30,11 +30,14 @@ class EngineScriptsTest {
         served.close();
     }
 
+    /** A normal build runs every second script of each file. */
     static List<SessionScript> scripts() throws IOException {
         List<SessionScript> scripts = new ArrayList<>();
         for (String name : List.of("moves", "locks", "ddl", "keys", "state")) {
-            scripts.addAll(SessionScript.readAll(
-                    Resources.toString(Resources.getResource(EngineScriptsTest.class, name + ".txt"), UTF_8)));
+            List<SessionScript> all = SessionScript.readResource(name + ".txt");
+            for (int i = 0; i < all.size(); i += Campaign.size(2, 1)) {
+                scripts.add(all.get(i));
+            }
         }
         return scripts;
     }

@@ -3,20 +3,19 @@ package dsqlsim.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.Resources;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
-import dsqlsim.serve.postgres.EmbeddedServer;
-import dsqlsim.serve.postgres.RunDirectory;
-import dsqlsim.serve.postgres.ScratchDatabase;
 import dsqlsim.serve.postgres.internal.DatabaseTemplate;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.StartupCodes;
 import dsqlsim.serve.summary.ServeReport;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,35 +23,58 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Statements of test suites and migrations. Each case has a fast cluster of its own, as with {@code --fast --isolate}. */
+/** Statements of test suites and migrations, on fast clusters as {@code --fast --isolate} makes them. */
 @Tag("slow")
+@Tag("campaign")
 class FixtureCasesTest {
-    private static RunDirectory directory;
+    /** A script with one of these words changes what later scripts would see, so it gets a cluster of its own. */
+    private static final Pattern LASTING =
+            Pattern.compile("stale-catalog|select-wait-for-job|dsql_audit|create role app\\b");
+
+    /** The result changes with each committed write to these catalogs. */
+    private static final String VERSIONS = Stream.of(
+                    "class", "attribute", "proc", "namespace", "type", "description", "auth_members")
+            .map(name -> "(select sum(xmin::text::bigint) from pg_" + name + ")")
+            .collect(Collectors.joining(", ", "select ", ""));
+
     private static DatabaseTemplate template;
+    private static VirtualCluster shared;
 
     @BeforeAll
-    static void start() throws IOException, InterruptedException {
-        directory = new RunDirectory(Path.of(System.getProperty("java.io.tmpdir")));
-        try (EmbeddedServer server = new EmbeddedServer(directory)) {
-            template = server.toTemplate(ScratchDatabase.adopt(server.fastestAddress()));
-        }
+    static void start() throws IOException {
+        template = SharedPostgres.template();
+        shared = new VirtualCluster(template.copy(), true);
     }
 
     @AfterAll
-    static void stop() throws IOException {
-        template.close();
-        directory.close();
+    static void stop() {
+        shared.close();
     }
 
+    /** Returns the shared cluster with an empty schema public and the default rules. */
+    private static VirtualCluster emptied() {
+        VirtualClient cleaner = shared.connect(0);
+        cleaner.run("select dsqlsim.enforce('all'), dsqlsim.allow('all', 'session')");
+        cleaner.run("drop schema public cascade; create schema public; grant usage on schema public to public");
+        cleaner.session.disconnect();
+        return shared;
+    }
+
+    /** A full build adds variants of what ConflictsTest, ConformanceTest and SnapshotTest check. */
     static List<SessionScript> scripts() throws IOException {
-        return SessionScript.readAll(
-                Resources.toString(Resources.getResource(FixtureCasesTest.class, "fixtures.txt"), UTF_8));
+        List<SessionScript> scripts = new ArrayList<>(SessionScript.readResource("fixtures.txt"));
+        if (Campaign.isFull()) {
+            scripts.addAll(SessionScript.readResource("fixture-variants.txt"));
+        }
+        return scripts;
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scripts")
     void holds(SessionScript script) throws IOException {
-        try (VirtualCluster served = new VirtualCluster(template.copy(), true)) {
+        boolean lasting = script.lines().stream().anyMatch(LASTING.asPredicate());
+        try (VirtualCluster own = lasting ? new VirtualCluster(template.copy(), true) : null) {
+            VirtualCluster served = lasting ? own : emptied();
             script.run(served);
             assertThat(served.cluster.recording().defects()).isEmpty();
         }
@@ -81,7 +103,7 @@ class FixtureCasesTest {
         }
     }
 
-    /** The first statement of each pair changes the catalog. The second must change it too, and a repetition must not. */
+    /** Each statement changes the catalog. Its repetitions get the same replies, and cause OC001 only if PostgreSQL writes again. */
     @Test
     void onlyDdlThatChangesNothingIsSkipped() throws IOException {
         String statements = """
@@ -120,9 +142,14 @@ class FixtureCasesTest {
             other.run("select dsqlsim.enforce('stale-catalog')");
             other.sql("table probe");
             for (String sql : statements.lines().toList()) {
+                String before = author.sql(VERSIONS);
                 author.run(sql);
+                String after = author.sql(VERSIONS);
+                assertThat(after).as(sql).isNotEqualTo(before);
                 assertThat(other.sql("table probe")).as(sql).isEqualTo("40001 OC001");
-                if (!sql.contains(" on domain ")) {
+                boolean rewrites = !sql.contains(" exists ");
+                List<String> answers = new ArrayList<>();
+                for (int repetition = 0; repetition < 2; repetition++) {
                     List<PgMessage> replies = author.exchange(
                             PgMessage.parse("n", sql),
                             PgMessage.bind("n"),
@@ -134,8 +161,13 @@ class FixtureCasesTest {
                             .map(PgMessage::type)
                             .filteredOn(type -> type != 'N')
                             .containsExactly('1', '2', 'C', '3', 'Z');
-                    assertThat(other.sql("table probe")).as(sql).isEqualTo("SELECT 0");
+                    assertThat(other.sql("table probe")).as(sql).isEqualTo(rewrites ? "40001 OC001" : "SELECT 0");
+                    answers.add(new String(PgMessage.encode(replies), UTF_8));
                 }
+                if (!sql.contains(" on domain ")) {
+                    assertThat(author.sql(VERSIONS)).as("a replay of %s", sql).isEqualTo(after);
+                }
+                assertThat(answers.get(1)).isEqualTo(answers.get(0));
             }
         }
     }
@@ -159,6 +191,18 @@ class FixtureCasesTest {
             assertThat(VirtualCluster.summary(client.exchange(query))).isEqualTo("42704");
             query[1] = PgMessage.bind("", "simple");
             assertThat(VirtualCluster.summary(client.exchange(query))).isEqualTo("'a':1");
+
+            client.run("select dsqlsim.allow('all')");
+            assertThat(VirtualCluster.summary(served.new VirtualClient(0)
+                            .exchange(PgMessage.of(
+                                    PgMessage.STARTUP,
+                                    StartupCodes.PROTOCOL_3,
+                                    "dsqlsim.enforce",
+                                    "login-settings",
+                                    "statement_timeout",
+                                    "5000",
+                                    ""))))
+                    .isEqualTo("0A000");
 
             VirtualClient plain = served.new VirtualClient(0);
             plain.encrypted = false;

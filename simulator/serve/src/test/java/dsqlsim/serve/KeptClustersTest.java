@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.ObjectArrays;
+import dsqlsim.serve.postgres.RunDirectory;
+import dsqlsim.testing.Campaign;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,12 +17,13 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code --isolate} and {@code --data} through real processes. */
+/** Tests {@code --isolate} and {@code --data} through sockets. */
 @Timeout(300)
 @Tag("slow")
 class KeptClustersTest {
@@ -27,9 +32,9 @@ class KeptClustersTest {
     @TempDir
     Path folder;
 
-    static Connection connect(ServeProcess server, String database) throws SQLException {
-        return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/" + database + "?user=admin&sslmode=disable");
+    static Connection connect(ServeProcess server, String database, String... parameters) throws SQLException {
+        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + server.port(0) + "/" + database
+                + "?user=admin&sslmode=disable&" + String.join("&", parameters));
     }
 
     /** Returns the first value of a statement's result, or its SQLSTATE. */
@@ -45,25 +50,24 @@ class KeptClustersTest {
         }
     }
 
-    /** The names differ only in case, or need escaping. The second start finds an outage, a job and a transaction left behind. */
+    /** The names differ only in case, or need escaping. In a full build, a second start finds an outage, a job and a transaction. */
     @Test
+    @Tag("campaign")
     void aSnapshotBecomesTheInitialStateUnderTheStrictRules() throws Exception {
         Path ready = folder.resolve("ready.json");
         String[] flags = {
-            "--fast",
-            "--isolate",
-            "--strict",
-            "--set",
-            "catalog.job-time=10m",
-            "--data",
-            folder.resolve("data").toString(),
-            "--ready-file",
-            ready.toString()
+            "--fast", "--isolate", "--strict", "--set", "catalog.job-time=10m", "--ready-file", ready.toString()
         };
-        try (ServeProcess server = new ServeProcess(folder, flags);
+        if (Campaign.isFull()) {
+            flags = ObjectArrays.concat(flags, "--data=" + folder.resolve("data"));
+        }
+        try (ServeProcess server = ServeProcess.light(folder, flags);
                 Connection early = logIn(server, ready, "W");
                 Connection migration = logIn(server, ready, "postgres")) {
             assertThatThrownBy(() -> connect(server, "postgres")).hasMessageContaining("SSL is mandatory");
+            assertThat(sql(early, "select dsqlsim.enforce('login-database')")).isEqualTo("22023");
+            assertThatThrownBy(() -> connect(server, "W", "options=-c%20dsqlsim.enforce=login-database"))
+                    .hasMessageContaining("excludes --isolate");
             sql(migration, "create table item (id int primary key, n int)");
             sql(migration, "insert into item values (1)");
             assertThat(sql(migration, "select dsqlsim.snapshot('initial')")).isEqualTo("ok");
@@ -83,7 +87,10 @@ class KeptClustersTest {
                 assertThat(server.stop()).as(server::output).isZero();
             }
         }
-        try (ServeProcess server = new ServeProcess(folder, flags);
+        if (!Campaign.isFull()) {
+            return;
+        }
+        try (ServeProcess server = ServeProcess.light(folder, flags);
                 Connection kept = logIn(server, ready, "w");
                 Connection created = logIn(server, ready, "a%2Fb+%C3%A9")) {
             assertThat(sql(kept, ITEMS)).isEqualTo("1");
@@ -95,17 +102,34 @@ class KeptClustersTest {
 
     /** Connects with TLS and the exported password. */
     private static Connection logIn(ServeProcess server, Path ready, String database) throws Exception {
-        while (!Files.exists(ready) && server.process.isAlive()) {
+        while (!Files.exists(ready) && server.isAlive()) {
             Thread.sleep(10);
         }
         String password = new ObjectMapper()
                 .readTree(ready.toFile())
                 .at("/environment/PGPASSWORD")
                 .asText();
+        assertThat(URI.create(server.urls.get(0)).getUserInfo()).isEqualTo("admin:" + password);
         return DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/" + database + "?sslmode=require",
                 "admin",
                 password);
+    }
+
+    /** Sends SIGKILL, and checks that the embedded servers and their files go with the process, but no earlier. */
+    private static void kill(ServeProcess server) throws Exception {
+        Path run = server.certificate.getParent();
+        new RunDirectory(run.getParent()).close();
+        assertThat(server.certificate)
+                .as("another start leaves a live process alone")
+                .exists();
+        List<ProcessHandle> postgres = server.process.descendants().toList();
+        server.process.destroyForcibly().waitFor();
+        while (postgres.stream()
+                .anyMatch(each -> each.isAlive() && each.info().command().isPresent())) {
+            Thread.sleep(20);
+        }
+        assertThat(run).doesNotExist();
     }
 
     @Test
@@ -128,7 +152,7 @@ class KeptClustersTest {
             "--json",
             report.toString()
         };
-        try (ServeProcess server = new ServeProcess(folder, flags);
+        try (ServeProcess server = ServeProcess.light(folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
             assertThatThrownBy(() -> connect(server, "three")).hasMessageContaining("the limit is 2");
@@ -141,14 +165,10 @@ class KeptClustersTest {
             assertThat(sql(two, "truncate item")).isEqualTo("0A000");
             assertThat(sql(two, "create role clerk")).isEqualTo("done");
             sql(two, "select dsqlsim.reset()");
+            sql(two, "create table later (id int)");
+            sql(two, "select dsqlsim.snapshot('initial')");
             assertThat(sql(two, "insert into item values (default), (default)")).isEqualTo("done");
             sql(two, "begin; delete from item");
-
-            StringWriter refusal = new StringWriter();
-            PrintWriter writer = new PrintWriter(refusal);
-            assertThat(new ServeMain(writer, writer).run("--port", "0", "--data", data))
-                    .isEqualTo(2);
-            assertThat(refusal.toString()).contains("is in use");
             assertThat(server.stop()).as(server::output).isZero();
         }
         assertThat(new ObjectMapper().readTree(report.toFile()).get("clusters").findValuesAsText("database"))
@@ -164,10 +184,17 @@ class KeptClustersTest {
             assertThat(sql(two, "insert into item default values returning id")).isEqualTo("4");
             sql(two, "select dsqlsim.reset()");
             assertThat(sql(two, ITEMS)).isEqualTo("1");
-            server.process.destroyForcibly().waitFor();
+            assertThat(sql(two, "select count(*) from later")).isEqualTo("0");
+
+            StringWriter refusal = new StringWriter();
+            PrintWriter writer = new PrintWriter(refusal);
+            assertThat(new ServeMain(writer, writer).run("--port", "0", "--data", data))
+                    .isEqualTo(2);
+            assertThat(refusal.toString()).contains("is in use");
+            kill(server);
         }
 
-        try (ServeProcess server = new ServeProcess(folder, flags);
+        try (ServeProcess server = ServeProcess.light(folder, flags);
                 Connection two = connect(server, "two")) {
             assertThat(server.output())
                     .contains("the database \"two\" has lost its last 2 commits and resets")

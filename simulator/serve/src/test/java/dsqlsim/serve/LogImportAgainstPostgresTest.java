@@ -14,6 +14,7 @@ import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.testing.Campaign;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +38,13 @@ import org.junit.jupiter.api.Test;
  * does not: it stops all clients at once, which no client time describes. Such a run is repeated before its results are looked at.
  */
 @Tag("slow")
+@Tag("campaign")
 class LogImportAgainstPostgresTest {
     private static final int CLIENTS = 60;
-    private static final int ATTEMPTS = 6_000;
+    private static final int ATTEMPTS = Campaign.size(1_500, 6_000);
+    /** The sampling error doubles with a quarter of the attempts. */
+    private static final int TOLERANCE_FACTOR = Campaign.size(2, 1);
+
     private static final int RUNS_MAX = 10;
     /** An attempt takes about 0.2 s. A longer one than this has met a freeze. */
     private static final long FROZEN_ATTEMPT_MILLIS = 1_500;
@@ -94,7 +99,7 @@ class LogImportAgainstPostgresTest {
             double real = abortRate(each.name());
             assertThat(each.abortRate())
                     .as("%s in%n%s", each.name(), scenario)
-                    .isCloseTo(real, within(Math.max(0.03, real / 5)));
+                    .isCloseTo(real, within(TOLERANCE_FACTOR * Math.max(0.03, real / 5)));
         }
         assertThat(abortRate("update-account")).isGreaterThan(0.2);
         assertThat(abortRate("update-product-sale")).isGreaterThan(0.2);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Measures transactions per CPU second of the server's processes on Linux. {@code -Ddsqlsim.benchmark=N} runs it for N seconds,
- * and {@code -Ddsqlsim.loads=1} only with the payment script, whose target is a ratio of 1 to 4. */
+ * and {@code -Ddsqlsim.loads=1} only with the payment script. */
 @EnabledIfSystemProperty(named = "dsqlsim.benchmark", matches = "\\d+")
 class PgbenchBenchmarkTest {
     static final double TICKS_PER_SECOND = 100;
@@ -83,30 +83,41 @@ class PgbenchBenchmarkTest {
         }
     }
 
-    /** Each load repeats one statement, whose object exists after the first time. */
+    /** Each statement's object exists after the first time. A text with :n differs each time, so its answer is never known. */
     @Test
     void comparesIdleDdlWithCreateTableOnPlainPostgres() throws Exception {
         String columns = " (id int primary key, code text unique, n int)";
-        Path script = folder.resolve("ddl.pgbench");
-        Files.writeString(script, "\\set n random(1, 1000000000000)\ncreate table t_:n" + columns);
         String url = SharedPostgres.url();
-        double plain =
-                measure(ProcessHandle.current().children().findFirst().orElseThrow(), url, "-f ddl.pgbench -t 200");
-        System.out.printf(Locale.ROOT, "CREATE TABLE on plain PostgreSQL: %.1f CPU ms%n", 1000 / plain);
+        ProcessHandle postgres = ProcessHandle.current().children().findFirst().orElseThrow();
         try (ServeProcess server = new ServeProcess(folder, "--fast")) {
+            ProcessHandle process = server.process.toHandle();
+            String served = server.urls.get(0) + "?sslmode=disable";
+            millisOf(process, served, "create table if not exists t" + columns, 2000); // Lets the JVM compile its code.
             for (String sql : List.of(
                     "create table if not exists t" + columns,
                     "alter table t add column if not exists note text",
                     "create index async if not exists i on t (n)",
-                    "drop table if exists u",
                     "create or replace view v as select * from t",
-                    "grant select on t to public")) {
-                Files.writeString(script, sql);
-                measure(server.process.toHandle(), server.urls.get(0), "-f ddl.pgbench -t 100");
-                double served = measure(server.process.toHandle(), server.urls.get(0), "-f ddl.pgbench -t 400");
-                System.out.printf(Locale.ROOT, "%s: %.1f CPU ms%n", sql, 1000 / served);
+                    "grant select on t to public",
+                    "create table if not exists t (id int default :n)",
+                    "grant select on t to public /* :n */")) {
+                millisOf(process, served, sql, 50);
+                StringBuilder pairs = new StringBuilder();
+                for (int pair = 0; pair < 3; pair++) {
+                    pairs.append(String.format(
+                            Locale.ROOT,
+                            " %.2f/%.2f",
+                            millisOf(process, served, sql, 300),
+                            millisOf(postgres, url, "create table t_:n" + columns, 100)));
+                }
+                System.out.println(sql + ": CPU ms, and those of CREATE TABLE on plain PostgreSQL:" + pairs);
             }
         }
+    }
+
+    private double millisOf(ProcessHandle server, String url, String sql, int count) throws Exception {
+        Files.writeString(folder.resolve("ddl.pgbench"), "\\set n random(1, 1000000000000)\n" + sql);
+        return 1000 / measure(server, url, "-f ddl.pgbench -t " + count);
     }
 
     @Test

@@ -8,16 +8,19 @@ import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlRules;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs random transactions that mix savepoints, routines, deferred keys and DDL. The property dsqlsim.steps sets their length. */
+@Tag("campaign")
 class RandomTransactionsTest {
-    private static final int STEPS = Integer.getInteger("dsqlsim.steps", 200);
+    private static final int STEPS = Integer.getInteger("dsqlsim.steps", Campaign.size(100, 200));
     private static final Pattern NUMBER = Pattern.compile("#");
     private static final String SCHEMA = """
             create table parent (id int primary key, code int unique, n int default 0);

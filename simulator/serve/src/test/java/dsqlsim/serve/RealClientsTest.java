@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
@@ -226,6 +227,8 @@ class RealClientsTest {
     }
 
     @Test
+    @Tag("campaign")
+    @EnabledIf("dsqlsim.testing.Campaign#isFull")
     void dbmateMigratesUpAndDown() throws Exception {
         Map<String, String> environment = nodePackage("dbmate");
         Path migrations = Files.createDirectory(folder.resolve("migrations"));

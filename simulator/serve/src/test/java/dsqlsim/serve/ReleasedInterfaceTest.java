@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.testing.ExternalTool;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,16 +44,10 @@ class ReleasedInterfaceTest {
 
     @Test
     void ruleNamesExist() throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String rules = ServeProcess.client(
-                Map.of(),
-                java,
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ServeMain.class.getName(),
-                "--list-rules");
-        assertThat(rules.lines().map(line -> line.strip().replaceFirst("[\\s:].*", "")))
+        StringWriter rules = new StringWriter();
+        PrintWriter writer = new PrintWriter(rules);
+        assertThat(new ServeMain(writer, writer).run("--list-rules")).isZero();
+        assertThat(rules.toString().lines().map(line -> line.strip().replaceFirst("[\\s:].*", "")))
                 .containsAll(Files.readAllLines(RELEASE.resolve("rules.txt")))
                 .containsAll(Files.readAllLines(LATEST.resolve("rules.txt")));
     }
@@ -60,7 +56,7 @@ class ReleasedInterfaceTest {
     @Tag("external")
     void sqlFunctionsWorkAndTheReportKeepsEveryKey() throws Exception {
         Path report = folder.resolve("report.json");
-        try (ServeProcess server = new ServeProcess(
+        try (ServeProcess server = ServeProcess.light(
                 folder, "--init", RELEASE.resolve("schema.sql").toString(), "--json", report.toString())) {
             String output = ServeProcess.client(
                     Map.of(),

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlRules;
+import dsqlsim.testing.Campaign;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine moves only the rows that a statement can touch. That must never change a reply. */
+@Tag("campaign")
 class RowScopeTest {
     private static final String SCHEMA = """
             create table t (gone int, id int primary key, v int);
@@ -86,7 +89,7 @@ class RowScopeTest {
         try (VirtualCluster cluster = new VirtualCluster(schema)) {
             List<VirtualClient> clients = List.of(cluster.connect(0), cluster.connect(1), cluster.connect(0));
             clients.forEach(each -> each.run("begin"));
-            for (int step = Integer.getInteger("dsqlsim.steps", 1000); step > 0; step--) {
+            for (int step = Integer.getInteger("dsqlsim.steps", Campaign.size(400, 1000)); step > 0; step--) {
                 VirtualClient client = clients.get(random.nextInt(clients.size()));
                 String sql = STATEMENTS.get(random.nextInt(STATEMENTS.size()));
                 while (sql.contains("#")) {

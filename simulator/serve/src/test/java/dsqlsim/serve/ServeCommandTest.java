@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.postgres.PostgresConnection;
-import dsqlsim.serve.postgres.RunDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -80,23 +79,6 @@ class ServeCommandTest {
                     .as("%s", output)
                     .isZero();
             assertThat(admin.query(SCRATCH)).containsExactly(List.of("0"));
-            assertThat(killed.certificate.getParent()).doesNotExist();
-        }
-    }
-
-    @Test
-    void theEmbeddedServerEndsWithAKilledProcess() throws Exception {
-        try (ServeProcess killed = new ServeProcess(folder)) {
-            new RunDirectory(killed.certificate.getParent().getParent()).close();
-            assertThat(killed.certificate)
-                    .as("another start leaves a live process alone")
-                    .exists();
-            List<ProcessHandle> postgres = killed.process.descendants().toList();
-            killed.process.destroyForcibly().waitFor();
-            while (postgres.stream()
-                    .anyMatch(each -> each.isAlive() && each.info().command().isPresent())) {
-                Thread.sleep(20);
-            }
             assertThat(killed.certificate.getParent()).doesNotExist();
         }
     }

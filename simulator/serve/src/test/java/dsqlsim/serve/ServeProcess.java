@@ -3,39 +3,65 @@ package dsqlsim.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.Campaign;
 import dsqlsim.testing.ExternalTool;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The command as a process of its own on free loopback ports, with the options of the launcher. The property
  * dsqlsim.serve.jar names another build to run. */
 final class ServeProcess implements AutoCloseable {
+    /** It is null if the server runs in this JVM. */
     final Process process;
+
     final List<String> urls;
     final Path certificate;
     private final Path log;
+    private final CompletableFuture<Integer> status;
+    private final Runnable stopper;
 
     ServeProcess(Path folder, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(launcher());
-        command.addAll(List.of("--port", "0"));
-        command.addAll(List.of(arguments));
+        this(true, folder, arguments);
+    }
+
+    /** Starts a server for a test that needs no process. It runs in this JVM, except in a full build. */
+    static ServeProcess light(Path folder, String... arguments) throws IOException, InterruptedException {
+        return new ServeProcess(Campaign.isFull(), folder, arguments);
+    }
+
+    private ServeProcess(boolean forked, Path folder, String... arguments) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("--port", "0"));
+        words.addAll(List.of(arguments));
         log = Files.createTempFile(folder, "serve", ".log");
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        if (forked) {
+            words.addAll(0, launcher());
+            process = new ProcessBuilder(words)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            status = process.onExit().thenApply(Process::exitValue);
+            stopper = process::destroy;
+        } else {
+            PrintWriter writer = new PrintWriter(Files.newBufferedWriter(log), true);
+            ServeMain main = new ServeMain(writer, writer);
+            process = null;
+            status = CompletableFuture.supplyAsync(
+                            () -> main.run(words.toArray(String[]::new)), work -> new Thread(work).start())
+                    .whenComplete((code, failure) -> writer.close());
+            stopper = main::stop;
+        }
         while (!output().contains("Ready.")) {
-            assertThat(process.waitFor(20, TimeUnit.MILLISECONDS))
-                    .as(this::output)
-                    .isFalse();
+            assertThat(isAlive()).as(this::output).isTrue();
+            Thread.sleep(20);
         }
         urls = Pattern.compile("postgresql://\\S+")
                 .matcher(output())
@@ -97,15 +123,19 @@ final class ServeProcess implements AutoCloseable {
         };
     }
 
+    boolean isAlive() {
+        return !status.isDone();
+    }
+
     /** Sends SIGTERM and returns the exit status. */
-    int stop() throws InterruptedException {
-        process.destroy();
-        return process.waitFor();
+    int stop() {
+        close();
+        return status.join();
     }
 
     @Override
     public void close() {
-        process.destroy();
-        process.onExit().join();
+        stopper.run();
+        status.join();
     }
 }

@@ -122,7 +122,7 @@ class ServerSafetyTest {
 
     @Test
     void threePeersGetThreePortsAndBadClientsHoldUpOnlyThemselves() throws Exception {
-        try (ServeProcess server = new ServeProcess(
+        try (ServeProcess server = ServeProcess.light(
                         folder, "three-peers", "--without", "ohio-down", "--postgres", SharedPostgres.url());
                 Socket stalled = new Socket(InetAddress.getLoopbackAddress(), server.port(0))) {
             assertThat(List.of(server.port(1), server.port(2))).containsExactly(server.port(0) + 1, server.port(0) + 2);

@@ -1,10 +1,13 @@
 package dsqlsim.serve;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import com.google.common.io.Resources;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,10 @@ record SessionScript(String title, List<String> lines) {
                 .map(script -> script.lines().filter(line -> !line.isBlank()).toList())
                 .map(lines -> new SessionScript(lines.get(0), lines.subList(1, lines.size())))
                 .toList();
+    }
+
+    static List<SessionScript> readResource(String name) throws IOException {
+        return readAll(Resources.toString(Resources.getResource(SessionScript.class, name), UTF_8));
     }
 
     void run(VirtualCluster served) {

@@ -170,6 +170,10 @@ class SqlRulesTest {
     void aRuleRefusesItsExampleUntilItIsTurnedOff(String rule, String limit, String sql) {
         if (!rule.isEmpty()) {
             assertThat(failure(sql)).startsWith(RULES.get(rule).state()).contains("--allow " + rule + ",");
+            client.run("select dsqlsim.allow('all'), dsqlsim.enforce('" + rule + "')");
+            String alone = failure(sql);
+            client.run("select dsqlsim.enforce('all')");
+            assertThat(alone).as("as the only rule").contains("--allow " + rule + ",");
             client.run("select dsqlsim.allow('" + rule + "')");
         }
         String failure = failure(sql);

@@ -35,7 +35,7 @@ final class VirtualCluster implements AutoCloseable {
     }
 
     VirtualCluster(String schema, SqlRules rules, String... overrides) {
-        this(ScratchDatabase.create(SharedPostgres.address()), schema, rules, overrides);
+        this(ScratchDatabase.create(SharedPostgres.fastestAddress()), schema, rules, overrides);
     }
 
     VirtualCluster(ScratchDatabase database, String schema, SqlRules rules, String... overrides) {
@@ -45,7 +45,7 @@ final class VirtualCluster implements AutoCloseable {
     /** Returns a cluster as {@code --fast} makes it. */
     static VirtualCluster fast(String schema, String... overrides) {
         return new VirtualCluster(
-                ScratchDatabase.create(SharedPostgres.address()), schema, SqlRules.bundled(), true, overrides);
+                ScratchDatabase.create(SharedPostgres.fastestAddress()), schema, SqlRules.bundled(), true, overrides);
     }
 
     private VirtualCluster(ScratchDatabase database, String schema, SqlRules rules, boolean fast, String... overrides) {
@@ -56,9 +56,13 @@ final class VirtualCluster implements AutoCloseable {
 
     /** A cluster that supports snapshots, on a copy that it closes. */
     VirtualCluster(RestorableDatabase copy, boolean fast, String... overrides) {
+        this(copy, SqlRules.bundled(), fast, overrides);
+    }
+
+    VirtualCluster(RestorableDatabase copy, SqlRules rules, boolean fast, String... overrides) {
         this.copy = copy;
         database = null;
-        cluster = deploy(copy, SqlRules.bundled(), fast, overrides);
+        cluster = deploy(copy, rules, fast, overrides);
     }
 
     private static ServedCluster deploy(
