@@ -8,6 +8,7 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,10 +30,27 @@ final class FaultEvidence implements Observer {
         long stallNanos;
     }
 
+    /** The commits of one workload and operation, and their latest gap that exceeded the margin. */
+    private static final class Commits {
+        private long lastNanos;
+        private long gapFromNanos;
+        private long gapToNanos;
+
+        /** Returns the part of that gap for which a transaction waited. The first to commit after a gap need not be the oldest. */
+        long add(long waitsFromNanos, long nowNanos) {
+            if (nowNanos - lastNanos > MARGIN_SECONDS * 1e9) {
+                gapFromNanos = lastNanos;
+                gapToNanos = nowNanos;
+            }
+            lastNanos = nowNanos;
+            return gapToNanos - Math.max(gapFromNanos, waitsFromNanos);
+        }
+    }
+
     private final List<Fault> faults;
     private final List<Stretch> stretches;
-    /** By workload, the time of the last commit of a read and of a write. */
-    private final long[][] lastCommitNanos;
+    /** By workload, the reads and the writes. */
+    private final Commits[][] commits;
 
     private int current;
     private boolean offersWrites;
@@ -40,7 +58,8 @@ final class FaultEvidence implements Observer {
     FaultEvidence(List<Fault> faults, int workloads) {
         this.faults = faults;
         stretches = Stream.generate(Stretch::new).limit(faults.size() + 1L).toList();
-        lastCommitNanos = new long[workloads][2];
+        commits = new Commits[workloads][];
+        Arrays.setAll(commits, workload -> new Commits[] {new Commits(), new Commits()});
     }
 
     private Stretch at(long nowNanos) {
@@ -67,11 +86,9 @@ final class FaultEvidence implements Observer {
     public void ended(Attempt attempt) {
         Stretch stretch = at(attempt.endedAt);
         if (attempt.outcome == Outcome.COMMITTED) {
-            long[] last = lastCommitNanos[attempt.plan.workload];
-            int operation = attempt.plan.readOnly() ? 0 : 1;
-            long waited = attempt.endedAt - Math.max(last[operation], attempt.startedAt + attempt.plan.workNanos);
-            stretch.stallNanos = Math.max(stretch.stallNanos, waited);
-            last[operation] = attempt.endedAt;
+            Commits series = commits[attempt.plan.workload][attempt.plan.readOnly() ? 0 : 1];
+            long stall = series.add(attempt.startedAt + attempt.plan.workNanos, attempt.endedAt);
+            stretch.stallNanos = Math.max(stretch.stallNanos, stall);
             stretch.commits++;
             if (!attempt.plan.readOnly()) {
                 stretch.writes++;

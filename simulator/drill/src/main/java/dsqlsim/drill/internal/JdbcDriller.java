@@ -18,7 +18,9 @@ import java.util.function.Consumer;
 /** The steps of a drill: log in, create the schema, run the load, audit the writes, drop the schema, and judge. */
 public final class JdbcDriller implements Driller {
     /** The time for which the audit waits for a writer, unless the user has interrupted the drill. */
-    private static final long AUDIT_PATIENCE_NANOS = Long.getLong("dsqlsim.drill.audit-seconds", 20) * 1_000_000_000L;
+    private static long auditPatienceNanos() {
+        return Long.getLong("dsqlsim.drill.audit-seconds", 20) * 1_000_000_000L;
+    }
 
     @Override
     public PreparedDrill prepare(DrillRequest request) throws DrillException {
@@ -67,7 +69,7 @@ public final class JdbcDriller implements Driller {
                 live = new LivePass(request, endpoints, sql, recording, commands).run(log, interrupted);
                 commands.await();
                 log.accept("Reading the writes back.");
-                audit.run(endpoints.all(), interrupted.getAsBoolean() ? 0 : AUDIT_PATIENCE_NANOS);
+                audit.run(endpoints.all(), interrupted.getAsBoolean() ? 0 : auditPatienceNanos());
                 if (!audit.writers().isEmpty()
                         && audit.writers().size() < endpoints.all().size()) {
                     notes.add(

@@ -18,6 +18,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
@@ -49,12 +50,13 @@ class PostgresDrillTest {
 
     private static final String SCHEMAS = "SELECT count(*) FROM pg_namespace WHERE nspname LIKE 'dsqlsim%'";
 
+    private static final String AUDIT_SECONDS = "dsqlsim.drill.audit-seconds";
+
     private static Sandbox sandbox;
     private static int port;
 
     @BeforeAll
     static void start() throws Exception {
-        System.setProperty("dsqlsim.drill.audit-seconds", "2");
         sandbox = new Sandbox();
         port = sandbox.startPostgres("primary");
         Sandbox.query(port, "CREATE USER guest PASSWORD 'open:sesame'; CREATE USER app PASSWORD 'token-1'");
@@ -109,6 +111,12 @@ class PostgresDrillTest {
     }
 
     @Test
+    void aDrillWithoutAFaultVerifiesNoObjective() throws Exception {
+        RunResult result = Drills.drill(Drills.scenario(SHOP, "duration=500ms"), List.of(Sandbox.url(port)));
+        assertThat(Judge.of(result).exitStatus()).isEqualTo(1);
+    }
+
+    @Test
     void aFailedCommandVerifiesNothing() throws Exception {
         RunResult result =
                 Drills.drill(Drills.scenario(SHOP), List.of(Sandbox.url(port)), new FaultCommand(SECOND, "exit 3"));
@@ -129,10 +137,16 @@ class PostgresDrillTest {
     void unreadableMarksLeaveTheDataLossUnknown() throws Exception {
         Sandbox.query(port, "CREATE DATABASE closing");
         String close = psql(port, "ALTER DATABASE closing ALLOW_CONNECTIONS false");
-        RunResult result = Drills.drill(
-                Drills.scenario(SHOP, "expect=[lost == 0]"),
-                List.of(Sandbox.url(port).replaceFirst("postgres$", "closing")),
-                new FaultCommand(SECOND / 2, close));
+        RunResult result;
+        System.setProperty(AUDIT_SECONDS, "0");
+        try {
+            result = Drills.drill(
+                    Drills.scenario(SHOP, "expect=[lost == 0]"),
+                    List.of(Sandbox.url(port).replaceFirst("postgres$", "closing")),
+                    new FaultCommand(SECOND / 2, close));
+        } finally {
+            System.clearProperty(AUDIT_SECONDS);
+        }
         assertThat(result.faults().get(0).objective().rpoVerdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.metrics().get("lost")).isNull();
@@ -186,29 +200,42 @@ class PostgresDrillTest {
         assertThat(Sandbox.query(standby, SCHEMAS)).isEqualTo("0");
     }
 
-    /** The client's own 500 ms dominate the time for which the row is held, so the disk and the load of the machine matter little. */
+    /**
+     * The row is also held while the commit is flushed, which takes far longer on a shared disk than the model's default. The simulation
+     * therefore gets the measured commit latency.
+     */
     @Test
     void aHotRowAbortsAsOftenAsInTheSimulation() throws Exception {
-        for (String rate : Campaign.isFull() ? List.of("1/s", "4/s") : List.of("8/s")) {
-            Scenario scenario = Drills.scenario(
-                    SHOP,
-                    "duration=" + Campaign.size(3, 45) + "s",
+        for (String work : Campaign.isFull() ? List.of("20ms", "200ms") : List.of("200ms")) {
+            List<String> overrides = new ArrayList<>(List.of(
+                    "duration=45s",
                     "engine.isolation=repeatable-read",
-                    "workload.app.arrivals=" + rate,
-                    "workload.app.transactions=[{name: bump, writes: 1, work: 500ms}]",
+                    "workload.app.arrivals=10/s",
+                    "workload.app.transactions=[{name: bump, writes: 1, work: " + work + "}]",
                     "workload.app.connections.pool=40",
-                    "workload.app.keys.space=1");
+                    "workload.app.keys.space=1"));
+            Scenario scenario = Drills.scenario(SHOP, overrides.toArray(String[]::new));
             List<String> urls = List.of(Sandbox.url(port));
-            double measured = (Campaign.isFull()
-                            ? Drills.drill(scenario, urls)
-                            : Drills.drillUntil(" *\\d+ s +\\d+ +\\d+ +[1-9].*", scenario, urls))
-                    .workloads()
-                    .get(0)
-                    .abortRate();
-            double simulated = Drills.simulate(scenario, 1).workloads().get(0).abortRate();
-            System.out.printf(Locale.ROOT, "| %s | %.1f %% | %.1f %% |%n", rate, 100 * measured, 100 * simulated);
+            RunResult drilled = Campaign.isFull()
+                    ? Drills.drill(scenario, urls)
+                    : Drills.drillUntil(" *\\d+ s +\\d+ +\\d+ +[1-9].*", scenario, urls);
+            double measured = drilled.workloads().get(0).abortRate();
             assertThat(measured).isGreaterThan(0.05);
             if (Campaign.isFull()) {
+                double commitSeconds =
+                        drilled.workloads().get(0).latency().get("commit").mean();
+                overrides.add("self-managed.persist=" + Math.round(commitSeconds * 1e6) + "us");
+                double simulated = Drills.simulate(Drills.scenario(SHOP, overrides.toArray(String[]::new)), 1)
+                        .workloads()
+                        .get(0)
+                        .abortRate();
+                System.out.printf(
+                        Locale.ROOT,
+                        "| %s | commit %.1f ms | %.1f %% | %.1f %% |%n",
+                        work,
+                        1000 * commitSeconds,
+                        100 * measured,
+                        100 * simulated);
                 assertThat(Math.abs(simulated - measured)).isLessThanOrEqualTo(Math.max(0.03, measured / 5));
             }
         }

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.cli.internal.Driller.FaultCommand;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.ExternalTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -23,21 +25,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("external")
 @Tag("campaign")
 class ServeDrillTest {
+    /** The loop is closed, because the server cannot see a backlog in the clients' pool. */
     private static final String TWO_REGIONS = """
             dsqlsim: 1
-            duration: 22s
+            duration: 90s
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
             workload:
               - name: app
                 region: us-east-1
-                arrivals: 8/s
+                clients: {count: 3, think: 200ms}
                 transactions: [{name: order, reads: 1, for-update: 1, writes: 1, statements: 2}]
-                keys: {space: 100}
+                keys: {space: 100000}
                 retry: none
                 timeout: 20s
-                connections: {pool: 8}
-            objectives: {region: {rto: 30s, rpo: 0s}}
+                connections: {pool: 3}
+            objectives: {region: {rto: 1s, rpo: 0s}}
             """;
+
+    /** The status lines, as {@link #symbol} abbreviates them, of a stall and the recovery from it. */
+    private static final Pattern RECOVERED = Pattern.compile("C.*00.*[+]{3}");
 
     @Test
     void aRegionLossHasTheDowntimeThatTheServerReports(@TempDir Path folder) throws Exception {
@@ -65,13 +71,20 @@ class ServeDrillTest {
                     .map(MatchResult::group)
                     .toList();
             assertThat(urls).as(Files.readString(log)).hasSizeGreaterThan(1);
-            String fault = "psql -qAt '" + urls.get(0)
-                    + "' -c \"select dsqlsim.fault('{region-outage: us-east-2}')\" > /dev/null";
+            // The first fault only loads the server's classes, which would make its clock slip during the outage.
+            String fault =
+                    "psql -qAt '" + urls.get(0) + "' -c \"select dsqlsim.fault('{for: 1ms, conflict: {share: 1%}}')\""
+                            + " -c '\\! sleep 1' -c \"select dsqlsim.fault('{region-outage: us-east-2}')\" > /dev/null";
             String plain = "?sslmode=disable";
-            result = Drills.drill(
-                    Drills.scenario(TWO_REGIONS),
-                    List.of("us-east-1=" + urls.get(0) + plain, "us-east-2=" + urls.get(1) + plain),
-                    new FaultCommand(8 * Drills.SECOND, fault));
+            AtomicReference<String> lines = new AtomicReference<>("");
+            result = new JdbcDriller()
+                    .prepare(Drills.request(
+                            Drills.scenario(TWO_REGIONS),
+                            List.of("us-east-1=" + urls.get(0) + plain, "us-east-2=" + urls.get(1) + plain),
+                            new FaultCommand(4 * Drills.SECOND, fault)))
+                    .run(
+                            line -> lines.accumulateAndGet(symbol(line), String::concat),
+                            () -> RECOVERED.matcher(lines.get()).find());
         } finally {
             serve.toHandle().destroy();
             serve.waitFor();
@@ -80,15 +93,30 @@ class ServeDrillTest {
         assertThat(result.warnings()).noneMatch(each -> each.contains("could not drop") || each.contains("failed:"));
         assertThat(result.run().measured().audit().acknowledged()).isPositive();
         assertThat(fault.rpo().lost()).isZero();
-        // The comparison within half a second needs an idle machine, which a parallel build does not give.
+        assertThat(fault.objective().rtoVerdict()).isNotEqualTo(Verdict.MET);
         JsonNode own = new ObjectMapper().readTree(report.toFile());
-        long slippedMillis = own.findPath("slipped-ms").asLong();
-        System.out.println(
-                "serve slipped by " + slippedMillis + " ms; " + result.run().measured());
-        if (Campaign.isFull()) {
-            double served = own.findValue("faults").get(0).get("rto-ms").asDouble() / 1000;
-            System.out.printf(Locale.ROOT, "RTO: drill %.2f s, serve %.2f s%n", Drills.writeRto(fault), served);
-            assertThat(Drills.writeRto(fault)).isGreaterThan(1).isBetween(served - 0.5, served + 0.5);
+        double served = own.findValue("faults").get(1).get("rto-ms").asDouble() / 1000;
+        double slipped = own.findPath("slipped-ms").asDouble() / 1000;
+        String doubt = fault.findings().whyUnverified();
+        System.out.printf(
+                Locale.ROOT,
+                "RTO: drill %.2f s, serve %.2f s, which slipped by %.2f s; doubt: %s%n",
+                Drills.writeRto(fault),
+                served,
+                slipped,
+                doubt);
+        // A drill that admits a doubt claims no figure. The time by which a starved server slips is real for its
+        // clients.
+        if (doubt == null || Campaign.isFull()) {
+            assertThat(Drills.writeRto(fault)).isGreaterThan(1).isBetween(served - 0.5, served + slipped + 0.5);
         }
+    }
+
+    /** Returns "C" for the start of the command, "0" for a second without a commit, "+" for one with only quick ones, else "?". */
+    private static String symbol(String line) {
+        if (line.startsWith("started")) {
+            return "C";
+        }
+        return line.endsWith(" -") ? "0" : line.endsWith(" ms") ? "+" : "?";
     }
 }
