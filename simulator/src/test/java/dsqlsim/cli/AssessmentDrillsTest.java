@@ -84,9 +84,11 @@ class AssessmentDrillsTest {
     }
 
     /** A simulation with another lease stands for the real system. */
-    private static AssessmentResult measured(String lease, boolean onSchedule, CommitAudit audit)
+    private static AssessmentResult measured(String lease, boolean onSchedule, CommitAudit audit, String... more)
             throws InvalidScenario {
-        Scenario real = ScenarioReader.read("real.yaml", PATRONI, List.of("self-managed.failover-after=" + lease));
+        List<String> overrides = new ArrayList<>(List.of(more));
+        overrides.add("self-managed.failover-after=" + lease);
+        Scenario real = ScenarioReader.read("real.yaml", PATRONI, overrides);
         RunResult run = Experiment.run(real, real.topology().design(), 1, Options.STANDARD);
         DrillFacts measurement = new DrillFacts(onSchedule, 0, false, 1, audit);
         RunResult drilled =
@@ -126,6 +128,20 @@ class AssessmentDrillsTest {
                 .isEqualTo(Verdict.UNKNOWN);
         assertThat(measured("30s", false, NO_LOSS).drills().get(0).measured().verdict())
                 .isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void anOutageWithoutAnEndFailsOnlyOnceItExceedsTheObjective() throws InvalidScenario {
+        String strict = "objectives={infrastructure: {rto: 10s}}";
+        DrillOutcome early = measured("10m", true, null, "duration=45s", strict)
+                .drills()
+                .get(0)
+                .measured();
+        assertThat(early.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(early.unverified()).contains("into the outage");
+        assertThat(early.outside()).isFalse();
+        assertThat(AssessmentReport.markdown(measured("10m", true, null, strict)))
+                .contains("missed its objectives in the real drill", "measured no recovery, RPO unknown");
     }
 
     @Test

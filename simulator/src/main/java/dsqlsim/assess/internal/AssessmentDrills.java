@@ -6,6 +6,7 @@ import dsqlsim.report.CellDrill;
 import dsqlsim.report.CellDrill.DrillOutcome;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RunResult;
@@ -100,9 +101,13 @@ public final class AssessmentDrills {
         // A stalled machine can invent an outage, but not a missing commit.
         boolean trusted = drilled.run().measured().onSchedule();
         boolean rtoKnown = trusted;
+        boolean recovered = true;
         for (FaultResult fault : drilled.faults()) {
             for (RecoveryTime each : fault.rto()) {
-                rto = Math.max(rto, each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY);
+                recovered &= each.recovered();
+                double from = each.from() == null ? fault.at() : each.from();
+                rto = Math.max(
+                        rto, each.recovered() ? each.seconds() : drilled.run().simulated() - from);
             }
             rpo = Math.max(rpo, audited ? fault.rpo().seconds() : 0);
             lost += fault.rpo().lost();
@@ -114,9 +119,8 @@ public final class AssessmentDrills {
                 rtoKnown = false;
             }
         }
-        MeasuredRange rtoRange = rtoKnown
-                ? MeasuredRange.exactly(rto)
-                : MeasuredRange.atLeast(trusted && Double.isFinite(rto) ? rto : 0);
+        rtoKnown &= recovered;
+        MeasuredRange rtoRange = rtoKnown ? MeasuredRange.exactly(rto) : MeasuredRange.atLeast(trusted ? rto : 0);
         MeasuredRange rpoRange = audited && rtoKnown ? MeasuredRange.exactly(rpo) : MeasuredRange.atLeast(rpo);
         Verdict verdict = result.objectives().stream()
                 .filter(each -> each.disruption().equals(cell.disruption()))
@@ -124,19 +128,22 @@ public final class AssessmentDrills {
                 .map(each ->
                         Judge.objective(each, null, null, rtoRange, rpoRange).verdict())
                 .orElse(null);
-        boolean rtoOutside = rtoKnown && isOutside(rto, predicted);
+        if (!recovered && trusted) {
+            // The outage is only known to last until the end of the drill.
+            unverified =
+                    verdict == Verdict.MISSED ? null : "the drill ended " + Figures.duration(rto) + " into the outage";
+        }
+        boolean rtoOutside = rtoKnown ? isOutside(rto, predicted) : trusted && isAbove(rto, predicted);
         Double predictedRpo =
                 cell.effect() == null ? (Double) 0.0 : cell.effect().rpo();
         boolean rpoOutside =
                 lost > 0 && predictedRpo != null && (predictedRpo == 0 || rpo > predictedRpo + RESOLUTION_SECONDS);
-        Map<String, String> settings = rtoOutside
-                        && Double.isFinite(rto)
-                        && !cell.failure().equals(StandardFailures.MISTAKE)
+        Map<String, String> settings = rtoOutside && rtoKnown && !cell.failure().equals(StandardFailures.MISTAKE)
                 ? new TimerFit(text, scenario, rto)
                         .find(cell.range() == null ? List.of() : cell.range().restsOn())
                 : Map.of();
         return new DrillOutcome(
-                rtoKnown && Double.isFinite(rto) ? (Double) rto : null,
+                rtoKnown ? (Double) rto : null,
                 audited ? (Double) rpo : null,
                 lost,
                 verdict,
@@ -146,10 +153,10 @@ public final class AssessmentDrills {
     }
 
     private static boolean isOutside(double rto, CellDrill predicted) {
-        if (predicted.low() == null) {
-            return Double.isFinite(rto);
-        }
-        return rto < predicted.low() - RESOLUTION_SECONDS
-                || (predicted.high() != null && rto > predicted.high() + RESOLUTION_SECONDS);
+        return predicted.low() == null || rto < predicted.low() - RESOLUTION_SECONDS || isAbove(rto, predicted);
+    }
+
+    private static boolean isAbove(double rto, CellDrill predicted) {
+        return predicted.high() != null && rto > predicted.high() + RESOLUTION_SECONDS;
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.drill.internal;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.cli.internal.Driller.DrillException;
 import dsqlsim.cli.internal.Driller.DrillRequest;
 import dsqlsim.report.Figures;
@@ -11,6 +12,10 @@ import dsqlsim.workload.Clients;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,6 +36,8 @@ final class DrillPlan {
 
     private final DrillRequest request;
     private final Scenario scenario;
+    /** The fewest connections that an endpoint had free. */
+    private long freeConnections = Long.MAX_VALUE;
 
     DrillPlan(DrillRequest request) throws DrillException {
         this.request = request;
@@ -76,6 +83,22 @@ final class DrillPlan {
                 .sum();
     }
 
+    /** Notes how many connections a server has free. Aurora DSQL does not tell, and its limit is far above that of a drill. */
+    void checkConnectionLimit(Connection connection) {
+        if (scenario.topology().design().family() == Family.DSQL) {
+            return;
+        }
+        String free = "SELECT current_setting('max_connections')::int - count(datname) FROM pg_stat_activity";
+        try (PreparedStatement query = connection.prepareStatement(free);
+                ResultSet row = query.executeQuery()) {
+            if (row.next()) {
+                freeConnections = Math.min(freeConnections, row.getLong(1));
+            }
+        } catch (SQLException e) {
+            // The view may be hidden from this user.
+        }
+    }
+
     /** The lines that the user confirms. */
     List<String> lines(RealEndpoints endpoints, DrillSql sql) {
         List<String> lines = new ArrayList<>(List.of("Drill of " + scenario.name() + " on a real database:"));
@@ -98,6 +121,11 @@ final class DrillPlan {
         }
         lines.add("  type      " + request.faultType().label()
                 + (request.injections().isEmpty() ? ", for each outage that is seen" : ""));
+        if (connections() >= freeConnections) {
+            lines.add("  warning   An outage fills the pools, but a server has only "
+                    + Figures.counted(freeConnections, "free connection")
+                    + ". Your application could be locked out; lower connections.pool.");
+        }
         return lines;
     }
 

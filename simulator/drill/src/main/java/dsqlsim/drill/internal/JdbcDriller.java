@@ -8,6 +8,7 @@ import dsqlsim.report.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -27,8 +28,8 @@ public final class JdbcDriller implements Driller {
         DrillPlan plan = new DrillPlan(request);
         RealEndpoints endpoints = new RealEndpoints(request, System.getenv());
         for (RealEndpoint each : endpoints.all()) {
-            try {
-                each.connect().close();
+            try (Connection connection = each.connect()) {
+                plan.checkConnectionLimit(connection);
             } catch (SQLException e) {
                 throw each.problem("connect", e);
             }

@@ -117,6 +117,17 @@ class PostgresDrillTest {
     }
 
     @Test
+    void thePlanWarnsIfThePoolsCanExhaustTheServer() throws Exception {
+        for (int pool : new int[] {10, 500}) {
+            Scenario scenario = Drills.scenario(SHOP, "workload.app.connections.pool=" + pool);
+            List<String> plan = new JdbcDriller()
+                    .prepare(Drills.request(scenario, List.of(Sandbox.url(port))))
+                    .plan();
+            assertThat(String.join("\n", plan).contains("locked out")).isEqualTo(pool == 500);
+        }
+    }
+
+    @Test
     void aFailedCommandVerifiesNothing() throws Exception {
         RunResult result =
                 Drills.drill(Drills.scenario(SHOP), List.of(Sandbox.url(port)), new FaultCommand(SECOND, "exit 3"));
