@@ -21,8 +21,8 @@ final class FaultEvidence implements Observer {
     /** The time by which a stall may exceed the RTO, unless the objective tolerates more latency. */
     private static final double MARGIN_SECONDS = 1;
 
-    /** The time before the first fault, or from one fault to the next. */
-    private static final class Stretch {
+    /** The counts before the first fault, or from one fault to the next. */
+    private static final class FaultTally {
         long commits;
         long writes;
         long errors;
@@ -31,7 +31,7 @@ final class FaultEvidence implements Observer {
     }
 
     /** The commits of one workload and operation, and their latest gap that exceeded the margin. */
-    private static final class Commits {
+    private static final class CommitGaps {
         private long lastNanos;
         private long gapFromNanos;
         private long gapToNanos;
@@ -48,25 +48,25 @@ final class FaultEvidence implements Observer {
     }
 
     private final List<Fault> faults;
-    private final List<Stretch> stretches;
+    private final List<FaultTally> tallies;
     /** By workload, the reads and the writes. */
-    private final Commits[][] commits;
+    private final CommitGaps[][] commits;
 
     private int current;
     private boolean offersWrites;
 
     FaultEvidence(List<Fault> faults, int workloads) {
         this.faults = faults;
-        stretches = Stream.generate(Stretch::new).limit(faults.size() + 1L).toList();
-        commits = new Commits[workloads][];
-        Arrays.setAll(commits, workload -> new Commits[] {new Commits(), new Commits()});
+        tallies = Stream.generate(FaultTally::new).limit(faults.size() + 1L).toList();
+        commits = new CommitGaps[workloads][];
+        Arrays.setAll(commits, workload -> new CommitGaps[] {new CommitGaps(), new CommitGaps()});
     }
 
-    private Stretch at(long nowNanos) {
+    private FaultTally at(long nowNanos) {
         while (current < faults.size() && faults.get(current).atNanos() <= nowNanos) {
             current++;
         }
-        return stretches.get(current);
+        return tallies.get(current);
     }
 
     @Override
@@ -84,23 +84,23 @@ final class FaultEvidence implements Observer {
 
     @Override
     public void ended(Attempt attempt) {
-        Stretch stretch = at(attempt.endedAt);
+        FaultTally tally = at(attempt.endedAt);
         if (attempt.outcome == Outcome.COMMITTED) {
-            Commits series = commits[attempt.plan.workload][attempt.plan.readOnly() ? 0 : 1];
+            CommitGaps series = commits[attempt.plan.workload][attempt.plan.readOnly() ? 0 : 1];
             long stall = series.add(attempt.startedAt + attempt.plan.workNanos, attempt.endedAt);
-            stretch.stallNanos = Math.max(stretch.stallNanos, stall);
-            stretch.commits++;
+            tally.stallNanos = Math.max(tally.stallNanos, stall);
+            tally.commits++;
             if (!attempt.plan.readOnly()) {
-                stretch.writes++;
+                tally.writes++;
             }
         } else if (!attempt.outcome.aborted()) {
-            stretch.errors++;
+            tally.errors++;
         }
     }
 
     /** Returns a clause if too little happened before the first fault to judge any. */
     Optional<String> missingBaseline() {
-        Stretch before = stretches.get(0);
+        FaultTally before = tallies.get(0);
         boolean missing = offersWrites ? before.writes == 0 : before.commits == 0;
         return missing
                 ? Optional.of("no " + (offersWrites ? "write" : "transaction") + " committed before the fault")
@@ -112,7 +112,7 @@ final class FaultEvidence implements Observer {
         double stall = after(fault).stallNanos / 1e9;
         Double within = fault.objective() == null ? null : fault.objective().within();
         double explained =
-                rto(fault) + stretches.get(0).stallNanos / 1e9 + Math.max(MARGIN_SECONDS, within == null ? 0 : within);
+                rto(fault) + tallies.get(0).stallNanos / 1e9 + Math.max(MARGIN_SECONDS, within == null ? 0 : within);
         return stall > explained
                 ? Optional.of("transactions stalled for " + Figures.duration(stall)
                         + ", which was not counted as an outage: service was slow before or after it, so lower --scale")
@@ -121,11 +121,11 @@ final class FaultEvidence implements Observer {
 
     /** Returns true if a fault caused an outage, a loss or errors of a load that had none. */
     boolean wasNoticed(FaultResult fault) {
-        return rto(fault) > 0 || fault.rpo().lost() > 0 || (after(fault).errors > 0 && stretches.get(0).errors == 0);
+        return rto(fault) > 0 || fault.rpo().lost() > 0 || (after(fault).errors > 0 && tallies.get(0).errors == 0);
     }
 
-    private Stretch after(FaultResult fault) {
-        return stretches.get(1 + faults.stream().map(Fault::id).toList().indexOf(fault.id()));
+    private FaultTally after(FaultResult fault) {
+        return tallies.get(1 + faults.stream().map(Fault::id).toList().indexOf(fault.id()));
     }
 
     private static double rto(FaultResult fault) {
