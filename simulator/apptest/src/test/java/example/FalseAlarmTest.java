@@ -8,12 +8,14 @@ import dsqlsim.apptest.DsqlTest;
 import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.SimulatedApp;
+import java.net.InetAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -117,6 +119,17 @@ class FalseAlarmTest {
         assertThat(Outcomes.of(StepRegistries.class, "springBatch")).contains("passed 3 runs");
         assertThat(Outcomes.of(StepRegistries.class, "unknownLibrary"))
                 .contains("FAILED", "An earlier run has left state behind");
+    }
+
+    /** Quartz's automatic instance id is the host name and the time, which is equal for instances that start together. */
+    @Test
+    void eachInstanceHasItsOwnHostName() {
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1,cold-start"))) {
+            Callable<String> host = () -> InetAddress.getLocalHost().getHostName();
+            List<AppInstance<String>> nodes = List.of(app.instance("east", host), app.instance("west", host));
+            app.run();
+            assertThat(nodes).map(AppInstance::get).containsExactly("east.localhost", "west.localhost");
+        }
     }
 
     @Test

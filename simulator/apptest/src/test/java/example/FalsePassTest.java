@@ -2,10 +2,12 @@ package example;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dsqlsim.apptest.AppInstance;
 import dsqlsim.apptest.DsqlTest;
+import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
@@ -298,6 +300,19 @@ class FalsePassTest {
             assertThat(outcome("staysOnTime")).contains("-Ddsqlsim.seconds must be a whole number, but it is '60s'");
         } finally {
             System.clearProperty("dsqlsim.seconds");
+        }
+    }
+
+    @Test
+    void aLongReportKeepsItsFaults() {
+        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("1,drop-connection@15"))) {
+            app.schema(Bank.SCHEMA).actor("reader", () -> {
+                for (int i = 0; i < 70; i++) {
+                    Programs.quietly(app.dataSource(), "select 1");
+                }
+                throw new IllegalStateException("gives up");
+            });
+            assertThatThrownBy(app::run).hasMessageContainingAll("around these faults", "is dropped");
         }
     }
 

@@ -23,6 +23,8 @@ final class RunHistory {
     /** The ordinal of a pool within the JVM, or an identity hash code. */
     private static final Pattern JVM_NUMBER = Pattern.compile("(?<=[Pp]ool)-\\d+|@\\p{XDigit}{5,8}\\b");
 
+    private static final Pattern FAULT_LINE = Pattern.compile(" *[\\d.]+  " + FAULT + " ");
+
     private final LongSupplier clock;
     private final List<String> lines = new ArrayList<>();
 
@@ -70,13 +72,18 @@ final class RunHistory {
         muted--;
     }
 
-    /** The lines for a report: the beginning and the end, without housekeeping. */
+    /** The lines for a report: the beginning, the faults and the end, without housekeeping. */
     List<String> abridged() {
         List<String> shown = new ArrayList<>(essential);
         int omitted = shown.size() - FIRST_LINES - LAST_LINES;
         if (omitted > 1) {
-            shown.subList(FIRST_LINES, FIRST_LINES + omitted).clear();
-            shown.add(FIRST_LINES, "... " + omitted + " more lines, which a replay prints");
+            List<String> middle = shown.subList(FIRST_LINES, FIRST_LINES + omitted);
+            middle.removeIf(line -> !FAULT_LINE.matcher(line).lookingAt());
+            int faults = middle.size();
+            shown.add(
+                    FIRST_LINES,
+                    "... " + (omitted - faults) + " more lines, which a replay prints"
+                            + (faults == 0 ? "" : ", around these faults"));
         }
         if (lines.size() > essential.size()) {
             shown.add("Lines of pool housekeeping, which a replay prints: " + (lines.size() - essential.size()));

@@ -26,8 +26,7 @@ final class ForeignThreads {
     /** Returns true if a new thread can become an actor. Otherwise it fails the run. */
     static boolean mayAdopt(Actor parent, Thread thread) {
         String obstacle;
-        if (StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(each -> each.getMethodName().equals("<clinit>")))) {
+        if (isInitializingClass()) {
             obstacle = "A class initializer runs once per JVM, so later runs would lack that thread.";
         } else if (thread.getName().matches("ForkJoinPool\\.commonPool.*|CompletableFutureDelayScheduler")) {
             obstacle = "That thread serves the whole JVM.";
@@ -38,6 +37,11 @@ final class ForeignThreads {
         }
         fail(parent, "starts the thread '" + thread.getName() + "'", obstacle + REMEDY);
         return false;
+    }
+
+    static boolean isInitializingClass() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(each -> each.getMethodName().equals("<clinit>")));
     }
 
     private static boolean hasEntryHook(Thread thread) {

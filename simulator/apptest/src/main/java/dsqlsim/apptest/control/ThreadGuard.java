@@ -1,5 +1,7 @@
 package dsqlsim.apptest.control;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -44,6 +46,18 @@ public final class ThreadGuard {
     public static Object ownSingleton(Object shared) {
         Actor actor = Actor.current();
         return actor == null || actor.instance() == null ? shared : actor.group.singleton(shared.getClass());
+    }
+
+    /** Gives each instance a host name, from which libraries such as Quartz derive their identity. A static field keeps the real name. */
+    @Replaces(InetAddress.class)
+    public static InetAddress getLocalHost() throws UnknownHostException {
+        InetAddress real = InetAddress.getLocalHost();
+        Actor actor = Actor.controlled();
+        if (actor == null || actor.instance() == null || ForeignThreads.isInitializingClass()) {
+            return real;
+        }
+        return InetAddress.getByAddress(
+                actor.instance().replaceAll("[^A-Za-z0-9]", "-") + ".localhost", real.getAddress());
     }
 
     /** Runs before each synchronized block. */
