@@ -23,7 +23,7 @@ workload:
     arrivals: 40/s
     timeout: 2s
     retry: {attempts: 4, base: 100ms, cap: 1s}
-    routing: {failover: [us-east-2]}
+    application: {standby: us-east-2, switch: dns}  # a full second copy, behind DNS failover
     transactions:
       - name: browse
         weight: 60
@@ -40,10 +40,15 @@ workload:
           - update: promotion(1)
           - insert: orders
 
+settings:
+  application.health-check: uniform(7s, 12s)  # the load balancer checks every 5 s
+  route53.interval: 10s
+  routing.dns-ttl: 10s
+
 objectives:
   infrastructure: {rto: 60s, rpo: 0s}
   zone: {rto: 60s, rpo: 0s}
-  region: {rto: 60s, rpo: 0s}
+  region: {rto: 2m, rpo: 0s}
 
 expect:
   - availability > 99%  # the hot row does no harm in normal operation

@@ -79,7 +79,7 @@ final class AssessmentPictures {
                 .text("axis", "end", LEFT - 4, TOP + 8, "100 %")
                 .text("axis", "end", LEFT - 4, BOTTOM, "0")
                 .text("axis", "middle", failure, CURVE_HEIGHT - 4, "failure")
-                .text("axis", "end", RIGHT, CURVE_HEIGHT - 4, "+" + Figures.duration(Math.rint(to)));
+                .text("axis", "end", RIGHT, CURVE_HEIGHT - 4, "+" + AssessmentWords.time(Math.rint(to)));
         double ended = LEFT + (end(curve) - from) * perSecond;
         if (RIGHT - ended > ENDED_LABEL_WIDTH) {
             svg.text("axis", "start", ended + 5, (TOP + BOTTOM) / 2 + 4, "end of the run");
@@ -100,7 +100,8 @@ final class AssessmentPictures {
         double share =
                 effect.rpo() == null ? 1 : effect.rpo() == 0 ? 0 : Math.max(0.01, LOSS_SHARE * effect.rpo() / span);
         double safeUntil = RIGHT - share * (RIGHT - LEFT);
-        String amount = effect.rpo() == null ? "all data" : effect.rpo() == 0 ? "none" : Figures.duration(effect.rpo());
+        String amount =
+                effect.rpo() == null ? "all data" : effect.rpo() == 0 ? "none" : AssessmentWords.time(effect.rpo());
         return new Svg()
                 .text("title", "start", LEFT, 14, title + ": " + amount)
                 .rect("served", LEFT, TOP, safeUntil - LEFT, LOSS_HEIGHT)
@@ -165,7 +166,7 @@ final class AssessmentPictures {
             if (region.equals(system.witness())) {
                 box(svg, "witness", i, DATABASE_TOP, region, "witness");
             } else if (system.regions().contains(region)) {
-                box(svg, "database", i, DATABASE_TOP, region, system.name());
+                box(svg, "database", i, DATABASE_TOP, region, "database");
             }
         }
         return svg.picture("regions", columns.size() * COLUMN, DATABASE_TOP + BOX_HEIGHT + 4, "Regions and clients");
@@ -181,7 +182,7 @@ final class AssessmentPictures {
                 .text("axis", "middle", centre(column), top + 36, clipped(detail, LABEL_LENGTH + 2));
     }
 
-    private static String clipped(String text, int length) {
+    static String clipped(String text, int length) {
         return text.codePointCount(0, text.length()) <= length
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, length - 3)) + "...";

@@ -25,6 +25,9 @@ import java.util.Map;
  * @param runs the number of simulations behind the result
  * @param qualifications the findings of an import that limit the verdict, a sentence each
  * @param drills the drill of each row of the file's own architecture; left out if there are none
+ * @param advice the options, attainable objectives and unjudged risks; left out of older results
+ * @param cover the owner and date that the user gave; left out without either
+ * @param baseline the changes since an earlier assessment; left out without one
  */
 @JsonPropertyOrder({
     "dsqlsim-assessment",
@@ -44,7 +47,10 @@ import java.util.Map;
     "not-tested",
     "runs",
     "reproduce",
-    "drills"
+    "drills",
+    "advice",
+    "cover",
+    "baseline"
 })
 public record AssessmentResult(
         @JsonProperty(value = "dsqlsim-assessment", required = true)
@@ -66,7 +72,10 @@ public record AssessmentResult(
         @JsonProperty(required = true) int runs,
         @JsonProperty(required = true) String reproduce,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> qualifications,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CellDrill> drills) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CellDrill> drills,
+        @JsonInclude(JsonInclude.Include.NON_NULL) AssessmentAdvice advice,
+        @JsonInclude(JsonInclude.Include.NON_NULL) AssessmentCover cover,
+        @JsonInclude(JsonInclude.Include.NON_NULL) BaselineChanges baseline) {
 
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
@@ -119,7 +128,10 @@ public record AssessmentResult(
                 runs,
                 reproduce,
                 List.of(),
-                List.of());
+                List.of(),
+                null,
+                null,
+                null);
     }
 
     /** Returns this result with the drills of its own architecture. A measured miss fails its cell, and a measured pass changes none. */
@@ -154,8 +166,45 @@ public record AssessmentResult(
                 runs,
                 reproduce,
                 qualifications,
-                others);
+                others,
+                advice,
+                cover,
+                baseline);
     }
+
+    /** Returns this result with a cover and the changes since a baseline. Either may be null. */
+    public AssessmentResult forReview(AssessmentCover itsCover, BaselineChanges changes) {
+        return new AssessmentResult(
+                format,
+                scenario,
+                seed,
+                version,
+                model,
+                verdict,
+                objectives,
+                architectures,
+                cells,
+                findings,
+                recommendation,
+                margins,
+                assumptions,
+                notTested,
+                runs,
+                reproduce,
+                qualifications,
+                drills,
+                advice,
+                itsCover,
+                changes);
+    }
+
+    /**
+     * The entries of the title block that only the user knows.
+     *
+     * @param owner null if not given
+     * @param date as the user wrote it; null if not given
+     */
+    public record AssessmentCover(String owner, String date) {}
 
     /** Returns the file's own architecture. */
     public AssessedArchitecture own() {
@@ -205,7 +254,10 @@ public record AssessmentResult(
                 runs,
                 reproduce + " --risk",
                 qualifications,
-                drills);
+                drills,
+                advice,
+                cover,
+                baseline);
     }
 
     /**
@@ -466,6 +518,7 @@ public record AssessmentResult(
      * @param rpo the span of the commits that are at risk; null if it has no bound
      * @param parts the recovery phases of the longest outage
      * @param unknown the reason why the run cannot verify the objective; null if it can
+     * @param detail further figures; {@link EffectDetail#NONE} in older results
      */
     public record FailureEffect(
             Double rto,
@@ -475,10 +528,29 @@ public record AssessmentResult(
             Double rpo,
             @JsonProperty(required = true) Map<String, Double> parts,
             String unknown,
-            @JsonProperty(required = true) ServiceCurve service) {
-
+            @JsonProperty(required = true) ServiceCurve service,
+            EffectDetail detail) {
         public FailureEffect {
             parts = Frozen.map(parts);
+            detail = detail == null ? EffectDetail.NONE : detail;
+        }
+
+        /** Creates an effect without further figures. */
+        public FailureEffect(
+                Double rto,
+                Double back,
+                String degradation,
+                double observed,
+                Double rpo,
+                Map<String, Double> parts,
+                String unknown,
+                ServiceCurve service) {
+            this(rto, back, degradation, observed, rpo, parts, unknown, service, null);
+        }
+
+        /** Returns this effect with other data at risk, another reason for an unknown verdict and another detail. */
+        public FailureEffect with(Double itsRpo, String reason, EffectDetail other) {
+            return new FailureEffect(rto, back, degradation, observed, itsRpo, parts, reason, service, other);
         }
     }
 
@@ -529,7 +601,7 @@ public record AssessmentResult(
     /**
      * A change, or a combination of changes, that was simulated.
      *
-     * @param verdict {@code met} only if the changed system passes every failure
+     * @param verdict {@code met} only if the changed system passes every failure; {@code unknown} if its other failures were only screened
      * @param scenario the path of the run that decides the verdict
      * @param fixes true if the change removes this finding
      * @param stillFails the target of a run that does not pass; null if all pass
@@ -572,7 +644,7 @@ public record AssessmentResult(
      *
      * @param verdict {@code missed} if the changes fix only some findings
      * @param scenario the path of the user's file with these changes
-     * @param cells the judged failures of the changed system
+     * @param cells the failures of the changed system; in older results only the judged ones
      * @param margins of the objectives that only the changed system meets
      */
     public record RecommendedChanges(

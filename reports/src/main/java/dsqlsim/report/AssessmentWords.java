@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
@@ -8,8 +7,13 @@ import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.FaultResult.RecoveryRange;
+import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +23,8 @@ final class AssessmentWords {
     private static final double SAME_COST_SHARE = 0.01;
 
     private static final double SAME_LATENCY_SECONDS = 0.0005;
+
+    private static final Pattern MANY_SECONDS = Pattern.compile("(?<![\\w.,])([1-5]\\d\\d) s\\b");
 
     private AssessmentWords() {}
 
@@ -45,18 +51,19 @@ final class AssessmentWords {
                             : ".");
         }
         String problem = missed.isEmpty()
-                ? name + " cannot be verified against its objectives for " + listed(unknown)
+                ? name + " cannot be verified in " + unknown.size() + " of the "
+                        + Figures.counted(judged.size(), "failure") + " that its objectives cover"
                 : name + " misses its objectives in "
                         + (judged.size() == 1
-                                ? "the judged failure"
-                                : missed.size() + " of " + judged.size() + " judged failures");
+                                ? "the failure that they cover"
+                                : missed.size() + " of the " + judged.size() + " failures that they cover");
         RecommendedChanges remedy = result.recommendation();
         if (remedy == null) {
-            return problem + ", and no tested change fixes that.";
+            return problem + ". No tested change fixes that.";
         }
         int changes = remedy.changes().size();
-        return problem + (remedy.verdict() == Verdict.MET ? ", and meets them" : ", and still misses some") + " with "
-                + (changes == 1 ? "one tested change." : changes + " tested changes.");
+        return problem + (remedy.verdict() == Verdict.MET ? ". It would meet them" : ". It would still miss some")
+                + " with " + (changes == 1 ? "one tested change." : changes + " tested changes.");
     }
 
     private static List<String> failures(List<MatrixCell> cells, Verdict verdict) {
@@ -76,10 +83,10 @@ final class AssessmentWords {
         List<String> limits = new ArrayList<>();
         for (StatedObjective each : result.objectives()) {
             if (each.disruption().equals(disruption) && each.rto() != null) {
-                limits.add("RTO " + Figures.duration(each.rto()));
+                limits.add("RTO " + time(each.rto()));
             }
             if (each.disruption().equals(disruption) && each.rpo() != null) {
-                limits.add("RPO " + Figures.duration(each.rpo()));
+                limits.add("RPO " + time(each.rpo()));
             }
         }
         return limits.isEmpty() ? "no objective" : String.join(", ", limits);
@@ -108,16 +115,20 @@ final class AssessmentWords {
         RecoveryRange range = cell.range();
         String spread = range == null || range.high() != null && range.high() == 0
                 ? ""
-                : "RTO range " + range.text()
+                : "RTO range " + units(range.text())
                         + (range.varied() != null && range.varied().isEmpty() ? ", with no parameter varied" : "");
-        return Stream.of(withTarget ? cell.target() : "", runs(cell), spread)
+        return Stream.of(
+                        withTarget ? cell.target() : "",
+                        runs(cell),
+                        spread,
+                        cell.effect().detail().scale() == null ? "" : "scale model")
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining("; "));
     }
 
     /** Returns a sentence with the assumed facts that a pass needs. */
     static String assumed(MatrixCell cell) {
-        return "Assumed: " + String.join("; ", cell.assumed()) + ".";
+        return "Assumed: " + units(String.join("; ", cell.assumed())) + ".";
     }
 
     /** Returns how often a repeated cell met its objective; empty for a single run. */
@@ -135,59 +146,92 @@ final class AssessmentWords {
 
     /** Returns the same as separate phrases. The first one always describes the outage. */
     static List<String> figures(FailureEffect effect) {
-        List<String> phrases = new ArrayList<>();
-        if (effect.unknown() != null
-                && !RunShare.MARGINAL.equals(effect.unknown())
-                && effect.back() != null
-                && effect.back() == 0
-                && effect.degradation() == null) {
-            phrases.add(effect.unknown());
-        } else if (effect.back() == null) {
-            phrases.add("not back after " + Figures.duration(effect.observed()));
-        } else if (effect.back() > 0) {
-            phrases.add("back in " + Figures.duration(effect.back()));
-        } else if (effect.degradation() == null) {
-            phrases.add("no outage");
-        }
-        if (effect.degradation() != null && effect.back() != null) {
-            phrases.add((phrases.isEmpty() ? "" : "then ") + effect.degradation());
-        }
-        if (effect.rto() != null
-                && effect.rto() > 0
-                && effect.unknown() != null
-                && !RunShare.MARGINAL.equals(effect.unknown())
-                && !phrases.contains(effect.unknown())) {
-            phrases.add(effect.unknown());
-        }
+        List<String> phrases = new ArrayList<>(outage(effect));
         if (effect.rpo() == null) {
             phrases.add("data unavailable");
         } else if (effect.rpo() > 0) {
-            phrases.add(Figures.duration(effect.rpo()) + " of data at risk");
+            phrases.add(time(effect.rpo()) + " of data at risk");
         }
         return phrases;
     }
 
-    /** Returns the best remedy of a finding and its result, or a sentence that says that nothing helped. */
+    /** Returns the downtime of the service, that of its database, and the reason for an unknown verdict. */
+    static List<String> outage(FailureEffect effect) {
+        List<String> phrases = new ArrayList<>();
+        boolean unplaced = EffectDetail.UNPLACED.equals(effect.unknown());
+        boolean unverified = effect.unknown() != null && !RunShare.MARGINAL.equals(effect.unknown());
+        if (unplaced) {
+            return List.of("database " + back(effect.rto()), effect.unknown());
+        }
+        if (isOpen(effect)) {
+            String state = effect.back() == null ? " back" : " fully back";
+            phrases.add((effect.detail().permanent()
+                            ? "never" + state
+                            : "not" + state + " after " + time(effect.observed()))
+                    + (effect.back() == null ? "" : ": " + units(effect.degradation())));
+        } else if (effect.degradation() != null && effect.back() == 0) {
+            phrases.add(units(effect.degradation()));
+        } else if (effect.rto() != null && effect.rto() > 0) {
+            phrases.add("back in " + time(effect.rto()) + applicationPhase(effect));
+        } else if (effect.back() > 0 || !unverified) {
+            phrases.add(effect.back() > 0 ? back(effect.back()) : "no outage");
+        }
+        ServiceRecovery application = effect.detail().application();
+        if (application != null
+                && application.databaseUnknown() == null
+                && effect.detail().failback() == null) {
+            boolean same = Objects.equals(application.service(), application.database());
+            if (!same || (application.database() != null && application.database() > 0)) {
+                phrases.add(same ? "database likewise" : "database " + back(application.database()));
+            }
+        }
+        if (effect.detail().failback() != null) {
+            phrases.add("moving back: "
+                    + (effect.detail().failback() == 0
+                            ? "no outage"
+                            : time(effect.detail().failback())));
+        }
+        if (unverified && !isOpen(effect)) {
+            phrases.add(units(effect.unknown()));
+        }
+        return phrases;
+    }
+
+    private static String back(Double seconds) {
+        return seconds == null ? "not fully back" : seconds == 0 ? "not interrupted" : "back in " + time(seconds);
+    }
+
+    /** Names the phases of the application that take at least a quarter of an outage. */
+    private static String applicationPhase(FailureEffect effect) {
+        String phases = Stream.of(RecoveryPhase.TRAFFIC_SWITCH, RecoveryPhase.SCALE_UP)
+                .filter(each -> 4 * each.secondsIn(effect.parts()) >= effect.rto())
+                .map(each -> each.label() + " " + time(each.secondsIn(effect.parts())))
+                .collect(Collectors.joining(", "));
+        return phases.isEmpty() ? "" : ": " + phases;
+    }
+
+    /** Returns a count with two significant digits, because it is an estimate. */
+    static String about(long count) {
+        long unit = 1;
+        while (count / unit >= 100) {
+            unit *= 10;
+        }
+        return Figures.count((count + unit / 2) / unit * unit);
+    }
+
+    /** Returns the best remedy of a finding, or a sentence that says that nothing helped. */
     static String remedy(AssessmentFinding finding) {
         if (finding.remedies().isEmpty()) {
             return "No remedy in the catalogue applies to this architecture.";
         }
         TestedRemedy best = finding.remedies().get(0);
         if (!best.fixes()) {
-            return (finding.remedies().size() == 1
+            return finding.remedies().size() == 1
                     ? "The one change that was tried does not fix it."
-                    : "None of the " + finding.remedies().size() + " changes that were tried fixes it.");
+                    : "None of the " + finding.remedies().size() + " changes that were tried fixes it.";
         }
-        return "Remedy: " + best.change() + ". " + outcome(best);
-    }
-
-    static String outcome(TestedRemedy remedy) {
-        if (remedy.verdict() == Verdict.MET) {
-            return "With it, every failure passes.";
-        }
-        return remedy.fixes()
-                ? "It fixes this finding, but an objective is still not met (" + remedy.stillFails() + ")."
-                : "It does not fix this finding.";
+        return "Remedy: " + best.change() + "."
+                + (best.verdict() == Verdict.MET ? " With it, every failure passes." : "");
     }
 
     /** Returns a change of the monthly cost from {@code before}: {@code +$12}. */
@@ -206,19 +250,46 @@ final class AssessmentWords {
         return Math.abs(change) < SAME_LATENCY_SECONDS ? "same" : (change > 0 ? "+" : "") + Figures.duration(change);
     }
 
-    /** Returns the price of a remedy that fixes its finding, in one sentence. */
-    static String price(TestedRemedy remedy, AssessedArchitecture system) {
-        return "Monthly cost: " + costChange(remedy.costChange(), system.cost()) + ". Commit latency: "
-                + latencyChange(remedy.latencyChange()) + ".";
-    }
-
     static String margin(ParameterMargin margin) {
-        String assumed = "; the model assumes " + Figures.duration(margin.assumed());
-        String limit = Figures.duration(margin.limit());
+        String assumed = "; the model assumes " + time(margin.assumed());
+        String limit = time(margin.limit());
         if (!margin.reversed()) {
             return margin.failure() + " still passes with " + margin.parameter() + " at " + limit + assumed + ".";
         }
         return margin.failure() + " passes with " + margin.parameter() + " up to " + limit + assumed + "."
                 + (margin.insidePlausibleRange() ? " That limit is inside the plausible range." : "");
+    }
+
+    /** Returns true if service had not fully returned when the run ended. */
+    static boolean isOpen(FailureEffect effect) {
+        return effect.rto() == null && (effect.back() == null || effect.degradation() != null);
+    }
+
+    /** Returns a time in the document's one style: seconds up to two minutes, and then minutes and hours. */
+    static String time(Double seconds) {
+        return units(Figures.duration(seconds));
+    }
+
+    /** Rewrites the times of a generated sentence in that style. */
+    static String units(String text) {
+        Matcher matcher = MANY_SECONDS.matcher(text);
+        StringBuilder out = new StringBuilder();
+        int start = 0;
+        while (matcher.find()) {
+            int seconds = Integer.parseInt(matcher.group(1));
+            out.append(text.substring(start, matcher.start()))
+                    .append(
+                            seconds < 120
+                                    ? matcher.group()
+                                    : seconds / 60 + " min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + " s"));
+            start = matcher.end();
+        }
+        return out.append(text.substring(start)).toString();
+    }
+
+    static Optional<StatedObjective> stated(AssessmentResult result, String disruption) {
+        return result.objectives().stream()
+                .filter(each -> each.disruption().equals(disruption))
+                .findFirst();
     }
 }

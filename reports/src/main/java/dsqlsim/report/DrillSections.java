@@ -51,8 +51,8 @@ final class DrillSections {
 
     private static String figures(DrillOutcome measured) {
         String open = measured.unverified() == null ? "no recovery" : "RTO unknown";
-        return (measured.rto() == null ? open : "RTO " + Figures.duration(measured.rto())) + ", RPO "
-                + (measured.rpo() == null ? "unknown" : Figures.duration(measured.rpo()))
+        return (measured.rto() == null ? open : "RTO " + AssessmentWords.time(measured.rto())) + ", RPO "
+                + (measured.rpo() == null ? "unknown" : AssessmentWords.time(measured.rpo()))
                 + (measured.lost() > 0 ? " (" + Figures.counted(measured.lost(), "commit") + " lost)" : "");
     }
 
@@ -61,10 +61,10 @@ final class DrillSections {
             return "no recovery";
         }
         if (drill.low().equals(drill.high())) {
-            return Figures.duration(drill.low());
+            return AssessmentWords.time(drill.low());
         }
-        return Figures.duration(drill.low())
-                + (drill.high() == null ? " or more" : " to " + Figures.duration(drill.high()));
+        return AssessmentWords.time(drill.low())
+                + (drill.high() == null ? " or more" : " to " + AssessmentWords.time(drill.high()));
     }
 
     static Section measured(AssessmentResult result) {

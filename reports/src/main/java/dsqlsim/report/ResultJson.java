@@ -92,6 +92,20 @@ public final class ResultJson {
         }
     }
 
+    /** Reads the JSON file of {@code assess}. Any other text is refused. */
+    public static AssessmentResult readAssessment(String text) throws UnreadableResultException {
+        try {
+            JsonNode tree = MAPPER.readTree(text);
+            if (tree.path("dsqlsim-assessment").asInt() != AssessmentResult.FORMAT
+                    || tree.path("architectures").isEmpty()) {
+                throw new UnreadableResultException("not an assessment of format " + AssessmentResult.FORMAT, null);
+            }
+            return MAPPER.treeToValue(tree, AssessmentResult.class);
+        } catch (JsonProcessingException e) {
+            throw new UnreadableResultException("not an assessment: " + wrong(e), e);
+        }
+    }
+
     private static String wrong(JsonProcessingException e) {
         if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
             String path = mapping.getPath().stream()

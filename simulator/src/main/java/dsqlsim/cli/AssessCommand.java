@@ -5,10 +5,12 @@ import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentFolder;
 import dsqlsim.assess.internal.AssessmentListener;
 import dsqlsim.assess.internal.AssessmentRequest;
+import dsqlsim.assess.internal.Assessor;
 import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.Fit;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -54,7 +57,7 @@ import picocli.CommandLine.Spec;
             "  dsqlsim assess mine.yaml --rto 60s --rpo 0s --out assessment",
             "  dsqlsim assess mine.yaml --architectures global --risk --out assessment",
             "",
-            "Exit status: 0 the scenario's own architecture meets its objectives; 1 it does not; 2 invalid usage or scenario.",
+            "Exit status: 0 the scenario's own architecture meets its objectives; 1 it does not, or it is worse than its baseline; 2 invalid usage or scenario.",
         })
 final class AssessCommand implements Callable<Integer>, DistributedWork {
     /** The runs per architecture of {@code --risk}, as in the command {@code risk}. */
@@ -92,6 +95,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     private boolean risk;
 
     @Option(
+            names = "--full",
+            description =
+                    "Simulate every run at the real load. Default: use a scale model, and confirm close calls at the real load.")
+    private boolean full;
+
+    @Option(
             names = "--out",
             paramLabel = "DIR",
             description =
@@ -117,6 +126,9 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     @Mixin
     private MeasuredOptions measured;
 
+    @Mixin
+    private ReviewOptions review;
+
     /** Null for the threads of this process. */
     private Workers workers;
 
@@ -127,6 +139,9 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
+        if (full) {
+            options.override(ScaleModel.SETTING + "=off");
+        }
         Scenario scenario = options.load(argument);
         List<Architecture> alternatives = architectures.isEmpty()
                 ? List.of()
@@ -141,12 +156,23 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 !risk || scenario.stopAttempts() == 0 && !scenario.failures().isEmpty(),
                 "--risk needs a failure rate above 0, and a scenario without 'stop'");
         measured.read(request);
+        review.read(scenario);
         List<OutputFile> outputs = outputs();
         AssessmentFolder store = folder == null ? null : open(request);
         for (OutputFile each : outputs) {
             FileOutput.requireWritable(each.path);
         }
 
+        if (workers == null && (store == null || store.finished().isEmpty())) {
+            OptionalInt handedOn = LongRun.prepare(
+                    spec,
+                    options,
+                    Assessor.estimatedSeconds(request),
+                    ", and up to three times that if a failure needs remedies");
+            if (handedOn.isPresent()) {
+                return handedOn.getAsInt();
+            }
+        }
         Output out = new Output(spec);
         AssessmentResult result;
         try {
@@ -159,8 +185,11 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         } catch (IOException e) {
             throw UnwritableOutputException.of(folder, e);
         }
+        result = review.addTo(result);
         report(scenario, result, outputs, out);
-        return result.verdict() == Verdict.MET ? 0 : 1;
+        boolean regressed =
+                result.baseline() != null && !result.baseline().regressions().isEmpty();
+        return result.verdict() == Verdict.MET && !regressed ? 0 : 1;
     }
 
     private long objective(String option, String text) {

@@ -13,6 +13,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,8 +76,9 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--full",
-            description = "Simulate every run to its end. Default: only the worst failed region of each"
-                    + " architecture; other runs end once they have settled.")
+            description =
+                    "Simulate every run to its end, at the real load. Default: only the worst failed region of each"
+                            + " architecture; other runs use a scale model, and end once they have settled.")
     private boolean full;
 
     @Mixin
@@ -102,6 +104,10 @@ public final class CompareCommand implements Callable<Integer> {
                         Options.STANDARD)
                 .at(full ? Depth.FULL : Depth.WORST_IN_FULL)
                 .judgedByShare();
+        OptionalInt handedOn = LongRun.prepare(spec, options, designs.estimatedSeconds(), "");
+        if (handedOn.isPresent()) {
+            return handedOn.getAsInt();
+        }
         Progress progress = options.progress(scenario.name());
         Comparison comparison;
         try {

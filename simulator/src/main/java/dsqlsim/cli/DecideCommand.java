@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -126,7 +127,7 @@ public final class DecideCommand implements Callable<Integer> {
     @Option(
             names = "--full",
             description =
-                    "Simulate every run to its end and report all metrics. Default: end each run once it has settled.")
+                    "Simulate every run to its end at the real load, and report all metrics. Default: use a scale model, and end each run once it has settled.")
     private boolean full;
 
     @Mixin
@@ -160,6 +161,10 @@ public final class DecideCommand implements Callable<Integer> {
                         Options.STANDARD.withoutChecks())
                 .at(full ? Depth.FULL : Depth.HEADLINE)
                 .judgedByShare();
+        OptionalInt handedOn = LongRun.prepare(spec, options, designs.estimatedSeconds(), "");
+        if (handedOn.isPresent()) {
+            return handedOn.getAsInt();
+        }
         Output out = new Output(spec);
         Comparison comparison = run(designs, scenario, out).withoutPrimary().reproducedBy(again(scenario));
         if (!options.quiet()) {

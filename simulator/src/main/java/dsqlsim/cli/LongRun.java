@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.report.Figures;
 import dsqlsim.run.RunSize;
 import dsqlsim.scenario.Scenario;
 import java.io.File;
@@ -10,6 +11,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * A run that is so long that Java's optimising compiler earns what it costs. The launcher starts without that compiler, and can't read
@@ -24,12 +26,42 @@ final class LongRun {
     /** From so many rows and statements on it pays: a quarter of a minute, as measured with the benchmarks. */
     private static final double STEPS = 1.5e6;
 
+    /** From this estimate on, the optimising compiler pays for a command with many runs. */
+    private static final double OPTIMISING_SECONDS = 20;
+
     private LongRun() {}
 
     /** Has a command done by another process if that pays, and answers its exit status. */
     static OptionalInt handOn(List<Scenario> scenarios, List<String> arguments) throws InterruptedException {
+        return handOn(isLong(scenarios), arguments);
+    }
+
+    /**
+     * Prepares a command whose work is estimated in CPU seconds. It has another process do long work, and returns its exit status. Otherwise
+     * it prints the expected time if that exceeds a minute.
+     *
+     * @param more a clause that names work which the estimate leaves out; may be empty
+     */
+    static OptionalInt prepare(CommandSpec spec, ScenarioOptions options, double cpuSeconds, String more)
+            throws InterruptedException {
+        OptionalInt status = handOn(
+                (more.isEmpty() ? cpuSeconds : 2 * cpuSeconds) >= OPTIMISING_SECONDS,
+                spec.commandLine().getParseResult().originalArgs());
+        double seconds =
+                cpuSeconds / Math.min(options.threads(), Runtime.getRuntime().availableProcessors());
+        if (status.isEmpty() && !options.quiet() && (more.isEmpty() ? seconds : 2 * seconds) > 60) {
+            Output.error(
+                    spec.commandLine().getErr(),
+                    "Expected time: about "
+                            + (seconds < 3_600 ? (long) Math.ceil(seconds / 60) + " min" : Figures.duration(seconds))
+                            + more + ".");
+        }
+        return status;
+    }
+
+    private static OptionalInt handOn(boolean isLong, List<String> arguments) throws InterruptedException {
         String launcher = System.getProperty(LAUNCHER);
-        if (launcher == null || !isLong(scenarios) || arguments.stream().anyMatch(LongRun::namesAStream)) {
+        if (launcher == null || !isLong || arguments.stream().anyMatch(LongRun::namesAStream)) {
             return OptionalInt.empty();
         }
         List<String> command = new ArrayList<>(List.of("bash", launcher));

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,7 +87,7 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
     @Option(
             names = "--full",
             description =
-                    "Simulate every run at full load and length. Default: skip time in which no figure can change.")
+                    "Simulate every run at full load and length. Default: use a scale model, and skip time in which no figure can change.")
     private boolean full;
 
     @Option(
@@ -134,6 +135,12 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
         RiskStudy study = new RiskStudy(scenario, options.seed(scenario), runs, times).by(workers);
         if (full) {
             study.inFull();
+        }
+        OptionalInt handedOn = workers == null
+                ? LongRun.prepare(spec, options, study.estimatedSeconds(fits), "")
+                : OptionalInt.empty();
+        if (handedOn.isPresent()) {
+            return handedOn.getAsInt();
         }
         if (folder != null) {
             Optional<RiskResult> stored = RiskFolder.finishedByAnotherModel(folder, study.plan(fits));

@@ -1,6 +1,8 @@
 package dsqlsim.compare;
 
 import dsqlsim.compare.DesignComparison.Depth;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.fault.Fault;
 import dsqlsim.measure.MetricCatalog;
@@ -20,8 +22,10 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -82,6 +86,10 @@ final class Composition {
         assumed.addAll(DecisionClient.notes(scenario));
         assumed.addAll(VerdictScope.notes(
                 scenario, scenario.faults().stream().map(Fault::action).toList()));
+        Map<String, ScaleModel> models = new LinkedHashMap<>();
+        all.forEach(each ->
+                models.put(each.task().fit().architecture().name(), each.task().model()));
+        assumed.addAll(ScaleModel.notes(models));
         List<String> warnings = new ArrayList<>(assumed);
         if (scenario.workloads().stream().anyMatch(each -> !each.tables().isEmpty())) {
             designs.forEach(each -> Contention.warning(each.result()).ifPresent(warnings::add));
@@ -140,7 +148,10 @@ final class Composition {
                 RunResult result = strike.in(
                         Repetition.merged(same.stream().map(DesignRun::kept).toList()));
                 List<String> warnings = new ArrayList<>(result.warnings());
-                if (same.stream().anyMatch(DesignRun::shortened)) {
+                if (same.stream().anyMatch(each -> each.task().fidelity() != RunFidelity.FULL)) {
+                    warnings.add(
+                            "the run used a scale model: its downtime, data loss and cost refer to the real load, and its other counts do not (see --full)");
+                } else if (same.stream().anyMatch(DesignRun::shortened)) {
                     warnings.add(
                             "the run was shortened after it had settled, so its totals do not cover the whole scenario (see --full)");
                 }
@@ -196,9 +207,11 @@ final class Composition {
     /** Returns the fingerprint of the load, up to the first fault if any run was shortened. Null if the architectures' loads differed. */
     private String fingerprint(List<DesignRun> runs, List<DesignRuns> designs, List<String> warnings) {
         Set<String> all = new LinkedHashSet<>(); // TeaVM's distinct() does not work after a flatMap.
+        boolean anyFull = runs.stream().anyMatch(each -> each.task().fidelity() == RunFidelity.FULL);
         if (runs.stream().anyMatch(DesignRun::shortened)) {
             runs.stream()
                     .filter(each -> !each.failed() && each.task().replication() == 0)
+                    .filter(each -> !anyFull || each.task().fidelity() == RunFidelity.FULL)
                     .forEach(each -> all.add(each.loadBeforeFault()));
         } else {
             designs.forEach(design ->
@@ -209,7 +222,9 @@ final class Composition {
             return all.iterator().next();
         }
         warnings.add("the architectures did not receive the same load"
-                + (closed ? ": closed-loop clients send more requests to a faster architecture" : ""));
+                + (closed
+                        ? ": closed-loop clients send more requests to a faster architecture"
+                        : anyFull ? "" : ": their scale models differ"));
         return null;
     }
 

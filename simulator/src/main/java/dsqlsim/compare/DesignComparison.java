@@ -1,6 +1,9 @@
 package dsqlsim.compare;
 
 import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
+import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.RunResult;
@@ -15,7 +18,9 @@ import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
@@ -45,6 +50,9 @@ public final class DesignComparison {
     private final long longest;
     private Depth depth = Depth.FULL;
     private boolean byShare;
+
+    /** By architecture. */
+    private final Map<String, ScaleModel> models = new TreeMap<>();
 
     /**
      * Prepares a comparison at full depth.
@@ -98,7 +106,7 @@ public final class DesignComparison {
     /** Runs the comparison on the given executor. */
     public Comparison run(Tasks by, DoubleConsumer progress, Consumer<Comparison> early) throws InterruptedException {
         List<RunPlanner> planners = fits.stream()
-                .map(each -> new RunPlanner(each, strikes(each), depth))
+                .map(each -> new RunPlanner(each, strikes(each), depth, model(each)))
                 .toList();
         double replicated = byShare && !scenario.objectives().isEmpty() ? 0.3 : 1;
         double planned = depth == Depth.WORST_IN_FULL ? replicated / 2 : replicated;
@@ -142,6 +150,33 @@ public final class DesignComparison {
                         i -> StrikeVerdict.of(judged.get(i).task(), all, seed, depth != Depth.FULL),
                         rest),
                 repeat);
+    }
+
+    private synchronized ScaleModel model(Fit fit) {
+        return depth == Depth.FULL || !fit.fits()
+                ? ScaleModel.NONE
+                : models.computeIfAbsent(
+                        fit.architecture().name(),
+                        name -> ScaleModel.of(fit.scenario()).forFaultsOf(fit.scenario()));
+    }
+
+    /** Returns an estimate of the CPU time of the comparison and its ranges, in seconds. No result depends on it. */
+    public double estimatedSeconds() {
+        double seconds = 0;
+        for (Fit fit : fits) {
+            List<StruckScenario> strikes = strikes(fit);
+            WorkEstimate work = strikes.isEmpty() ? null : new WorkEstimate(fit.scenario(), model(fit));
+            for (int i = 0; i < strikes.size(); i++) {
+                boolean whole = depth == Depth.FULL || (depth == Depth.WORST_IN_FULL && i == 0);
+                seconds += repeat
+                        * (whole
+                                ? work.seconds(RunFidelity.FULL, longest / 1e9)
+                                : work.run(model(fit).reported()));
+                seconds += (byShare && !scenario.objectives().isEmpty() ? work.verdict() : 0)
+                        + (i == 0 ? work.range() : 0);
+            }
+        }
+        return seconds;
     }
 
     /** Returns an architecture's scenario for each failed region. All last as long as the slowest failover of any architecture needs. */
@@ -190,6 +225,7 @@ public final class DesignComparison {
         if (seeds.contains(Double.POSITIVE_INFINITY)) {
             seeds.clear();
         }
+        boolean queued = typical.dependsOnLoad();
         return worst.ranging(RangeStudy.of(fit.scenario(), typical, seeds, (variation, replication) -> {
             Fit changed =
                     new Fit(fit.architecture(), RecoveryRanges.varied(fit.scenario(), variation), List.of(), null);
@@ -198,8 +234,9 @@ public final class DesignComparison {
                     .filter(each -> Objects.equals(each.region(), worst.struck()))
                     .findFirst()
                     .orElse(strikes.get(0));
-            return RecoveryRanges.longest(
-                    RecoveryRanges.follow(strike.scenario(), Experiment.seedOf(seed, replication)));
+            return RecoveryRanges.longest(RecoveryRanges.follow(
+                    model(fit).apply(strike.scenario(), queued ? RunFidelity.SCALED : RunFidelity.LIGHT),
+                    Experiment.seedOf(seed, replication)));
         }));
     }
 }

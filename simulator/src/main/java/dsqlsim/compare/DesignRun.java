@@ -2,6 +2,8 @@ package dsqlsim.compare;
 
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -18,7 +20,7 @@ import java.util.Map;
  * One run of a comparison. If the simulation failed, only {@code task} and {@code failure} are set.
  *
  * @param scalars the run's metrics, with availability by time taken over the planned duration
- * @param shortened true if the run ended early or ran at reduced load
+ * @param shortened true if the run ended early, or ran at a reduced load or on a scale model
  * @param loadBeforeFault the workload fingerprint at the first fault
  * @param sample the part that a verdict over several runs counts
  * @param failure null unless the simulation failed
@@ -40,14 +42,22 @@ record DesignRun(
      *
      * @param shorten true if the run may end once it has settled
      * @param typesVerified see {@link FailureRun#withTypesVerified}
+     * @param fidelity the form of the model in which it runs
      */
-    record Task(Fit fit, StruckScenario strike, int replication, boolean shorten, boolean typesVerified) {
+    record Task(
+            Fit fit,
+            StruckScenario strike,
+            int replication,
+            boolean shorten,
+            boolean typesVerified,
+            ScaleModel model,
+            RunFidelity fidelity) {
         boolean isOf(Fit other) {
             return fit.architecture().equals(other.architecture());
         }
 
         Task inFull() {
-            return new Task(fit, strike, replication, false, typesVerified);
+            return new Task(fit, strike, replication, false, typesVerified, model, RunFidelity.FULL);
         }
     }
 
@@ -64,8 +74,10 @@ record DesignRun(
 
     private static DesignRun simulate(Task task, long seed, Options options) {
         Scenario scenario = task.strike().scenario();
-        FailureOutcome outcome = new FailureRun(scenario, seed, options)
-                .withTypesVerified(task.typesVerified())
+        FailureRun failure = new FailureRun(scenario, seed, options)
+                .on(task.model(), task.fidelity())
+                .withTypesVerified(task.typesVerified());
+        FailureOutcome outcome = (task.replication() == 0 ? failure : failure.withoutDatabaseFigure())
                 .simulate(task.shorten() ? Shortening.SETTLED : Shortening.NONE);
         ShortRun run = outcome.first();
         Trial trial = run.trial();
@@ -79,7 +91,7 @@ record DesignRun(
                 Repetition.Kept.of(task.replication(), trial),
                 scalars,
                 figures,
-                run.shortened(),
+                run.shortened() || task.fidelity() != RunFidelity.FULL,
                 run.loadBeforeFault(),
                 outcome.sample(),
                 null);

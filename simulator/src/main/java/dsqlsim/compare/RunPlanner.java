@@ -2,6 +2,8 @@ package dsqlsim.compare;
 
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.WorstCase;
 import dsqlsim.run.ShortRun;
 import dsqlsim.scenario.Scenario;
@@ -18,11 +20,13 @@ final class RunPlanner {
     private final Fit fit;
     private final List<StruckScenario> strikes;
     private final Depth depth;
+    private final ScaleModel model;
 
     /** The strikes whose faults can affect the architecture. */
     private final List<StruckScenario> effective;
 
-    RunPlanner(Fit fit, List<StruckScenario> strikes, Depth depth) {
+    RunPlanner(Fit fit, List<StruckScenario> strikes, Depth depth, ScaleModel model) {
+        this.model = model;
         this.fit = fit;
         this.strikes = strikes;
         this.depth = depth;
@@ -90,7 +94,8 @@ final class RunPlanner {
         boolean shorten = depth != Depth.FULL
                 && !(depth == Depth.WORST_IN_FULL && shown)
                 && strike.scenario().expectations().stream().allMatch(RunPlanner::holdsWhenShortened);
-        return new Task(fit, strike, replication, shorten, typesVerified);
+        return new Task(
+                fit, strike, replication, shorten, typesVerified, model, shorten ? model.reported() : RunFidelity.FULL);
     }
 
     private boolean isEffective(StruckScenario strike) {

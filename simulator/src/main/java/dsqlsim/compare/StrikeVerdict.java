@@ -2,7 +2,11 @@ package dsqlsim.compare;
 
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.failure.internal.FidelityLadder;
+import dsqlsim.failure.internal.FidelityLadder.FidelitySource;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest;
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.report.CaseFindings;
@@ -23,26 +27,38 @@ import java.util.stream.IntStream;
  * @param failed a further run whose simulation failed, or null
  */
 record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun failed) {
-    private static final RunSample FAILED = new RunSample(Verdict.UNKNOWN, false, true, false, "a run failed");
+    private static final RunSample FAILED =
+            new RunSample(Verdict.UNKNOWN, 0, CauseKind.OTHER, true, false, "a run failed");
 
     /** Counts the replications that are among {@code all}, and adds runs until the verdict is settled. */
     static StrikeVerdict of(Task first, List<DesignRun> all, long seed, boolean shorten) {
         List<DesignRun> made = all.stream().filter(each -> covers(first, each)).toList();
         Scenario scenario = first.strike().scenario();
         Options options = FailureRun.checkedIfUnsafe(scenario);
-        ShareVerdict<DesignRun> tested = ShareTest.of(
-                ShareTest.required(scenario.settings()),
-                made.size(),
-                (from, to, verified) -> IntStream.range(from, to)
-                        .mapToObj(number -> number < made.size()
-                                ? made.get(number)
-                                : DesignRun.of(
-                                                new Task(first.fit(), first.strike(), number, shorten, verified),
-                                                seed,
-                                                options)
-                                        .figuresOnly())
-                        .toList(),
-                each -> each.failed() ? FAILED : each.sample());
+        FidelitySource<DesignRun> source = (from, to, verified, fidelity) -> IntStream.range(from, to)
+                .mapToObj(number -> number < made.size()
+                                && made.get(number).task().fidelity().compareTo(fidelity) >= 0
+                        ? made.get(number)
+                        : DesignRun.of(
+                                        new Task(
+                                                first.fit(),
+                                                first.strike(),
+                                                number,
+                                                shorten,
+                                                verified,
+                                                first.model(),
+                                                fidelity),
+                                        seed,
+                                        options)
+                                .figuresOnly())
+                .toList();
+        ShareVerdict<DesignRun> tested = new FidelityLadder<>(
+                        first.model(),
+                        ShareTest.required(scenario.settings()),
+                        made.size(),
+                        source,
+                        each -> each.failed() ? FAILED : each.sample())
+                .from(made.get(0).sample().passes() ? RunFidelity.LIGHT : RunFidelity.SCALED);
         return new StrikeVerdict(
                 first,
                 tested,
@@ -64,6 +80,8 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         StrikeVerdict deciding = null;
         for (StrikeVerdict each : verdicts) {
             each.tested.runs().stream()
+                    .filter(run -> run.task().fidelity() != RunFidelity.LIGHT
+                            || run.task().model().factor(RunFidelity.LIGHT) == 1)
                     .filter(run ->
                             each.tested.verdict() != Verdict.MET || run.sample().passes())
                     .forEach(shown::add);

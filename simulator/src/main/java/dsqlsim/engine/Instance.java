@@ -20,6 +20,7 @@ import dsqlsim.world.Message;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import dsqlsim.world.internal.LockingDatabase;
+import dsqlsim.world.internal.LockingDatabase.LockingDdl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -324,7 +325,10 @@ public abstract class Instance extends Node implements LockingDatabase {
         if (writing) {
             nanos += config.writeTime.sample(draw(6, Randomness.key(attempt, statement)));
         }
-        return doneAt(processors, nanos + (long) Math.min(Distribution.MAX_NANOS, (double) extraRows * config.rowTime));
+        return doneAt(
+                processors,
+                nanos + (long) Math.min(Distribution.MAX_NANOS, (double) extraRows * config.rowTime),
+                attempt);
     }
 
     /** The bits of one of this node's own draws. */

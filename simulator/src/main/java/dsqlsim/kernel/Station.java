@@ -14,7 +14,21 @@ public final class Station {
     /** As many servers as there are jobs: nobody waits. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
+    /** A scale model may be this many jobs behind before a job waits, because fewer and heavier jobs queue more by chance. */
+    private static final int SLACK_JOBS = 40;
+
+    /** More slack would hide an overload for longer than a run watches it. */
+    private static final double MAX_SLACK_NANOS = 4e8;
+
+    /** A scale model has this much more work than the real load, so that it saturates first. */
+    private static final double SCALED_SURCHARGE = 1.05;
+
     private final int servers;
+
+    /** The time at which the servers will have done the real work behind all {@linkplain #charge charged} jobs. */
+    private long chargedUntil;
+
+    private long slackNanos;
 
     /** When each server that has been used yet will be free. */
     private final LongHeap freeAt = new LongHeap();
@@ -44,7 +58,7 @@ public final class Station {
 
     /** Takes a job in at the time {@code now}, not before that of the job before, and returns when it leaves. In nanoseconds. */
     public long admit(long now, long serviceNanos) {
-        long departure = start(now, serviceNanos) + serviceNanos;
+        long departure = start(Math.max(now, chargedUntil - slackNanos), serviceNanos) + serviceNanos;
         if (keepsBooks) {
             book(now);
             departures.add(departure);
@@ -54,9 +68,20 @@ public final class Station {
         return departure;
     }
 
+    /** Adds the work of the real jobs that an admitted job of a scale model stands for. Later jobs wait if the servers fall behind. */
+    public void charge(long now, long serviceNanos, int jobs) {
+        if (servers != UNLIMITED) {
+            double work = SCALED_SURCHARGE * serviceNanos * jobs / servers;
+            slackNanos = Math.max(slackNanos, (long) Math.min(SLACK_JOBS * work, MAX_SLACK_NANOS));
+            chargedUntil =
+                    (long) Math.min(Math.max(now, chargedUntil) + work, (double) now + Distribution.MAX_NANOS / 2.0);
+        }
+    }
+
     /** How long a job admitted now would wait before its service begins, in nanoseconds. */
     public long backlog(long now) {
-        return freeAt.size() < servers ? 0 : Math.max(0, freeAt.least() - now);
+        long free = freeAt.size() < servers ? now : Math.max(now, freeAt.least());
+        return Math.max(free, chargedUntil - slackNanos) - now;
     }
 
     /** How many jobs are here, waiting or in service. */
@@ -78,6 +103,7 @@ public final class Station {
         }
         departures.clear();
         freeAt.clear();
+        chargedUntil = 0;
     }
 
     /** The stays of all jobs added up, in nanoseconds, of those still here too. */

@@ -2,6 +2,7 @@ package dsqlsim.ledger;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Durations;
+import dsqlsim.kernel.internal.LoadScale;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,9 +29,12 @@ public final class Settings {
 
     private boolean closed;
 
+    private LoadScale scale = LoadScale.REAL;
+
     private Settings(Settings of) {
         settings.putAll(of.settings);
         values.putAll(of.values);
+        scale = of.scale;
         asked = new LinkedHashSet<>();
     }
 
@@ -119,6 +123,18 @@ public final class Settings {
         others.values.put(id, assumption.value(text).orElseThrow(() -> new IllegalArgumentException(id + ": " + text)));
         others.beatOftenEnough();
         return others;
+    }
+
+    /** Returns the same values for a run of a scale model. This is not meant for users. */
+    public Settings scaled(LoadScale other) {
+        Settings others = new Settings(this);
+        others.scale = other;
+        return others;
+    }
+
+    /** Returns the scale of the run that has these values. This is not meant for users. */
+    public LoadScale scale() {
+        return scale;
     }
 
     /** The distribution of durations of an id; one that is a plain duration is constant. */

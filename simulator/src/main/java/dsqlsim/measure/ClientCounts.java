@@ -32,6 +32,9 @@ final class ClientCounts implements Observer {
     private final Duplicates duplicates = new Duplicates();
     private long runEnd;
 
+    /** Null at the real load. */
+    RealUsage realUsage;
+
     ClientCounts(
             MeasurePlan plan, Phases phases, FaultWindows windows, RecoveryTimes recoveries, TimelineCounts timeline) {
         this.plan = plan;
@@ -94,7 +97,10 @@ final class ClientCounts implements Observer {
         int workload = attempt.plan.workload;
         for (int phase : phases.at(attempt.startedAt)) {
             tallies[phase][workload].ended(attempt.outcome, attempt.plan.writes());
-            tallies[phase][workload].sizes.add(attempt);
+            tallies[phase][workload].sizes.add(attempt, 1);
+            if (realUsage != null) {
+                realUsage.ended(phase, attempt);
+            }
             if (attempt.isReadOnlyError(attempt.outcome)) {
                 tallies[phase][workload].readOnlyAttempts[attempt.outcome.ordinal()]++;
             }
@@ -176,6 +182,9 @@ final class ClientCounts implements Observer {
     }
 
     void clear(int phase) {
+        if (realUsage != null) {
+            realUsage.clear(phase);
+        }
         clearTallies(phase);
     }
 

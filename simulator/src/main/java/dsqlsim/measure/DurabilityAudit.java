@@ -59,6 +59,14 @@ public final class DurabilityAudit {
         }
     }
 
+    /** Makes each commit count as so many real ones. */
+    void weighWith(double commits) {
+        unexplained.weight = commits;
+        for (Loss each : byFault) {
+            each.weight = commits;
+        }
+    }
+
     /** Sets the listener that is told of each lost commit. */
     public void tell(LongConsumer who) {
         listener = who;

@@ -30,6 +30,10 @@ final class Loss {
 
     private final List<Lost> shown = new ArrayList<>();
     private long lost;
+
+    /** The real commits that one simulated commit stands for. */
+    double weight = 1;
+
     /** The lost commits that no restore was meant to discard, and the first of them. */
     private long unintended;
 
@@ -155,7 +159,11 @@ final class Loss {
     }
 
     long count() {
-        return lost;
+        return real(lost);
+    }
+
+    private long real(long commits) {
+        return Math.round(commits * weight);
     }
 
     /** From the earliest lost acknowledgement to the injection, or the last lost one if later; 0 when nothing is lost. */
@@ -164,11 +172,11 @@ final class Loss {
     }
 
     long stillUnavailable() {
-        return stillUnavailable;
+        return real(stillUnavailable);
     }
 
     long overwrittenCount() {
-        return overwritten;
+        return real(overwritten);
     }
 
     /** The time span of the commits that are lost or overwritten. It is above 0 if there are any. */
@@ -202,15 +210,15 @@ final class Loss {
 
     RecoveryPoint point(MeasurePlan plan, IntFunction<String> keys) {
         return new RecoveryPoint(
-                lost,
-                unavailable,
+                real(lost),
+                real(unavailable),
                 secondsAffected(),
                 allMissing,
                 shown.stream().map(each -> transaction(each, plan, keys)).toList(),
-                stillUnavailable,
-                overwritten,
+                real(stillUnavailable),
+                real(overwritten),
                 seconds(),
-                diverged);
+                real(diverged));
     }
 
     private static LostTransaction transaction(Lost lost, MeasurePlan plan, IntFunction<String> keys) {

@@ -3,6 +3,7 @@ package dsqlsim.measure;
 import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
 import dsqlsim.measure.Attribution.Charge;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.Engine;
@@ -208,6 +209,16 @@ final class OutageDetails {
         double requests = grid.sample(period).requests();
         double ofWhole = whole.finder(entry).grid().sample(period).requests();
         double ofAll = series.carriesTransactions() ? run.transactionsIn(period, entry) : 0;
+        if (!run.scale.isReal() && series.workload >= 0 && series.carriesTransactions()) {
+            WorkloadScale workload = run.scale.workloads().get(series.workload);
+            double ofOperation = workload.weightOf(each -> each.writes() == series.operation.equals("write"));
+            int type = series.transaction == null
+                    ? -1
+                    : plan.workloads().get(series.workload).transactions().indexOf(series.transaction);
+            requests *= type < 0 ? ofOperation : workload.types().get(type).weight();
+            ofWhole *= ofOperation;
+            ofAll *= run.scale.weightOf(each -> true);
+        }
         return new Degradation(
                 plan.regions().get(series.place),
                 series.operation,

@@ -1,6 +1,8 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.kernel.internal.LoadScale.TypeScale;
 import dsqlsim.measure.TimelineCounts.SystemOverTime;
 import dsqlsim.measure.internal.BlockerLog;
 import dsqlsim.measure.internal.ControlRunner;
@@ -545,5 +547,12 @@ public final class Recorder implements Observer {
             }
             return found;
         }
+    }
+
+    /** Makes lost commits, shares of all requests and the bill refer to the real load behind a scale model. */
+    public void weighWith(LoadScale scale) {
+        audit.weighWith(scale.weightOf(TypeScale::writes));
+        recoveries.scale = scale;
+        clients.realUsage = new RealUsage(scale, phases);
     }
 }

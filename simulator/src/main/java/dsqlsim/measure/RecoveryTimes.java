@@ -2,6 +2,7 @@ package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.LongMap;
+import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.RecoverySeries.SeriesSource;
@@ -31,6 +32,8 @@ final class RecoveryTimes {
     static final int WRITE = 1;
     private static final int CONNECT = 2;
     private static final int SERIES = 3;
+
+    LoadScale scale = LoadScale.REAL;
 
     private final MeasurePlan plan;
     private final Phases phases;

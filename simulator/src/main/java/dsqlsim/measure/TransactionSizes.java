@@ -18,7 +18,7 @@ final class TransactionSizes {
     private final Map<Long, long[]> counts = new TreeMap<>();
 
     /** Counts an attempt that reached the database. Only a commit counts as writing. */
-    void add(Attempt attempt) {
+    void add(Attempt attempt, long weight) {
         Plan plan = attempt.plan;
         boolean committed = attempt.outcome == Outcome.COMMITTED;
         if (!committed && !attempt.outcome.aborted() && attempt.outcome != Outcome.UNKNOWN) {
@@ -32,7 +32,7 @@ final class TransactionSizes {
         }
         int written = committed ? plan.limitedWrites() : 0;
         int indexEntries = committed ? plan.writes() - written : 0;
-        add(field(read, 2) | field(written, 1) | field(indexEntries, 0), 1);
+        add(field(read, 2) | field(written, 1) | field(indexEntries, 0), weight);
     }
 
     void add(TransactionSizes other) {

@@ -63,6 +63,9 @@ public record Usage(
     }
 
     static Usage of(Recorder recorder, int phase) {
+        if (recorder.clients.realUsage != null) {
+            return recorder.clients.realUsage.of(phase, recorder.endNanos());
+        }
         Tally all = recorder.clients.of(Scope.ALL, phase);
         return new Usage(
                 recorder.phases.name(phase),

@@ -1,7 +1,9 @@
 package dsqlsim.risk;
 
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest;
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.FaultResult;
@@ -19,13 +21,12 @@ import java.util.List;
  */
 record JudgedFailure(RunSample sample, Verdict rtoVerdict, Verdict rpoVerdict, Double rto, double rpo)
         implements Serializable {
-    static final JudgedFailure HARMLESS =
-            new JudgedFailure(new RunSample(null, false, false, false, null), null, null, 0.0, 0);
+    static final JudgedFailure HARMLESS = new JudgedFailure(RunSample.UNJUDGED, null, null, 0.0, 0);
 
     /** The source of such runs. */
     interface FailureJudge {
         /** Returns a run of one source of failures. {@code key} selects its seed. */
-        JudgedFailure judge(int hazard, long key, boolean typesVerified);
+        JudgedFailure judge(int hazard, long key, boolean typesVerified, RunFidelity fidelity);
     }
 
     static JudgedFailure of(FailureOutcome outcome) {
@@ -47,10 +48,11 @@ record JudgedFailure(RunSample sample, Verdict rtoVerdict, Verdict rpoVerdict, D
         Verdict rtoVerdict =
                 Judge.limit(objective.rto(), unverified ? MeasuredRange.atLeast(rto) : MeasuredRange.exactly(rto));
         Verdict rpoVerdict = Judge.limit(objective.rpo(), MeasuredRange.exactly(rpo));
-        boolean close = ShareTest.isClose(rto, objective.rto()) || ShareTest.isClose(rpo, objective.rpo());
+        double used = Math.max(ShareTest.used(rto, objective.rto()), ShareTest.used(rpo, objective.rpo()));
         RunSample sample = new RunSample(
                 Judge.worst(rtoVerdict, rpoVerdict),
-                close,
+                used,
+                CauseKind.OTHER,
                 false,
                 false,
                 "too many requests failed before the failure");

@@ -2,6 +2,7 @@ package dsqlsim.risk;
 
 import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Fit;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
 import dsqlsim.run.Latest;
@@ -18,8 +19,8 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem, 
     private static final Latest<SystemPlan, SimulatedSystem> SYSTEM = new Latest<>();
 
     @Override
-    public JudgedFailure judge(int hazard, long key, boolean typesVerified) {
-        return workers.answer(new RemoteFailure(plan, hazard, key, typesVerified));
+    public JudgedFailure judge(int hazard, long key, boolean typesVerified, RunFidelity fidelity) {
+        return workers.answer(new RemoteFailure(plan, hazard, key, typesVerified, fidelity));
     }
 
     @Override
@@ -62,11 +63,11 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem, 
         }
     }
 
-    private record RemoteFailure(SystemPlan plan, int hazard, long key, boolean typesVerified)
+    private record RemoteFailure(SystemPlan plan, int hazard, long key, boolean typesVerified, RunFidelity fidelity)
             implements RemoteTask<JudgedFailure> {
         @Override
         public JudgedFailure answer() {
-            return SYSTEM.of(plan, SystemPlan::system).judge(hazard, key, typesVerified);
+            return SYSTEM.of(plan, SystemPlan::system).judge(hazard, key, typesVerified, fidelity);
         }
     }
 }

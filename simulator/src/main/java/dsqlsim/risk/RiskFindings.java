@@ -1,5 +1,9 @@
 package dsqlsim.risk;
 
+import dsqlsim.failure.internal.FidelityLadder;
+import dsqlsim.failure.internal.FidelityLadder.FidelitySource;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.kernel.Randomness;
@@ -85,6 +89,7 @@ record RiskFindings(
             StatedObjective objective,
             IntPredicate appliesToHazard,
             FailureJudge system,
+            ScaleModel model,
             double required,
             Tasks tasks) {
         List<EpisodeKind> singles = kinds.stream()
@@ -119,11 +124,17 @@ record RiskFindings(
                     .filter(each -> each.one == hazard)
                     .findFirst()
                     .orElseThrow();
-            ShareVerdict<JudgedFailure> tested = tested(objective, kind, studied.get(hazard), system, required, tasks);
+            ShareVerdict<JudgedFailure> tested =
+                    tested(objective, kind, studied.get(hazard), system, model, required, tasks);
             tested.runs().stream()
                     .filter(each ->
                             tested.verdict() != Verdict.MET || each.sample().passes())
                     .forEach(shown::add);
+            if (tested.verdict() == Verdict.MET) {
+                studied.get(hazard).stream()
+                        .filter(each -> each.sample().passes())
+                        .forEach(shown::add);
+            }
             deciding = deciding == null || tested.isWorseThan(deciding) ? tested : deciding;
         }
         Verdict verdict = deciding.verdict();
@@ -145,44 +156,39 @@ record RiskFindings(
             EpisodeKind kind,
             List<JudgedFailure> studied,
             FailureJudge system,
+            ScaleModel model,
             double required,
             Tasks tasks) {
         double longSeconds = episodes.lengths(kind.one).quantile(LONG_FAILURE);
-        BiFunction<Integer, Boolean, JudgedFailure> unrepaired = (number, verified) -> {
-            JudgedFailure run = system.judge(kind.one, Randomness.key(kind.key(number), "verdict"), verified);
-            return run.sample().verdict() == null
-                    ? JudgedFailure.of(objective, 0, 0, false)
-                    : run.repairedAfter(longSeconds, objective);
-        };
+        FidelitySource<JudgedFailure> unrepaired =
+                (from, to, verified, fidelity) -> ShareTest.each(tasks, from, to, number -> {
+                    JudgedFailure run =
+                            system.judge(kind.one, Randomness.key(kind.key(number), "verdict"), verified, fidelity);
+                    return run.sample().verdict() == null
+                            ? JudgedFailure.of(objective, 0, 0, false)
+                            : run.repairedAfter(longSeconds, objective);
+                });
         // A run without a repair cannot repeat a miss that the repair causes. After a miss, further runs are therefore
         // whole episodes.
-        boolean missed = studied.stream().anyMatch(each -> !each.sample().passes());
-        ShareVerdict<JudgedFailure> tested = ShareTest.of(
-                required,
-                studied.size(),
-                (from, to, verified) -> ShareTest.each(tasks, from, to, number -> {
-                    if (number < studied.size()) {
-                        return studied.get(number);
-                    }
-                    if (!missed) {
-                        return unrepaired.apply(number, verified);
-                    }
-                    long key = Randomness.key(kind.key(number), "verdict");
-                    return judged(objective, episodeRunner.apply(Episode.of(kind.one, longSeconds), key), longSeconds);
-                }),
-                JudgedFailure::sample);
-
-        // Episodes do not wait for rare transaction types or slow alarms, so they cannot pass a failure alone.
-        boolean onlyEpisodes = missed || tested.runs().size() == studied.size();
-        if (tested.verdict() != Verdict.MET
-                || !onlyEpisodes
-                || unrepaired.apply(0, false).sample().passes()) {
-            return tested;
+        if (studied.stream().anyMatch(each -> !each.sample().passes())) {
+            ShareVerdict<JudgedFailure> repaired = ShareTest.of(
+                    required,
+                    studied.size(),
+                    (from, to, verified) -> ShareTest.each(tasks, from, to, number -> {
+                        if (number < studied.size()) {
+                            return studied.get(number);
+                        }
+                        long key = Randomness.key(kind.key(number), "verdict");
+                        return judged(
+                                objective, episodeRunner.apply(Episode.of(kind.one, longSeconds), key), longSeconds);
+                    }),
+                    JudgedFailure::sample);
+            if (repaired.verdict() != Verdict.MET) {
+                return repaired;
+            }
         }
-        return ShareTest.of(
-                required,
-                (from, to, verified) -> ShareTest.each(tasks, from, to, number -> unrepaired.apply(number, verified)),
-                JudgedFailure::sample);
+        // Episodes do not wait for rare transaction types or slow alarms, so they cannot pass a failure alone.
+        return new FidelityLadder<>(model, required, 1, unrepaired, JudgedFailure::sample).from(RunFidelity.LIGHT);
     }
 
     private static JudgedFailure judged(StatedObjective objective, Observed run, double failureSeconds) {

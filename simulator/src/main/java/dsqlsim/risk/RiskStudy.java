@@ -2,8 +2,10 @@ package dsqlsim.risk;
 
 import dsqlsim.compare.Fit;
 import dsqlsim.compare.Objectives;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.VerdictScope;
+import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.Comparison.LeftOut;
@@ -34,6 +36,7 @@ import dsqlsim.scenario.Scenario;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -155,6 +158,9 @@ public final class RiskStudy {
         List<String> notes = new ArrayList<>(scenario.assumed());
         notes.addAll(VerdictScope.notes(
                 scenario, failures.stream().map(FailureRate::action).toList()));
+        Map<String, ScaleModel> models = new LinkedHashMap<>();
+        fitting.forEach(each -> models.put(each.architecture().name(), model(each)));
+        notes.addAll(ScaleModel.notes(models));
         Fit own = Fit.all(scenario).get(0);
         return new RiskResult(
                 RiskResult.FORMAT,
@@ -233,6 +239,7 @@ public final class RiskStudy {
                                 each,
                                 hazard -> disruption(hazard).equals(each.disruption()),
                                 system,
+                                model(fit),
                                 required,
                                 Parallel.on(threads)))
                 .toList();
@@ -274,6 +281,24 @@ public final class RiskStudy {
                 findings.notRun(),
                 findings.overwrites(),
                 findings.unrecovered());
+    }
+
+    private ScaleModel model(Fit fit) {
+        return SimulatedSystem.model(fit, failures, shorten);
+    }
+
+    /** Returns an estimate of the CPU time of the study, in seconds. No result depends on it. */
+    public double estimatedSeconds(List<Fit> fits) {
+        double seconds = 0;
+        for (Fit fit : fits.stream().filter(Fit::fits).toList()) {
+            WorkEstimate work = new WorkEstimate(fit.scenario(), model(fit));
+            seconds += runs
+                    * work.seconds(
+                            model(fit).reported(),
+                            shorten ? SimulatedSystem.WATCHED_SECONDS : SimulatedSystem.settledSeconds(fit));
+            seconds += scenario.objectives().size() * work.verdict();
+        }
+        return seconds;
     }
 
     private String disruption(int hazard) {

@@ -6,6 +6,8 @@ import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.OperatorPolicy;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
 import dsqlsim.kernel.Randomness;
@@ -13,6 +15,7 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.Episode.Failure;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
@@ -60,6 +63,7 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
     private final List<FailureRate> failures;
     private final double calmSeconds;
     private final boolean shorten;
+    private final ScaleModel model;
 
     /** By failure: true if the architecture has nothing in the places that fail. */
     private final boolean[] harmless;
@@ -88,10 +92,18 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                 .min(Comparator.naturalOrder())
                 .orElse(USUAL);
         this.calmSeconds = Math.max(CALM_SECONDS, USUAL / rarest);
+        this.model = model(fit, failures, shorten);
         this.harmless = new boolean[failures.size()];
         for (int i = 0; shorten && life.isEmpty() && i < harmless.length; i++) {
             harmless[i] = ShortRun.cannotAffect(failures.get(i).at("failure", 1, 1), scenario, design);
         }
+    }
+
+    /** Returns the scale model of an architecture for some failures. */
+    static ScaleModel model(Fit fit, List<FailureRate> failures, boolean shorten) {
+        Scenario struck = fit.scenario()
+                .facing(failures.stream().map(each -> each.at("failure", 1, 1)).toList());
+        return shorten ? ScaleModel.of(struck).forFaultsOf(struck) : ScaleModel.NONE;
     }
 
     /** Returns the runbook steps that follow an alarm. Unlike steps at a fixed time, they respond to any failure. */
@@ -139,10 +151,24 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
     }
 
     private EpisodeOutcome suffer(Episode episode, double watchedAtFirst, long key, Shortening shortening) {
+        EpisodeOutcome scaled = suffer(episode, watchedAtFirst, key, shortening, model.reported());
+        // The model saturates a little sooner than the real system. An outage without an end would dominate the year.
+        boolean doubtful = scaled.failingLoad()
+                || (scaled.lasting() != null
+                        && RecoveryPhase.SATURATION.is(scaled.lasting().phase()));
+        return doubtful && model.scalesLoad()
+                ? suffer(episode, watchedAtFirst, key, shortening, RunFidelity.FULL)
+                : scaled;
+    }
+
+    private EpisodeOutcome suffer(
+            Episode episode, double watchedAtFirst, long key, Shortening shortening, RunFidelity fidelity) {
         double begin = begin(key);
         long seed = key & Long.MAX_VALUE;
         if (Double.isInfinite(episode.length())) {
             FailureOutcome run = new FailureRun(struck(episode, begin, 0), seed, Options.STANDARD.withoutChecks())
+                    .on(model, fidelity)
+                    .withoutDatabaseFigure()
                     .forDowntime()
                     .toTheEnd();
             double end = run.result().run().simulated();
@@ -157,6 +183,8 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                 begin,
                 planned,
                 new FailureRun(struck(episode, begin, planned), seed, OPTIONS)
+                        .on(model, fidelity)
+                        .withoutDatabaseFigure()
                         .forDowntime()
                         .simulate(shortening));
     }
@@ -167,13 +195,15 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
 
     /** Judges one failure as {@code assess} does, until its outcome is known. Its repair is not simulated. */
     @Override
-    public JudgedFailure judge(int hazard, long key, boolean typesVerified) {
+    public JudgedFailure judge(int hazard, long key, boolean typesVerified, RunFidelity fidelity) {
         if (harmless[hazard]) {
             return JudgedFailure.HARMLESS;
         }
         double begin = begin(key);
         Scenario struck = struck(Episode.of(hazard, Double.POSITIVE_INFINITY), begin, begin + WATCHED_SECONDS);
         return JudgedFailure.of(new FailureRun(struck, key & Long.MAX_VALUE, FailureRun.checkedIfUnsafe(struck))
+                .on(model, fidelity)
+                .withoutDatabaseFigure()
                 .withTypesVerified(typesVerified)
                 .simulate(shorten ? Shortening.WAITS : Shortening.NONE));
     }

@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
@@ -25,6 +26,7 @@ final class ClientWatch implements Observer {
     private static final double LAG_NOISE_NANOS = 1e8;
 
     private final long lateNanos;
+    private final LoadScale scale;
     private final List<QuietTotals> latencies = new ArrayList<>();
     private final QuietTotals replicationLag = new QuietTotals();
     private final long[] badThisSecond;
@@ -44,7 +46,8 @@ final class ClientWatch implements Observer {
     private Runnable onFirstFault = () -> {};
 
     /** A request is late if it takes longer than {@code lateNanos}. */
-    ClientWatch(int workloads, long lateNanos) {
+    ClientWatch(int workloads, long lateNanos, LoadScale scale) {
+        this.scale = scale;
         this.lateNanos = lateNanos;
         this.badThisSecond = new long[workloads];
         for (int i = 0; i < workloads; i++) {
@@ -128,8 +131,9 @@ final class ClientWatch implements Observer {
         if (attempt.outcome != Outcome.COMMITTED) {
             badThisSecond[attempt.plan.workload] += attempt.outcome.aborted() ? 0 : 1;
         } else if (firstFaultNanos < 0) {
-            commitsBeforeFault++;
-            writesBeforeFault += attempt.plan.readOnly() ? 0 : 1;
+            int weight = scale.weight(attempt.plan.workload, attempt.plan.kind);
+            commitsBeforeFault += weight;
+            writesBeforeFault += attempt.plan.readOnly() ? 0 : weight;
         }
     }
 

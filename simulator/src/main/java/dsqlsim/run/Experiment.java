@@ -7,6 +7,7 @@ import dsqlsim.architecture.Guarantees;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
+import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.internal.BlockerLog;
@@ -18,6 +19,7 @@ import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.trace.Tracer.Tracers;
 import dsqlsim.txn.Observer;
 import dsqlsim.workload.Clients;
+import dsqlsim.workload.Ids;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
@@ -100,6 +102,7 @@ public final class Experiment {
                 (index, spec) -> surroundings.name(spec),
                 surroundings.application::hosting,
                 PlantedBug.of(scenario.settings().text("faults.planted-bug")));
+        scale();
         surroundings.begin();
         if (scenario.stopAttempts() > 0) {
             clients.whenAttempts(scenario.stopAttempts(), scenario.warmupNanos(), this::stop);
@@ -132,6 +135,26 @@ public final class Experiment {
     /** Prepares a control run: another scenario with the same architecture, seed and plan. */
     Experiment repeated(Scenario control, Options itsOptions) {
         return new Experiment(control, architecture, simulation.seed(), itsOptions, plan);
+    }
+
+    /** Tells servers, pools and measures the real load behind a scale model. */
+    private void scale() {
+        LoadScale scale = scenario.settings().scale();
+        if (scale.isReal()) {
+            return;
+        }
+        int workloads = scale.workloads().size();
+        if (scale.loadsServers()) {
+            world.weighAttempts(attempt -> Ids.workloadOf(attempt) < workloads
+                    ? scale.weight(Ids.workloadOf(attempt), clients.kindOf(attempt))
+                    : 1);
+        }
+        for (int i = 0; i < workloads; i++) {
+            clients.scalePools(i, scale.workloads().get(i).connections());
+        }
+        if (listeners.recorder != null) {
+            listeners.recorder.weighWith(scale);
+        }
     }
 
     private void faultsChanged() {

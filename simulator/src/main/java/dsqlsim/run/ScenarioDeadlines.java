@@ -11,11 +11,13 @@ import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.SchemaChange;
+import dsqlsim.fault.Slow;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
@@ -90,13 +92,14 @@ final class ScenarioDeadlines {
         return scenario.faults().stream().anyMatch(each -> each.atNanos() > now || each.count() > 1);
     }
 
-    /** True if the effect of every active fault stays constant. A slow disk or link, for example, can build a backlog. */
+    /** True if the effect of every active fault stays constant. A slow disk or link can build a hidden backlog. That of a slow server shows in the latency. */
     boolean activeFaultsAreConstant(long now) {
         return scenario.faults().stream()
                 .filter(each -> each.lasts()
                         || each.atNanos() + (each.count() - 1L) * each.everyNanos() + each.forNanos() > now)
                 .allMatch(each -> each.action() instanceof Outage
                         || each.action() instanceof Crash
+                        || each.action() instanceof Slow
                         || each.action() instanceof MaintenanceAction
                         || each.action() instanceof Operate
                         || each.action() instanceof ConnectionFailure failure
@@ -160,5 +163,21 @@ final class ScenarioDeadlines {
         return (long) (probes * settings.nanos("route53.interval")
                 + settings.distribution("route53.propagation").quantile(BOUND)
                 + ttl);
+    }
+
+    /** Returns the time in which the clients' backlog reaches its steady size during an outage. It is twice the life of a request, and at least a minute. */
+    double backlogBuildsNanos() {
+        double longest = 0;
+        for (WorkloadSpec each : scenario.workloads()) {
+            double pause = each.retry().backoff() instanceof RetrySpec.ExponentialBackoff backoff
+                    ? 2.0 * backoff.capNanos()
+                    : ((RetrySpec.Delay) each.retry().backoff()).delay().quantile(BOUND);
+            longest = Math.max(
+                    longest,
+                    Math.min(
+                            (double) each.deadlineNanos(),
+                            each.retry().attempts() * ((double) each.timeoutNanos() + pause)));
+        }
+        return Math.max(60e9, 2 * longest);
     }
 }

@@ -62,7 +62,7 @@ final class ServiceFigures {
     }
 
     private List<FaultResult> control() {
-        if (!run.options.controlRuns()) {
+        if (!run.options.controlRuns() || scenario.settings().scale().brief()) {
             return List.of();
         }
         List<WorkloadSpec> external = new ArrayList<>();
@@ -79,7 +79,9 @@ final class ServiceFigures {
                         control,
                         run.architecture,
                         run.simulation.seed(),
-                        Options.STANDARD.withoutChecks(),
+                        scenario.faults().size() == 1
+                                ? Options.STANDARD.withoutChecks().withoutControlRuns()
+                                : Options.STANDARD.withoutChecks(),
                         openEnded ? Shortening.UNTIL_RECOVERED : Shortening.SETTLED)
                 .trial()
                 .result()

@@ -17,7 +17,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** The database must be down for this long before the load is reduced. Failures within this time count as current. */
     private static final long DOWN_NANOS = 10 * SECOND;
 
-    /** Full load returns this long before a recovery step, because draining the clients' backlog is part of the RTO. */
+    /** Full load returns at most this long before a recovery step, because draining the clients' backlog is part of the RTO. */
     private static final long BACKLOG_LEAD_NANOS = 300 * SECOND;
 
     /** After an outage of this length, the time to drain the backlog is negligible. */
@@ -39,6 +39,11 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** Arrivals per second and workload while the database is down. */
     private static final double DOWN_RATE = 0.5;
 
+    /** The same while the next step of a recovery is more than {@link #FAR_NANOS} away. */
+    private static final double FAR_RATE = 0.02;
+
+    private static final long FAR_NANOS = 900 * SECOND;
+
     /** Arrivals per second and workload while a settled run waits for a repair. */
     private static final double SETTLED_RATE = 10;
 
@@ -48,6 +53,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
     private final Shortening shortening;
     private final long quietNanos;
     private final long endNanos;
+    private final long backlogLeadNanos;
     private final List<Long> interrupted = new ArrayList<>();
 
     private long nextCheckNanos;
@@ -71,6 +77,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
         this.shortening = shortening;
         this.quietNanos = quietNanos;
         this.endNanos = run.scenario.durationNanos();
+        this.backlogLeadNanos = (long) Math.min((double) BACKLOG_LEAD_NANOS, deadlines.backlogBuildsNanos());
     }
 
     @Override
@@ -155,7 +162,9 @@ final class SettleDetector implements Experiment.EarlyEnd {
             settled = true;
             return true;
         }
-        setRate(now, steady ? SETTLED_RATE : staysDown(now, Math.min(deadline, faultChange)) ? DOWN_RATE : FULL_RATE);
+        long next = Math.min(deadline, faultChange);
+        double whileDown = next < endNanos && next - now > FAR_NANOS ? FAR_RATE : DOWN_RATE;
+        setRate(now, steady ? SETTLED_RATE : staysDown(now, next) ? whileDown : FULL_RATE);
         return false;
     }
 
@@ -172,7 +181,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
         if (downSinceNanos < 0 || now - downSinceNanos < DOWN_NANOS) {
             return false;
         }
-        boolean longWait = nextChangeNanos - now > BACKLOG_LEAD_NANOS || now - downSinceNanos > LONG_OUTAGE_NANOS;
+        boolean longWait = nextChangeNanos - now > backlogLeadNanos || now - downSinceNanos > LONG_OUTAGE_NANOS;
         return nextChangeNanos >= endNanos || shortening != Shortening.SETTLED && longWait;
     }
 

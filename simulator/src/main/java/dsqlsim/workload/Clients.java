@@ -141,6 +141,11 @@ public final class Clients {
         return PlanSamples.of(workloads, count, rowsMax);
     }
 
+    /** Generates such a sample of one transaction type of one workload. */
+    public static List<Plan> samplePlans(List<WorkloadSpec> workloads, int workload, int kind, int count, int rowsMax) {
+        return PlanSamples.ofType(workloads, workload, kind, count, rowsMax);
+    }
+
     private static Router router(ClientSide at, Geography places, IntFunction<NameResolver> names) {
         RoutingSpec routing = at.spec().routing();
         if (routing.policy() == RoutingSpec.Policy.WEIGHTED) {
@@ -239,6 +244,11 @@ public final class Clients {
     /** The names of the workloads, in the scenario's order. */
     public List<String> names() {
         return List.copyOf(names);
+    }
+
+    /** Tells the pools of a scale model's workload how many real connections each of their connections stands for. */
+    public void scalePools(int workload, double connections) {
+        workloads.get(workload).scalePools(connections);
     }
 
     /** Limits each open-loop workload to a rate of arrivals. Infinity removes the limit. */

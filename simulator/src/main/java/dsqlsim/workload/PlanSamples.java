@@ -32,6 +32,15 @@ final class PlanSamples {
         return all;
     }
 
+    static List<Plan> ofType(List<WorkloadSpec> workloads, int workload, int kind, int count, int rowsMax) {
+        WorkloadSpec spec = workloads.get(workload);
+        // Each type has a key of its own. Otherwise two types would sample the same rows.
+        int key = kind * workloads.size() + workload;
+        WorkloadSpec alone = spec.withLoad(
+                spec.arrivals(), List.of(spec.transactions().get(kind)), spec.keys(), spec.retry(), spec.connections());
+        return new PlanSamples(Keyspace.of(workloads)).sample(key, alone, count, rowsMax);
+    }
+
     private List<Plan> sample(int index, WorkloadSpec spec, int count, int rowsMax) {
         Plans plans = new DrawnPlans(
                 index,

@@ -361,7 +361,7 @@ final class Pool {
 
     void opened(Slot slot) {
         connected(slot, true);
-        refill.succeeded();
+        refill.succeeded(at.now() - slot.askedAt);
         slot.idleSince = at.now();
         slot.open = true;
         slot.connection.openedAt = at.now();
@@ -504,6 +504,13 @@ final class Pool {
         private Transaction of(Connection connection, Attempt attempt) {
             Slot slot = slots.of(connection);
             return slot == null || connection.attempt != attempt ? null : slot.transaction;
+        }
+    }
+
+    /** Makes a pool that fills itself take as long as a real pool with this many times its connections. */
+    void scale(double connections) {
+        if (spec.policy().keptFull()) {
+            refill.connections = connections;
         }
     }
 }

@@ -12,6 +12,9 @@ final class Refill extends Event {
     private final Runnable resume;
     private long pauseNanos = FIRST_NANOS;
 
+    /** The real connections that one connection of a scale model stands for. The pool opens those one after the other too. */
+    double connections = 1;
+
     Refill(ClientSide at, Runnable resume) {
         this.at = at;
         this.resume = resume;
@@ -23,8 +26,13 @@ final class Refill extends Event {
         pauseNanos = Math.min(LONGEST_NANOS, 2 * pauseNanos);
     }
 
-    void succeeded() {
+    /** A connection was opened in {@code nanos}. */
+    void succeeded(long nanos) {
         pauseNanos = FIRST_NANOS;
+        if (connections > 1) {
+            at.simulation().cancel(this);
+            at.simulation().after((long) (nanos * (connections - 1)), this);
+        }
     }
 
     @Override

@@ -122,6 +122,13 @@ final class Workload {
         };
     }
 
+    void scalePools(double connections) {
+        pool.scale(connections);
+        if (standbyPool != null) {
+            standbyPool.scale(connections);
+        }
+    }
+
     void throttle(double perSecond) {
         if (!stopped) {
             arrivals.throttle(perSecond);

@@ -266,6 +266,31 @@ public record WorkloadSpec(
                 itsApplication);
     }
 
+    /** Returns the same clients with another load. */
+    public WorkloadSpec withLoad(
+            ArrivalsSpec itsArrivals,
+            List<TransactionSpec> mix,
+            KeysSpec itsKeys,
+            RetrySpec itsRetry,
+            ConnectionsSpec itsConnections) {
+        return new WorkloadSpec(
+                name,
+                region,
+                itsArrivals,
+                mix,
+                itsKeys,
+                itsRetry,
+                timeoutNanos,
+                deadlineNanos,
+                itsConnections,
+                routing,
+                tables,
+                autocommit,
+                client,
+                zone,
+                application);
+    }
+
     /** The most rows that one of its transactions touches. */
     public int rowsMax() {
         return transactions.stream().mapToInt(TransactionSpec::rows).max().orElse(0);

@@ -191,6 +191,17 @@ public abstract class Node {
         return servers.admit(now, Math.min(left, takes(nanos, false, now + waits)));
     }
 
+    /** Does the same for the work of an attempt. In a scale model, the servers also get the work of the attempts that it stands for. */
+    protected final long doneAt(Station servers, long nanos, long attempt) {
+        if (!world.isScaled()) {
+            return doneAt(servers, nanos);
+        }
+        long begins = world.now() + servers.backlog(world.now());
+        long done = doneAt(servers, nanos);
+        servers.charge(world.now(), done - begins, world.weight(attempt));
+        return done;
+    }
+
     /** How long work takes that begins at a time: at one pace until the next fault heals, and what is left at the next. */
     private long takes(long usual, boolean disk, long begins) {
         double factor = 1;

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 
 /** Every node, and the links between them. */
@@ -51,6 +52,9 @@ public final class World {
     private long messages;
     private Traffic traffic;
 
+    /** By attempt: the real attempts that it stands for. It is null at the real load. */
+    private LongToIntFunction weights;
+
     public World(
             Simulation simulation,
             Geography geography,
@@ -62,6 +66,20 @@ public final class World {
         this.latency = latency;
         this.clocks = clocks;
         this.observer = observer;
+    }
+
+    /** Makes this the world of a scale model, in which an attempt stands for several real ones. */
+    public void weighAttempts(LongToIntFunction byAttempt) {
+        weights = byAttempt;
+    }
+
+    /** Returns the real attempts that an attempt stands for. */
+    public int weight(long attempt) {
+        return weights == null ? 1 : weights.applyAsInt(attempt);
+    }
+
+    boolean isScaled() {
+        return weights != null;
     }
 
     public Simulation simulation() {

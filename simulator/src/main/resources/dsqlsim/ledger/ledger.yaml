@@ -2125,6 +2125,48 @@ risk.settled-after:
 
 # Measurement, and settings for testing the simulator
 
+assess.restart-after:
+  note: Time after which the crashed writer or leader returns in the row restart of assess.
+  duration: 12s
+  plausible: 1s to 5m
+  inferred: a restart that ends after the failover has begun, while DNS still names the former writer
+
+assess.slow-factor:
+  note: Multiplier for the service times of the slow writer, leader or zone in the row slow of assess.
+  factor: x20
+  plausible: x2 to x1000
+  inferred: public post-mortems of degraded disks and hosts give no common size
+
+assess.failback-after:
+  note: Time from the expected end of the recovery until the lost region returns in the row failback of assess.
+  duration: 30s
+  plausible: 10s to 1h
+  inferred: the result depends little on it once the recovery has ended
+
+assess.surge-factor:
+  note: Multiplier for the load in the row surge of assess.
+  factor: x3
+  plausible: x1.5 to x10
+  inferred: public post-mortems of overloads give no common size
+
+assess.surge-for:
+  note: Length of the surge in the row surge of assess.
+  duration: 10s
+  plausible: 1s to 10m
+  inferred: long enough to fill queues and start retries
+
+assess.long-transaction:
+  note: Time for which a transaction keeps the busiest table open while its schema changes in the row migration of assess.
+  duration: 60s
+  plausible: 1s to 1h
+  inferred: a report or an export
+
+assess.migration-lock-timeout:
+  note: The lock_timeout that your schema changes set on PostgreSQL. The row migration of assess uses it.
+  duration: never
+  or: never
+  documented: PostgreSQL's lock_timeout is off by default
+
 measure.served-within:
   note: Delay beyond the usual latency within which a response still counts as served. The default is the limit for keeping a user's flow of thought.
   duration: 1s
@@ -2140,6 +2182,11 @@ measure.pass-share:
   note: Share of a failure's runs that must meet the objective for a PASS of assess, compare, decide or risk. A lower share needs fewer runs.
   choice: 95%, 99%, 90%, 75%
   inferred: a common threshold for error-rate alarms
+
+measure.scale-model:
+  note: With 'off', assess, compare, decide and risk simulate every run at the real load. The option --full does the same.
+  choice: on, off
+  inferred: close calls are confirmed at the real load
 
 faults.planted-bug:
   note: Deliberate protocol bug, used to verify that the safety checks detect it.

@@ -8,6 +8,7 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceReturn;
+import dsqlsim.report.WorkloadResult;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import java.util.Set;
  * @param clause the cause in lower case, without a full stop
  */
 public record OutageCause(RecoveryPhase phase, String subject, String clause) {
+    /** The attempts per transaction, over a whole run, from which retries count as a cause of overload. */
+    public static final double STORM_ATTEMPTS = 1.5;
+
     /** Reads the cause of a recovery time from its evidence. */
     public static OutageCause of(RunResult result, RecoveryTime time) {
         OutageEvidence evidence =
@@ -39,6 +43,18 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
             subject = degradation.cause().subject();
         }
         RecoveryPhase phase = RecoveryPhase.of(id).orElse(RecoveryPhase.UNEXPLAINED);
+        double attempts = result.workloads().stream()
+                .filter(each -> each.name().equals(time.workload()) && each.retryAmplification() != null)
+                .mapToDouble(WorkloadResult::retryAmplification)
+                .max()
+                .orElse(1);
+        if (phase == RecoveryPhase.SATURATION && attempts >= STORM_ATTEMPTS) {
+            return new OutageCause(
+                    phase,
+                    subject,
+                    of(phase, subject).clause() + ", and retries add to its load with " + Figures.digits(attempts)
+                            + " attempts for each transaction");
+        }
         if (phase != RecoveryPhase.FAULT || evidence == null) {
             return of(phase, subject);
         }

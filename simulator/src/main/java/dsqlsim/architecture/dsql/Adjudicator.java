@@ -421,8 +421,8 @@ final class Adjudicator extends DsqlNode implements Subscriber {
             return;
         }
         long check = config.checkTime.sample(draw(2, m.attempt()));
-        layout.heat.check(this, m.request.claims(), check);
-        long at = check == 0 ? world.now() : doneAt(station, check);
+        layout.heat.check(this, m.request.claims(), check * world.weight(m.attempt()));
+        long at = check == 0 ? world.now() : doneAt(station, check, m.attempt());
         at += config.voteTime.sample(draw(3, Randomness.key(m.attempt(), m.round)));
         if (at == world.now()) {
             decide(m);

@@ -53,6 +53,10 @@ final class Config {
     final long leadMargin;
     final long promiseInterval;
     final int promiseRelay;
+
+    /** True in a scale model whose leaders close timestamps less often; see {@link SparseWatermark}. */
+    final boolean sparseHeartbeats;
+
     final long keepaliveInterval;
     final long electionMin;
     final long electionMax;
@@ -134,8 +138,10 @@ final class Config {
         autoLead = settings.text("adjudicator.lead").equals("auto");
         lead = autoLead ? 0 : settings.nanos("adjudicator.lead");
         leadMargin = settings.nanos("adjudicator.lead-margin");
-        promiseInterval = settings.nanos("adjudicator.promise-interval");
-        promiseRelay = continuousPromises() ? 1 : (int) settings.number("adjudicator.promise-relay");
+        sparseHeartbeats = settings.scale().heartbeatNanos() > 0;
+        promiseInterval = Math.max(settings.scale().heartbeatNanos(), settings.nanos("adjudicator.promise-interval"));
+        promiseRelay =
+                continuousPromises() || sparseHeartbeats ? 1 : (int) settings.number("adjudicator.promise-relay");
         keepaliveInterval = settings.nanos("adjudicator.keepalive-interval");
         electionMin = settings.range("adjudicator.election-timeout")[0];
         electionMax = settings.range("adjudicator.election-timeout")[1];

@@ -105,6 +105,13 @@ final class Promising {
         }
     }
 
+    /** Raises the floor as the heartbeats that a scale model leaves out would have done. A commit across shards takes its timestamp from it. */
+    void keepUp() {
+        if (config.sparseHeartbeats && leader.deciding() && self.clock.usable()) {
+            leader.raiseFloor(Math.min(self.clock.earliest() + leader.lead(), leader.lease()));
+        }
+    }
+
     private void promise() {
         if (!leader.deciding() || !self.clock.usable()) {
             if (!self.clock.usable() && leader.serving()) {

@@ -158,6 +158,11 @@ final class QueryProcessor extends DsqlNode implements MapHolder {
         return pool == null ? slowed(service) : doneAt(pool, service) - world.now();
     }
 
+    /** Returns the same for a step of an attempt, which can stand for several in a scale model. */
+    long worksFor(long service, long attempt) {
+        return pool == null ? slowed(service) : doneAt(pool, service, attempt) - world.now();
+    }
+
     @Override
     public void learn(PartitionMap map) {
         routing.learn(map);

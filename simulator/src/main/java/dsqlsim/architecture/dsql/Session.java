@@ -144,7 +144,7 @@ final class Session implements ServerEnd {
         if (config.continuousPromises()) {
             layout.known.promiseReaching(start);
         }
-        reply(Reply.began(this), host.worksFor(host.serviceTime(attempt.id, 0)));
+        reply(Reply.began(this), host.worksFor(host.serviceTime(attempt.id, 0), attempt.id));
     }
 
     private void reset() {
@@ -389,7 +389,7 @@ final class Session implements ServerEnd {
         host.rule(newestRead < world.now() || misled || host.clock.error() > 0, "shows-nothing-that-is-to-come");
         reply(
                 Reply.answered(this, statement),
-                host.worksFor(host.serviceTime(attempt.id, statement + 1) + writeTime()));
+                host.worksFor(host.serviceTime(attempt.id, statement + 1) + writeTime(), attempt.id));
     }
 
     private long writeTime() {
@@ -408,7 +408,7 @@ final class Session implements ServerEnd {
         plan = of.plan;
         if (!plan.claimsRows()) {
             Reply done = Reply.committedReadOnly(this);
-            long work = host.worksFor(host.serviceTime(attempt.id, 1 << 16));
+            long work = host.worksFor(host.serviceTime(attempt.id, 1 << 16), attempt.id);
             end();
             reply(done, work);
             return;

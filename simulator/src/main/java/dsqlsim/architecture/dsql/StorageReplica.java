@@ -50,6 +50,9 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
     private Crossbar feed;
     private final ParkedReads parked = new ParkedReads();
 
+    /** Null unless the run is a scale model with sparse heartbeats. */
+    private final SparseWatermark sparse;
+
     private final Timer resyncTimer = new Timer(this, Kinds.TIMER, this::resync);
     private final Timer rebuildTimer = new Timer(this, Kinds.TIMER, this::load);
     private final Timer caughtUpTimer = new Timer(this, Kinds.TIMER, this::serve);
@@ -62,6 +65,7 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
         this.history = range.history();
         this.ownedRows = new OwnedRows(this, range);
         this.station = new Station(config.storageCapacity);
+        this.sparse = config.sparseHeartbeats ? new SparseWatermark(config.promiseInterval) : null;
         this.lastSequence = new long[ShardMap.MAX_SHARDS];
     }
 
@@ -158,6 +162,9 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
             return;
         }
         watermark = upTo;
+        if (sparse != null) {
+            sparse.released(upTo, world.now());
+        }
         if (serving) {
             wake();
         }
@@ -212,11 +219,16 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
             answer(m, now, null, true);
         } else if (tooOld(m)) {
             answer(m, now, null, false);
-        } else if (m.start <= watermark || config.bug(PlantedBug.SERVE_BELOW_WATERMARK)) {
+        } else if (m.start <= readable() || config.bug(PlantedBug.SERVE_BELOW_WATERMARK)) {
             answer(m, now, read(m), false);
         } else {
             parked.add(m, now);
         }
+    }
+
+    /** Returns the highest start timestamp at which a read is answered. */
+    private long readable() {
+        return sparse == null ? watermark : sparse.reach(watermark);
     }
 
     /** Its clock says when, unless that is behind: then what it has let go does. */
@@ -227,14 +239,14 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
     /** No further than this replica has applied, whatever others that share its history have. */
     private Version read(Read m) {
         rule(serving && up(), "reads-where-it-serves");
-        atLeast(watermark, m.start, "reads-below-the-watermark");
+        atLeast(readable(), m.start, "reads-below-the-watermark");
         boolean owned = ownedRows.owns(m.row);
         rule(owned, "reads-rows-that-it-owns");
         return owned ? rows.asOf(m.row, Math.min(m.start, watermark)) : null;
     }
 
     private void wake() {
-        while (parked.anyReady(watermark)) {
+        while (parked.anyReady(readable())) {
             ParkedRead next = parked.removeFirst();
             if (!ownedRows.redirects(next.read)) {
                 answer(next.read, next.arrivedAt, read(next.read), false);
@@ -248,8 +260,9 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
             // yet.
         }
         long now = world.now();
+        long waits = elsewhere || m.start <= watermark || sparse == null ? 0 : sparse.waitNanos(m.start, now);
         if (!elsewhere) {
-            world.observer().readWaited(region, now - arrivedAt, now);
+            world.observer().readWaited(region, now + waits - arrivedAt, now);
         }
         rule(membership.counts(m.session.host.region) || !config.eviction, "answers-members");
         boolean tooOld = !elsewhere && tooOld(m);
@@ -263,13 +276,13 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
         long service = config.readTime.sample(draw(7, m.identity()));
         // Reads are repeated because a fault slows this replica, or because it is overloaded. Only the latter are load.
         if (!elsewhere && (m.round == 0 || slowed(service) == service)) {
-            layout.heat.read(this, m.row, m.round > 0, service);
+            layout.heat.read(this, m.row, m.round > 0, service * world.weight(m.attempt));
         }
-        long departure = elsewhere || service == 0 ? now : doneAt(station, service);
+        long departure = elsewhere || service == 0 ? now : doneAt(station, service, m.attempt);
         send(
                 m.session.host,
                 new ReadDone(m, version, elsewhere, tooOld, layout.injections.catalogVersion()),
-                departure);
+                departure + waits);
     }
 
     // ---- splits

@@ -1,17 +1,24 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.RemedySearch.RemedyOutcome;
+import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.compare.Objectives;
+import dsqlsim.report.AssessmentAdvice;
+import dsqlsim.report.AssessmentAdvice.OptionMerit;
+import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.ClientGroup;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
+import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.Verdict;
@@ -20,15 +27,18 @@ import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Collects the result records of an assessment, and gives a path to each scenario that they refer to. */
 final class AssessmentDraft {
@@ -39,6 +49,7 @@ final class AssessmentDraft {
     private final List<MatrixCell> cells = new ArrayList<>();
     private final List<AssessmentFinding> findings = new ArrayList<>();
     private final List<ParameterMargin> margins = new ArrayList<>();
+    private final List<RemedyOption> options = new ArrayList<>();
     private RecommendedChanges recommendation;
 
     AssessmentDraft(AssessmentRequest request, Trials trials) {
@@ -77,12 +88,40 @@ final class AssessmentDraft {
                 store("cells", prefix + "-" + worst.row().name(), worst),
                 worst.target().label(),
                 row.targets().stream().map(each -> each.target().label()).toList(),
-                worst.measured().effect(),
+                counted(row),
                 worst.share().runs(),
                 worst.share().met(),
                 worst.measured().verdict() == null ? null : worst.share(),
                 row.range(),
                 row.needs());
+    }
+
+    /** Returns the effect of a row with its transactions at the real load. */
+    private FailureEffect counted(RowTrial row) {
+        FailureEffect effect = row.effect();
+        if (effect == null) {
+            return null;
+        }
+        SystemFile system = row.worst().system();
+        FailedWork work = row.worst().measured().evidence().failed();
+        Iterator<TransactionType> measured = trials.normal(system).types().iterator();
+        double failed = 0;
+        double writes = 0;
+        int index = 0;
+        for (WorkloadSpec workload : CellScenario.baseline(system).read().workloads()) {
+            for (TransactionSpec type : workload.transactions()) {
+                double rate = measured.next().rate();
+                failed += rate * work.seconds().get(index);
+                writes += type.writes() > 0 ? rate : 0;
+            }
+            index++;
+        }
+        boolean open = effect.rto() == null && (effect.back() == null || effect.degradation() != null);
+        TransactionToll toll = new TransactionToll(
+                open ? null : (Long) (failed > 0 ? Math.round(failed) : work.errors()),
+                effect.rpo() == null ? null : (Long) (long) Math.ceil(writes * effect.rpo()),
+                work.inDoubt());
+        return effect.with(effect.rpo(), effect.unknown(), effect.detail().ofCell(row.application(), toll));
     }
 
     /** Adds an architecture whose cells are complete. */
@@ -134,32 +173,27 @@ final class AssessmentDraft {
                 workload.connections().pool());
     }
 
-    void addFindings(List<SymptomGroup> groups, RemedyOutcome outcome) {
-        String recommended = outcome.recommended().isEmpty() ? "" : RemedyTrial.text(outcome.recommended());
+    /** Adds findings with their tested remedies. {@code recommended} is the text of the recommended changes, or empty. */
+    void addFindings(List<SymptomGroup> groups, List<List<RemedyTrial>> tried, String recommended) {
         for (int i = 0; i < groups.size(); i++) {
             SymptomGroup group = groups.get(i);
             SystemFile system = group.worst().system();
             int number = findings.size() + 1;
             List<TestedRemedy> remedies = new ArrayList<>();
-            for (RemedyTrial each : outcome.remedies().get(i)) {
+            for (RemedyTrial each : tried.get(i)) {
                 String path =
                         store("remedies", "finding-" + number + "-remedy-" + (remedies.size() + 1), each.deciding());
                 remedies.add(
                         remedy(system, each, path, each.fixes() && each.text().equals(recommended)));
             }
-            List<String> failures = system.failures().stream()
-                    .map(FailureRow::name)
-                    .filter(name -> group.symptoms().stream()
-                            .anyMatch(each -> each.trial().row().name().equals(name)))
-                    .toList();
             findings.add(new AssessmentFinding(
                     number,
                     system.architecture().name(),
-                    failures,
+                    group.failures(),
                     group.worst().losesData() ? "rpo" : "rto",
                     group.cause().kind(),
-                    group.cause().title(),
-                    group.cause().explain(group.worst()),
+                    group.title(),
+                    FindingCause.explain(group.title(), group.worst()),
                     group.worst().trial().target().label(),
                     group.worst().effect(),
                     remedies));
@@ -171,22 +205,22 @@ final class AssessmentDraft {
         NormalOperation is = trial.fixes() ? trials.normal(trial.system()) : new NormalOperation(null, null, List.of());
         return new TestedRemedy(
                 trial.text(),
-                trial.passes() ? Verdict.MET : trial.deciding().measured().verdict(),
+                trial.verdict(),
                 path,
                 recommended,
                 trial.fixes(),
-                trial.passes() ? null : trial.deciding().target().label(),
+                trial.isPromising() ? null : trial.deciding().target().label(),
                 trial.shown().measured().effect(),
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
-                caveats(before, trial));
+                caveats(before, trial.changes(), trial.system()));
     }
 
-    private static List<String> caveats(SystemFile before, RemedyTrial trial) {
-        return Stream.concat(
-                        trial.changes().stream().map(SystemChange::caveat).filter(Objects::nonNull),
-                        Refit.omissions(before, trial.system()).stream())
-                .toList();
+    private static List<String> caveats(SystemFile before, List<SystemChange> changes, SystemFile after) {
+        Set<String> caveats = new LinkedHashSet<>();
+        changes.stream().map(SystemChange::caveat).filter(Objects::nonNull).forEach(caveats::add);
+        Refit.omissions(before, after).ifPresent(caveats::add);
+        return List.copyOf(caveats);
     }
 
     private static Double difference(Double after, Double before) {
@@ -208,31 +242,42 @@ final class AssessmentDraft {
         return all;
     }
 
-    void recommend(
-            SystemFile own,
-            SystemFile remedied,
-            List<SystemChange> changes,
-            List<RowTrial> column,
-            List<FoundMargin> found) {
-        List<MatrixCell> after =
-                column.stream().map(row -> cell(row, "remedied")).toList();
-        AssessedArchitecture system = architecture(remedied, column, List.of(), after);
-        YamlMap file = remedied.file().footer("Changed by dsqlsim assess:");
-        changes.forEach(each -> file.footer("- " + each.text() + "."));
-        Refit.omissions(own, remedied).ifPresent(file::footer);
+    /** Adds an option with every row of its system. The first one is the recommendation. */
+    void addOption(
+            SystemFile own, ChangeSet set, List<OptionMerit> merits, List<RowTrial> column, List<FoundMargin> found) {
+        boolean recommended = options.isEmpty();
+        String name = recommended ? "remedied" : "option-" + (options.size() + 1);
+        List<MatrixCell> after = column.stream().map(row -> cell(row, name)).toList();
+        YamlMap file = set.system().file().footer("Changed by dsqlsim assess:");
+        set.changes().forEach(each -> file.footer("- " + each.text() + "."));
+        Refit.omissions(own, set.system()).ifPresent(file::footer);
         file.quoteLostComments(Document.editable(request.scenario().source().text()));
-        scenarios.put(AssessmentFiles.REMEDIED, file.toString());
-        recommendation = new RecommendedChanges(
-                changes.stream().map(SystemChange::text).toList(),
+        String path = recommended ? AssessmentFiles.REMEDIED : "remedies/" + name + ".yaml";
+        scenarios.put(path, file.toString());
+        RecommendedChanges changes = new RecommendedChanges(
+                set.changes().stream().map(SystemChange::text).toList(),
                 worst(after) == null ? Verdict.MET : worst(after),
-                AssessmentFiles.REMEDIED,
-                system,
+                path,
+                architecture(set.system(), column, List.of(), after),
                 after,
-                written(found, "remedied-"));
+                written(found, name + "-"));
+        options.add(new RemedyOption(
+                merits,
+                set.changes().stream().map(SystemChange::words).toList(),
+                FileEdits.between(own.file(), set.system().file()),
+                caveats(own, set.changes(), set.system()),
+                changes));
+        if (recommended) {
+            recommendation = changes;
+        }
+    }
+
+    List<RemedyOption> options() {
+        return options;
     }
 
     /** Returns the finished assessment of these systems, of which the first is the file's own. */
-    AssessmentFiles finish(List<SystemFile> systems) {
+    AssessmentFiles finish(List<SystemFile> systems, AssessmentAdvice advice) {
         Scenario given = request.scenario();
         Verdict own = architectures.get(0).verdict();
         AssessmentResult result = new AssessmentResult(
@@ -254,7 +299,10 @@ final class AssessmentDraft {
                 trials.runs(),
                 request.command(),
                 ImportedFacts.qualifications(systems),
-                List.of());
+                List.of(),
+                advice,
+                null,
+                null);
         return new AssessmentFiles(result, scenarios);
     }
 }

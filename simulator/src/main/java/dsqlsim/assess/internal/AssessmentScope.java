@@ -3,11 +3,18 @@ package dsqlsim.assess.internal;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.Figures;
+import dsqlsim.report.internal.ArchitectureNames;
+import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** States what an assessment assumed, and what it did not test. */
 final class AssessmentScope {
@@ -34,15 +41,49 @@ final class AssessmentScope {
         sentences.add(
                 "A restore runs at one transaction per second and workload. Its length depends on the data size, and"
                         + " not on the load.");
-        sentences.add(
-                "Standard failures last until the end of their run. Clients keep running, even in a failed region.");
+        sentences.add(EverydayFailures.sizes(own.settings()));
+        if (own.scenario().workloads().stream().anyMatch(each -> !each.hosted())) {
+            sentences.add("The clients of "
+                    + own.scenario().workloads().stream()
+                            .filter(each -> !each.hosted())
+                            .map(WorkloadSpec::name)
+                            .collect(Collectors.joining(", "))
+                    + " keep running in every failure, so their figures cover only the database.");
+        }
         if (!own.scenario().around().monitors().isEmpty()) {
             sentences.add("Alarms are silenced during planned maintenance.");
         }
-        sentences.add("Costs are one month at us-east-1 list prices.");
+        sentences.add(
+                "Costs are one month of the database at list prices. The application and the work of a change are not included.");
+        systems.forEach(system -> method(system).ifPresent(sentences::add));
         sentences.addAll(ImportedFacts.assumptions(systems));
         own.scenario().assumed().forEach(each -> sentences.add(sentence(each)));
         return List.copyOf(sentences);
+    }
+
+    /** Returns a sentence on the runs that did not have the real load or the real heartbeats. */
+    private static Optional<String> method(SystemFile system) {
+        ScaleModel model = system.model();
+        String name = ArchitectureNames.capitalized(system.architecture().name());
+        if (model.scalesLoad()) {
+            return Optional.of(
+                    name + " ran as a scale model with 1/" + Math.round(model.factor(RunFidelity.SCALED))
+                            + " of the load, and further seeds with less. Close calls, queues and narrow margins were confirmed at full size. Counts and shares refer to the real load (see --full).");
+        }
+        String reason = model.obstacle() == null ? "" : ", because " + model.obstacle();
+        List<String> savings = new ArrayList<>();
+        if (model.heartbeatNanos() > 0) {
+            savings.add("fewer internal heartbeats were simulated, except in close calls");
+        }
+        if (model.factor(RunFidelity.LIGHT) > 1) {
+            savings.add("further seeds had a lighter load");
+        }
+        return reason.isEmpty() && savings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(name + " ran at its real load" + reason + "."
+                        + (savings.isEmpty()
+                                ? ""
+                                : " To save time, " + String.join(", and ", savings) + " (see --full)."));
     }
 
     static List<String> notTested(SystemFile own) {
@@ -59,9 +100,12 @@ final class AssessmentScope {
             sentences.add(
                     "The recovery from a blocked endpoint. The model's operator replaces only a failed machine, so that failure is not judged.");
         }
-        sentences.add("Overlapping failures, and the return of a failed region. The command 'risk' covers both.");
-        sentences.add("Slow nodes, packet loss, clock faults and load surges, unless the file lists them as faults.");
-        sentences.add("Failures of the application, and of the services that it uses beside the database.");
+        sentences.add("Hard limits, such as a full disk, exhausted transaction ids or a service quota.");
+        sentences.add("Expired or rotated credentials and certificates.");
+        sentences.add("The application's own code and capacity, and the other services that it uses.");
+        sentences.add("Overlapping failures. The command 'risk' covers them.");
+        sentences.add("Corruption that is noticed late, and deleted backups.");
+        sentences.add("Packet loss and clock faults, unless the file lists them as faults.");
         if (FileFault.of(own.scenario()).stream()
                 .anyMatch(each -> each.needsSplit(own.scenario().topology()))) {
             sentences.add(
@@ -89,5 +133,27 @@ final class AssessmentScope {
         return text.isEmpty()
                 ? text
                 : Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
+    }
+
+    /** Returns the rule by which service counts as back, in a sentence. */
+    static String rule(SystemFile system) {
+        double served = system.settings().number("measure.served-share");
+        long within = system.settings().nanos("measure.served-within");
+        Set<String> rules = new LinkedHashSet<>();
+        for (Objective each : system.scenario().objectives()) {
+            rules.add(rule(
+                    each.servedShare() < 0 ? served : each.servedShare(),
+                    each.withinNanos() < 0 ? within : each.withinNanos()));
+        }
+        return "Service is back when "
+                + (rules.isEmpty()
+                        ? rule(served, within)
+                        : String.join(", or, where the objective says so, when ", rules))
+                + ".";
+    }
+
+    private static String rule(double served, long withinNanos) {
+        return Figures.share(served) + " of every transaction type succeed, at most " + duration(withinNanos)
+                + " later than usual";
     }
 }

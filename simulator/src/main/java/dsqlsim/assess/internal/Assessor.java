@@ -1,14 +1,21 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.RemedySearch.RemedyOutcome;
+import dsqlsim.assess.internal.OptionSearch.OptionCandidate;
+import dsqlsim.assess.internal.OptionSearch.OptionChoice;
+import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.compare.Fit;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.WorkEstimate;
+import dsqlsim.report.AssessmentAdvice;
+import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.run.Tasks;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -46,19 +53,16 @@ public final class Assessor {
 
     /** Runs the assessment. The request must have no {@link AssessmentRequest#refusal}. */
     public AssessmentFiles run() {
-        SystemFile own = SystemFile.of(request);
-        List<SystemFile> systems = new ArrayList<>(List.of(own));
-        request.alternatives().forEach(each -> systems.add(Refit.to(own, each).orElseThrow()));
+        List<SystemFile> systems = systems(request);
+        SystemFile own = systems.get(0);
 
         List<List<RowTrial>> columns = new ArrayList<>();
         for (SystemFile system : systems) {
-            int targets = system.failures().stream()
-                    .mapToInt(each -> each.targets().size())
-                    .sum();
+
             progress.begin(
                     "failures of " + system.architecture().name(),
                     share(0, 0.4, columns, systems),
-                    RUNS_PER_TARGET * targets);
+                    RUNS_PER_TARGET * targets(system));
             columns.add(column(system));
             draft.addArchitecture(
                     system,
@@ -68,34 +72,97 @@ public final class Assessor {
                             : Fit.of(own.scenario(), system.architecture()).changes());
         }
 
-        List<SystemChange> recommended = List.of();
-        for (int i = 0; i < systems.size(); i++) {
-            SystemFile system = systems.get(i);
-            List<SymptomGroup> findings = SymptomGroup.of(columns.get(i).stream()
-                    .flatMap(row -> row.targets().stream())
-                    .toList());
-            String stage = "remedies for " + system.architecture().name();
-            progress.begin(
-                    stage,
-                    share(0.4, 0.85, systems.subList(0, i), systems),
-                    RUNS_PER_TARGET * (12 + 2 * findings.size()));
-            RemedySearch search = new RemedySearch(trials, system, findings);
-            RemedyOutcome outcome = i == 0 ? search.thorough() : search.brief();
-            draft.addFindings(findings, outcome);
-            if (i == 0) {
-                recommended = outcome.recommended();
-            }
+        progress.begin("remedies for " + own.architecture().name(), 0.85, 2 * RUNS_PER_TARGET * targets(own));
+        AssessmentAdvice advice = advise(own, columns.get(0));
+        for (int i = 1; i < systems.size(); i++) {
+            List<SymptomGroup> findings = findings(columns.get(i));
+            RemedySearch search = new RemedySearch(trials, systems.get(i), symptoms(findings));
+            draft.addFindings(findings, trials.each(findings, search::brief), "");
         }
-
         progress.begin("margins", 1, 6 * RUNS_PER_TARGET * systems.size());
         for (List<RowTrial> column : columns) {
             draft.addMargins(margins(column, ofPassingRows(column)));
         }
-        if (!recommended.isEmpty()) {
-            recommend(own, recommended, columns.get(0));
-        }
         progress.begin("done", 1, 0);
-        return draft.finish(systems);
+        return draft.finish(systems, advice);
+    }
+
+    /** Returns an estimate of the CPU time of the matrix and the margins, in seconds. It leaves out remedies. */
+    public static double estimatedSeconds(AssessmentRequest request) {
+        double seconds = 0;
+        for (SystemFile system : systems(request)) {
+            WorkEstimate work = new WorkEstimate(system.scenario(), system.model());
+            for (FailureRow row : system.failures()) {
+                seconds += work.range()
+                        + row.targets().size() * (row.isJudged() ? work.verdict() : work.run(RunFidelity.SCALED));
+            }
+            seconds += 2 * system.scenario().objectives().size() * work.verdict();
+        }
+        return seconds;
+    }
+
+    private static List<SystemFile> systems(AssessmentRequest request) {
+        SystemFile own = SystemFile.of(request);
+        List<SystemFile> systems = new ArrayList<>(List.of(own));
+        request.alternatives().forEach(each -> systems.add(Refit.to(own, each).orElseThrow()));
+        return systems;
+    }
+
+    private static int targets(SystemFile system) {
+        return system.failures().stream()
+                .mapToInt(each -> each.targets().size())
+                .sum();
+    }
+
+    private static List<SymptomGroup> findings(List<RowTrial> column) {
+        return SymptomGroup.of(
+                column.stream().flatMap(row -> row.targets().stream()).toList());
+    }
+
+    private static List<Symptom> symptoms(List<SymptomGroup> findings) {
+        return findings.stream().flatMap(each -> each.symptoms().stream()).toList();
+    }
+
+    /** Tests remedies for the file's own architecture, and adds its findings and options. */
+    private AssessmentAdvice advise(SystemFile own, List<RowTrial> column) {
+        List<SymptomGroup> findings = findings(column);
+        List<Symptom> symptoms = symptoms(findings);
+        RemedySearch search = new RemedySearch(trials, own, symptoms);
+        List<List<RemedyTrial>> remedies = trials.each(findings, search::singles);
+        OptionChoice choice = findings.isEmpty()
+                ? new OptionChoice(Map.of(), "", List.of())
+                : new OptionSearch(trials, own, symptoms)
+                        .search(remedies.stream()
+                                .flatMap(List::stream)
+                                .filter(RemedyTrial::isPromising)
+                                .map(RemedyTrial::changes)
+                                .toList());
+        List<OptionCandidate> options = List.copyOf(choice.options().keySet());
+        for (int i = 0; i < findings.size(); i++) {
+            int position = 0;
+            for (OptionCandidate option : options) {
+                Optional<RemedyTrial> trial = search.test(
+                                findings.get(i), option.set().changes(), true)
+                        .filter(RemedyTrial::fixes);
+                if (trial.isPresent()) {
+                    remedies.get(i)
+                            .removeIf(each -> each.text().equals(trial.get().text()));
+                    remedies.get(i).add(position++, trial.get());
+                }
+            }
+        }
+        draft.addFindings(
+                findings,
+                remedies,
+                options.isEmpty() ? "" : RemedyTrial.text(options.get(0).set().changes()));
+        choice.options().forEach((option, merits) -> addOption(own, option.set(), merits, column));
+        return new AssessmentAdvice(
+                AssessmentScope.rule(own),
+                draft.options(),
+                choice.reason(),
+                choice.considered(),
+                AttainableObjectives.of(trials, symptoms),
+                UnjudgedRisks.of(trials, column));
     }
 
     private static double share(double from, double to, List<?> done, List<?> all) {
@@ -136,14 +203,19 @@ public final class Assessor {
                 .toList();
     }
 
-    private void recommend(SystemFile own, List<SystemChange> changes, List<RowTrial> before) {
-        SystemFile remedied = SystemChange.apply(own, changes).orElseThrow();
-        List<RowTrial> column = trials.each(remedied.judgedFailures(), row -> RowTrial.of(trials, remedied, row));
+    /** Measures every row of an option. The recommended one also gets ranges, and margins for the rows that it fixes. */
+    private void addOption(SystemFile own, ChangeSet set, List<OptionMerit> merits, List<RowTrial> before) {
+        boolean recommended = draft.options().isEmpty();
+        List<RowTrial> column = trials.each(
+                set.system().failures(),
+                row -> recommended && row.isJudged()
+                        ? RowTrial.of(trials, set.system(), row)
+                        : RowTrial.plain(trials, set.system(), row));
         Set<String> passedBefore = new LinkedHashSet<>();
         ofPassingRows(before).forEach(each -> passedBefore.add(each.row().name()));
         List<TargetTrial> newlyPassing = ofPassingRows(column).stream()
-                .filter(each -> !passedBefore.contains(each.row().name()))
+                .filter(each -> recommended && !passedBefore.contains(each.row().name()))
                 .toList();
-        draft.recommend(own, remedied, changes, column, margins(column, newlyPassing));
+        draft.addOption(own, set, merits, column, margins(column, newlyPassing));
     }
 }

@@ -3,6 +3,7 @@ package dsqlsim.assess.internal;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.MeasuredOutage;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ public record CellMeasurement(
      * @param partlyFailed true if some requests failed after service had returned, even a tolerated share
      * @param alarmed true if a monitor raised its alarm
      * @param usualP99 the highest p99 latency of a workload before the failure
+     * @param attempts the most attempts per transaction of any workload
      */
     public record RunEvidence(
             String cause,
@@ -62,7 +64,18 @@ public record CellMeasurement(
             boolean partlyFailed,
             boolean leaderChanged,
             boolean alarmed,
-            double usualP99) {}
+            double usualP99,
+            double attempts,
+            FailedWork failed) {}
+
+    /**
+     * The transactions that did not succeed.
+     *
+     * @param seconds by workload: those of its outages, as seconds of its whole load
+     * @param errors those that ended with an error other than a conflict, also outside an outage
+     * @param inDoubt those whose clients never learned whether they committed
+     */
+    public record FailedWork(List<Double> seconds, long errors, long inDoubt) {}
 
     /**
      * The figures of a run without a failure.
@@ -72,24 +85,31 @@ public record CellMeasurement(
      */
     public record NormalOperation(Double cost, Double commitP50, List<TransactionType> types) {}
 
-    /** The two limits of an objective. */
+    /** The conditions of a pass. */
     enum ObjectivePart {
         RTO,
-        RPO
+        RPO,
+
+        /** The file says where the application runs, if the failure takes away its region. */
+        PLACEMENT
     }
 
     /** Returns the measurement of a run that stands for a target, with that target's verdict, data at risk and reason for an unknown verdict. */
     CellMeasurement ofTarget(Verdict overall, Double rpo, String unknown) {
-        FailureEffect worst = new FailureEffect(
-                effect.rto(),
-                effect.back(),
-                effect.degradation(),
-                effect.observed(),
-                rpo,
-                effect.parts(),
-                unknown,
-                effect.service());
-        return new CellMeasurement(overall, rtoVerdict, rpoVerdict, worst, evidence, duration, normal, sample);
+        return new CellMeasurement(
+                overall,
+                rtoVerdict,
+                rpoVerdict,
+                effect.with(rpo, unknown, effect.detail()),
+                evidence,
+                duration,
+                normal,
+                sample);
+    }
+
+    /** Returns true if the database passed, and only the missing place of the application keeps the target from passing. */
+    boolean isUnplaced() {
+        return effect != null && EffectDetail.UNPLACED.equals(effect.unknown());
     }
 
     /** Returns the longest outage, for a range or a margin. */
@@ -108,6 +128,9 @@ public record CellMeasurement(
 
     /** A run that does not pass for another reason than data loss, such as a rejected operation, counts against the RTO. */
     boolean passes(ObjectivePart part) {
+        if (part == ObjectivePart.PLACEMENT || isUnplaced()) {
+            return part != ObjectivePart.PLACEMENT || !isUnplaced();
+        }
         boolean rpoPasses = rpoVerdict != Verdict.MISSED;
         if (part == ObjectivePart.RPO) {
             return rpoPasses;
@@ -131,8 +154,8 @@ public record CellMeasurement(
 
     /** Orders runs from harmless to harmful. */
     static Comparator<CellMeasurement> byHarm() {
-        return Comparator.comparingInt(
-                        (CellMeasurement each) -> each.passes() ? 0 : each.verdict == Verdict.UNKNOWN ? 1 : 2)
+        return Comparator.comparingInt((CellMeasurement each) ->
+                        each.passes() ? 0 : each.isUnplaced() ? 1 : each.verdict == Verdict.UNKNOWN ? 2 : 3)
                 .thenComparing(each -> !each.passes(ObjectivePart.RPO))
                 .thenComparingDouble(each -> each.harm(ObjectivePart.RTO))
                 .thenComparingDouble(each -> each.harm(ObjectivePart.RPO));

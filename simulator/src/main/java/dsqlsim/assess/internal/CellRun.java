@@ -1,7 +1,10 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.report.RunResult;
@@ -21,32 +24,52 @@ import java.util.List;
  *
  * @param text a scenario with at most one failure. Its duration is that of the first try.
  * @param typesVerified see {@link FailureRun#withTypesVerified}
+ * @param fidelity the form of the model in which it runs; the text always has the real load
+ * @param twoFigures true to measure the database beside the service, which takes a control run
  */
-public record CellRun(String text, RunStyle style, boolean typesVerified) implements Serializable {
+public record CellRun(
+        String text, RunStyle style, boolean typesVerified, ScaleModel model, RunFidelity fidelity, boolean twoFigures)
+        implements Serializable {
+    /** Creates a run of the scenario itself. */
+    CellRun(String text, RunStyle style) {
+        this(text, style, false, ScaleModel.NONE, RunFidelity.FULL, false);
+    }
+
     /** Simulates the scenario until the failure's outcome is known. */
     public CellMeasurement simulate() {
         Scenario scenario = read();
         if (scenario.faults().isEmpty()) {
-            TransactionTally tally = new TransactionTally(scenario);
+            Scenario scaled = model.apply(scenario, fidelity);
+            TransactionTally tally = new TransactionTally(scaled);
             Options options = Options.STANDARD.withoutChecks().observing(tally);
-            RunResult result = Experiment.run(scenario, scenario.topology().design(), scenario.seed(), options);
+            RunResult result = Experiment.run(scaled, scenario.topology().design(), scenario.seed(), options);
             return MeasurementReader.ofBaseline(result, tally.types());
         }
         Fault failure = scenario.faults().get(0);
         FailureRun run = new FailureRun(scenario, scenario.seed(), FailureRun.checkedIfUnsafe(scenario))
+                .on(model, fidelity)
                 .withTypesVerified(typesVerified);
+        if (!twoFigures) {
+            run.withoutDatabaseFigure();
+        }
         if (style == RunStyle.OPERATED) {
             run.awaitingOperator();
         }
         boolean endsByItself = style == RunStyle.RESTORE || failure.action() instanceof MaintenanceAction;
-        return MeasurementReader.of(endsByItself ? run.toTheEnd() : run.simulate(Shortening.WAITS), failure.id());
+        FailureOutcome outcome = endsByItself ? run.toTheEnd() : run.simulate(Shortening.WAITS);
+        return new MeasurementReader(scenario, style, model.factor(fidelity), outcome).read();
     }
 
-    CellRun withTypesVerified(boolean verified) {
-        return new CellRun(text, style, verified);
+    CellRun on(ScaleModel other, RunFidelity form, boolean verified) {
+        return new CellRun(text, style, verified, other, other.effective(form), false);
     }
 
-    private Scenario read() {
+    /** Returns the same run with the figure of the database. */
+    CellRun withTwoFigures() {
+        return new CellRun(text, style, typesVerified, model, fidelity, true);
+    }
+
+    Scenario read() {
         try {
             return ScenarioReader.readPoint("cell.yaml", text, List.of());
         } catch (InvalidScenario e) {

@@ -5,6 +5,7 @@ import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.failure.internal.OperatorPolicy;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.kernel.Durations;
 import dsqlsim.run.Experiment;
 import dsqlsim.scenario.Scenario;
@@ -41,7 +42,7 @@ final class CellScenario {
     private static final long FIRST_OBJECTIVE_NANOS = 120 * SECOND;
 
     /** The objective that sizes the first run of a failure that has none. */
-    private static final long UNJUDGED_NANOS = 10 * SECOND;
+    private static final long UNJUDGED_NANOS = 100 * SECOND;
 
     /** The time after an operator's last step. */
     private static final long OPERATED_NANOS = 300 * SECOND;
@@ -69,7 +70,8 @@ final class CellScenario {
     static CellRun baseline(SystemFile system) {
         YamlMap file = withoutExperiment(system, system.scenario().seed()).remove("objectives");
         long duration = failureNanos(system.scenario()) + MIN_BASELINE_SECONDS * SECOND;
-        return new CellRun(file.put("duration", time(duration)).toString(), RunStyle.AUTOMATIC, false);
+        return new CellRun(file.put("duration", time(duration)).toString(), RunStyle.AUTOMATIC)
+                .on(system.model(), RunFidelity.SCALED, false);
     }
 
     /** Returns one replication of a target. */
@@ -82,6 +84,16 @@ final class CellScenario {
         } else if (target.style() == RunStyle.MAINTENANCE) {
             file.remove("monitoring"); // Alarms are silenced, or they would order a failover during the upgrade.
         }
+        if (target.style() == RunStyle.SURGE && Double.isFinite(row.rtoSeconds())) {
+            SystemFile.section(file.map("objectives"), row.disruption().label())
+                    .put(
+                            "rto",
+                            YamlNode.of(time(row.objective().rtoNanos()
+                                            + target.fault().forNanos()))
+                                    .note("the objective counts from the end of the surge"));
+        } else if (target.style() == RunStyle.FAILBACK && system.is(Family.AURORA)) {
+            file.map("settings").put("aurora-global.rebuild-time", time(EverydayFailures.REBUILD_NANOS));
+        }
         if (system.architecture().selfOperated() && target.style() == RunStyle.AUTOMATIC) {
             // The model's own operator takes the time that the file's responses show.
             OperatorPolicy.statedNanos(system.scenario(), false)
@@ -93,7 +105,7 @@ final class CellScenario {
         if (!row.isJudged()) {
             file.remove("objectives"); // Otherwise an outage that no objective covers would fail the run.
         }
-        return new CellRun(file.toString(), target.style(), false);
+        return new CellRun(file.toString(), target.style());
     }
 
     private static YamlMap withoutExperiment(SystemFile system, long seed) {
@@ -112,7 +124,8 @@ final class CellScenario {
         long baseline = failureNanos(system.scenario()) - warmupNanos(system.scenario());
         long watched =
                 Math.max(Math.min(objective, FIRST_OBJECTIVE_NANOS) + FailureRun.CONFIRMATION_NANOS, 3 * baseline);
-        return target.lastEventNanos() + Math.max(watched, target.style() == RunStyle.OPERATED ? OPERATED_NANOS : 0);
+        boolean operated = target.style() == RunStyle.OPERATED || target.style() == RunStyle.FAILBACK;
+        return target.lastEventNanos() + Math.max(watched, operated ? OPERATED_NANOS : 0);
     }
 
     /**

@@ -1,18 +1,21 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Gives clients the other regions as failover endpoints. */
+/** Gives clients the other regions as failover endpoints. The clients of a global database follow its writer without them. */
 final class FailoverEndpoint implements Remedy {
     static boolean isMissing(Symptom symptom) {
         return !symptom.losesData()
                 && symptom.isRegional()
+                && !symptom.system().is(Family.AURORA)
                 && symptom.system().servingRegions().size() > 1
                 && symptom.system().scenario().workloads().stream()
                         .anyMatch(each -> each.routing().failover().isEmpty());
@@ -26,6 +29,11 @@ final class FailoverEndpoint implements Remedy {
                         ChangeEffort.CLIENT,
                         FailoverEndpoint::addTo))
                 : List.of();
+    }
+
+    /** Returns a system whose clients can use all its regions. */
+    static Optional<SystemFile> added(SystemFile system) {
+        return system.is(Family.AURORA) ? Optional.of(system) : system.edited(file -> addTo(file, system));
     }
 
     /** Appends every serving region that a workload's endpoints lack. */

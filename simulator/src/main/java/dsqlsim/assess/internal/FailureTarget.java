@@ -1,5 +1,7 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Outage;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
 
@@ -9,6 +11,7 @@ import java.util.List;
  * @param label such as {@code us-east-1 lost}; unique in its row
  * @param atNanos the time of the failure
  * @param lastEventNanos the time of the last scheduled fault change or operation
+ * @param fault the failure itself
  * @param faults the failure first; never changed
  * @param operations never changed
  */
@@ -17,6 +20,7 @@ record FailureTarget(
         RunStyle style,
         long atNanos,
         long lastEventNanos,
+        Fault fault,
         List<YamlMap> faults,
         List<YamlMap> operations) {
 
@@ -28,6 +32,12 @@ record FailureTarget(
         OPERATED,
         /** Planned maintenance, which ends by itself. */
         MAINTENANCE,
+        /** A surge, which is judged by the downtime after its end. */
+        SURGE,
+
+        /** A region is lost and returns, and the service moves back. */
+        FAILBACK,
+
         /** A mistake and its restore, which run at a light load. */
         RESTORE
     }
@@ -35,5 +45,12 @@ record FailureTarget(
     FailureTarget {
         faults = List.copyOf(faults);
         operations = List.copyOf(operations);
+    }
+
+    /** Returns true if the failure takes all power from a region. */
+    boolean loses(String region) {
+        return fault.action() instanceof Outage outage
+                && outage.targets().stream()
+                        .anyMatch(each -> each.isPlace() && each.zone() == null && region.equals(each.region()));
     }
 }

@@ -23,7 +23,9 @@ final class FasterOperator implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         Map<String, Double> parts = symptom.effect().parts();
-        boolean operated = symptom.trial().target().style() != RunStyle.AUTOMATIC || RecoveryPhase.DECIDE.isIn(parts);
+        boolean operated = symptom.trial().target().style() == RunStyle.OPERATED
+                || symptom.followsMistake()
+                || RecoveryPhase.DECIDE.isIn(parts);
         // Commits between a mistake and the end of its restore are lost, so the decision also counts towards the RPO.
         boolean matters = symptom.losesData()
                 ? symptom.followsMistake()

@@ -1,7 +1,10 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
+import dsqlsim.fault.Disruption;
+import dsqlsim.fault.Slow;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageParts;
@@ -20,6 +23,8 @@ import java.util.Map;
  * @param title a short sentence without its full stop
  */
 record FindingCause(String kind, String title) {
+    static final String CONTENTION = "contention";
+
     /** Phases that belong to a recovery by an operator, if the outage has a decision in it. */
     private static final List<RecoveryPhase> MANUAL_PHASES = List.of(
             RecoveryPhase.DETECT,
@@ -34,6 +39,9 @@ record FindingCause(String kind, String title) {
             RecoveryPhase.NO_QUORUM, RecoveryPhase.LAG_LIMIT, RecoveryPhase.SYNC_STANDBY, RecoveryPhase.CONTROL_PLANE);
 
     static FindingCause of(Symptom symptom) {
+        if (symptom.part() == ObjectivePart.PLACEMENT) {
+            return new FindingCause("application-not-stated", "The file does not say where the application runs");
+        }
         boolean unbounded = symptom.losesData()
                 ? symptom.effect().rpo() == null
                 : symptom.effect().back() == null;
@@ -62,15 +70,30 @@ record FindingCause(String kind, String title) {
         RunEvidence evidence = symptom.evidence();
         RecoveryPhase phase = RecoveryPhase.of(evidence.cause()).orElse(RecoveryPhase.UNEXPLAINED);
         if (symptom.isContention() && (phase == RecoveryPhase.CONTENTION || evidence.failingByConflicts())) {
-            String rows = evidence.subject() == null
-                    ? "hot rows of " + evidence.hotTable()
-                    : "the hot row " + evidence.subject();
-            return new FindingCause("contention", "Transactions conflict on " + rows);
+            return new FindingCause(CONTENTION, "Transactions conflict on hot rows");
         }
         if (symptom.trial().measured().verdict() == Verdict.UNKNOWN
                 && symptom.effect().unknown() != null
                 && !symptom.trial().share().marginal()) {
             return new FindingCause("not-verified", "The run cannot verify the objective");
+        }
+        if (ApplicationStandby.isMissing(symptom)) {
+            return new FindingCause("no-standby", "The application runs in only one region");
+        }
+        if (symptom.trial().target().fault().action() instanceof Slow
+                && symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.SLOW)) {
+            return new FindingCause("slow-server", "A slow server cannot carry the load, and nothing replaces it");
+        }
+        if (symptom.isRetryStorm()) {
+            return new FindingCause("retry-storm", "Retries keep the database overloaded");
+        }
+        if (symptom.trial().row().disruption() == Disruption.ZONE
+                && symptom.effect().rto() == null
+                && symptom.system().scenario().workloads().stream().anyMatch(FasterLoadBalancer::isInOneZone)) {
+            return new FindingCause("single-zone", "The application runs in only one zone");
+        }
+        if (phase == RecoveryPhase.TRAFFIC_SWITCH && !symptom.isRegional()) {
+            return new FindingCause("load-balancer", "The load balancer keeps sending users to the lost zone");
         }
         if (symptom.followsMistake()) {
             return new FindingCause("restore-time", "A restore after a mistake takes too long");
@@ -117,6 +140,12 @@ record FindingCause(String kind, String title) {
 
     private static FindingCause ofPhase(RecoveryPhase phase, String subject) {
         return switch (phase) {
+            case TRAFFIC_SWITCH ->
+                new FindingCause(phase.id(), "Moving the users to the standby application takes too long");
+            case SCALE_UP ->
+                new FindingCause(phase.id(), "The standby application is too small until it has scaled up");
+            case TABLE_LOCK ->
+                new FindingCause(phase.id(), "Requests queue behind a schema change that waits for its table lock");
             case RETRY, REROUTE ->
                 new FindingCause("client-delay", OutageCause.of(phase, subject).title());
             case FAULT, READMIT, UNEXPLAINED, IDLE ->
@@ -128,10 +157,15 @@ record FindingCause(String kind, String title) {
     }
 
     /** Returns the explanation of a finding from its worst symptom. */
-    String explain(Symptom worst) {
+    static String explain(String title, Symptom worst) {
         TargetTrial trial = worst.trial();
         List<String> sentences = new ArrayList<>();
         sentences.add(title + ".");
+        if (worst.part() == ObjectivePart.PLACEMENT) {
+            return title + ". The database meets the objective ("
+                    + trial.target().label()
+                    + "), but an application in that region would fail with it. Where does yours run? State 'application' for each workload: its standby, or 'external' if it runs elsewhere.";
+        }
         sentences.add("Worst case: " + trial.target().label() + ".");
         if (trial.share().met() > 0) {
             sentences.add("The objective was " + trial.share().text().replace(RunShare.MARGINAL + ": ", "")
@@ -143,6 +177,10 @@ record FindingCause(String kind, String title) {
             return String.join(" ", sentences);
         }
         sentences.add(worst.evidence().outage());
+        if (worst.isRetryStorm()) {
+            sentences.add(
+                    "Clients made " + Figures.digits(worst.evidence().attempts()) + " attempts for each transaction.");
+        }
         FailureEffect effect = worst.effect();
         if (effect.rto() != null && effect.parts().size() > 1) {
             sentences.add("The time goes to " + phases(effect) + ".");

@@ -14,10 +14,7 @@ final class LargerInstance implements Remedy {
     public List<SystemChange> propose(Symptom symptom) {
         SystemFile system = symptom.system();
         double processors = 2 * system.settings().number("engine.capacity");
-        boolean applies = (system.is(Family.AURORA) || system.is(Family.SELF_MANAGED))
-                && symptom.spentOn(RecoveryPhase.SATURATION)
-                && !OutageEvidence.POOL.equals(symptom.evidence().subject())
-                && processors <= MAX_PROCESSORS;
+        boolean applies = isSaturated(symptom) && processors <= MAX_PROCESSORS;
         return applies
                 ? List.of(SystemChange.ofSetting(
                                 "Use larger instances",
@@ -26,5 +23,12 @@ final class LargerInstance implements Remedy {
                                 Long.toString((long) processors))
                         .withCaveat("The cost estimate does not depend on the instance size."))
                 : List.of();
+    }
+
+    /** Returns true if the processors of a PostgreSQL instance are saturated. */
+    static boolean isSaturated(Symptom symptom) {
+        return (symptom.system().is(Family.AURORA) || symptom.system().is(Family.SELF_MANAGED))
+                && symptom.spentOn(RecoveryPhase.SATURATION)
+                && !OutageEvidence.POOL.equals(symptom.evidence().subject());
     }
 }

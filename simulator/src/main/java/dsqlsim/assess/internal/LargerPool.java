@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +19,15 @@ final class LargerPool implements Remedy {
         if (!symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.CATCH_UP)) {
             return List.of();
         }
+        if (LargerInstance.isSaturated(symptom)) {
+            return List.of();
+        }
+        // A pool that holds all requests of the longest usual attempt cannot be the limit.
+        double useful = LoadEstimate.rate(symptom.system().scenario())
+                * Math.max(1, 4 * symptom.evidence().usualP99());
         List<SystemChange> changes = new ArrayList<>();
         for (int size : List.of(FACTOR * smallest, FACTOR * FACTOR * smallest)) {
-            if (size <= MAX_CONNECTIONS) {
+            if (size <= MAX_CONNECTIONS && size < useful * FACTOR) {
                 changes.addAll(SystemChange.ofClients(
                         symptom,
                         "Enlarge the pool to " + size + " connections (connections.pool: " + size + ")",

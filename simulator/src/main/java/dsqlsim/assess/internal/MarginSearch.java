@@ -99,8 +99,8 @@ final class MarginSearch {
             if (changed.isEmpty()) {
                 break;
             }
-            CellMeasurement measured =
-                    trials.run(changed.get(), trial.shown().number(), true).measured();
+            CellMeasurement measured = trials.run(changed.get(), trial.shown().number(), true, trial.lowestFidelity())
+                    .measured();
             if (!measured.passes()) {
                 failed = new MarginProbe(value, harm(measured));
                 continue;
@@ -151,9 +151,10 @@ final class MarginSearch {
         boolean reversed = isReversed();
         double value = passed.value;
         for (int round = 0; round < MAX_CONFIRMATIONS && value > input.assumed; round++) {
-            Optional<TargetTrial> tried =
-                    trial.place().with(input.settings.apply(value)).map(trials::withNewSeeds);
-            if (tried.isPresent() && tried.get().passes()) {
+            Optional<TargetTrial> tried = trial.place()
+                    .with(input.settings.apply(value))
+                    .map(each -> trials.withNewSeeds(each, trial.lowestFidelity()));
+            if (tried.isPresent() && tried.get().databasePasses()) {
                 return new FoundMargin(input, value, tried.get(), reversed);
             }
             reversed = true;

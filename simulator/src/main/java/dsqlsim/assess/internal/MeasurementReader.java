@@ -1,17 +1,22 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.failure.internal.LongestOutage;
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
+import dsqlsim.fault.Fault;
 import dsqlsim.report.AssessmentResult.FailureEffect;
-import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.Contention.TableAborts;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
+import dsqlsim.report.EffectDetail;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -22,73 +27,168 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.Story;
-import dsqlsim.report.Timeline;
-import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.txn.Outcome;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts and makes none of its own. */
 final class MeasurementReader {
-    private static final int CURVE_STEPS = 90;
 
-    /** A curve needs at least this many buckets of the timeline. */
-    private static final int MIN_BUCKETS = 30;
+    private final Scenario scenario;
+    private final RunStyle style;
+    private final double scale;
+    private final FailureOutcome outcome;
+    private final RunResult result;
+    private final FaultResult fault;
 
-    /** The share of a curve that shows the time before the failure. */
-    private static final double CURVE_LEAD = 0.12;
+    /** Prepares to read the effect of a scenario's first fault. {@code scale} is the number of real transactions per simulated one. */
+    MeasurementReader(Scenario scenario, RunStyle style, double scale, FailureOutcome outcome) {
+        this.scenario = scenario;
+        this.style = style;
+        this.scale = scale;
+        this.outcome = outcome;
+        result = outcome.result();
+        FaultResult first = result.faults().stream()
+                .filter(each -> each.id().equals(scenario.faults().get(0).id()))
+                .findFirst()
+                .orElseThrow();
+        // The move back is a disruption of its own.
+        fault = style != RunStyle.FAILBACK || misses(first)
+                ? first
+                : result.faults().stream()
+                        .filter(MeasurementReader::misses)
+                        .findFirst()
+                        .orElse(first);
+    }
 
-    private static final RunSample UNJUDGED = new RunSample(null, false, false, false, null);
-
-    private MeasurementReader() {}
+    private static boolean misses(FaultResult fault) {
+        return fault.objective() != null && fault.objective().verdict() != Verdict.MET;
+    }
 
     static CellMeasurement ofBaseline(RunResult result, List<TransactionType> types) {
         Double cost = result.cost() == null ? null : (Double) result.cost().total();
         NormalOperation normal = new NormalOperation(cost, result.metrics().get("latency.commit.p50"), types);
-        return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, UNJUDGED);
+        return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 
-    /** Reads the effect of one fault. */
-    static CellMeasurement of(FailureOutcome outcome, String faultId) {
-        RunResult result = outcome.result();
-        FaultResult fault = result.faults().stream()
-                .filter(each -> each.id().equals(faultId))
-                .findFirst()
-                .orElseThrow();
+    CellMeasurement read() {
         double simulated = result.run().simulated();
         if (fault.noEffect() != null) {
-            return new CellMeasurement(null, null, null, null, null, simulated, null, UNJUDGED);
+            return new CellMeasurement(null, null, null, null, null, simulated, null, RunSample.UNJUDGED);
         }
-
         LongestOutage cause = LongestOutage.of(result, fault, outcome.last().down());
         RecoveryTime longest = cause.longest();
         ServiceReturn service = ServiceReturn.of(fault);
         boolean ended = longest == null || longest.seconds() != null;
+        Double rto = ended && fault.rtoUnknown() == null ? (Double) (longest == null ? 0 : longest.seconds()) : null;
+        Double back = service.after();
+        Degradation degradation = service.degradation();
+        Map<String, Double> parts = longest == null ? Map.of() : longest.parts();
+        ObjectiveResult objective = fault.objective();
+        Verdict rtoVerdict = objective == null ? null : objective.rtoVerdict();
+        RunSample sample = outcome.sample();
+        if (style == RunStyle.SURGE && rto != null) {
+            rto = Math.min(rto, afterRepair());
+            back = Math.min(back, rto);
+            degradation = rto > back ? degradation : null;
+            parts = Map.of();
+            // The run's objective includes the surge. An outage that began late must not use that time.
+            if (rtoVerdict == Verdict.MET
+                    && rto > objective.rto() - scenario.faults().get(0).forNanos() / 1e9) {
+                rtoVerdict = Verdict.MISSED;
+                sample = new RunSample(Verdict.MISSED, 1, CauseKind.QUEUE, false, false, null);
+            }
+        }
         FailureEffect effect = new FailureEffect(
-                ended && fault.rtoUnknown() == null ? (Double) (longest == null ? 0 : longest.seconds()) : null,
-                service.after(),
-                service.degradation() == null ? null : brief(service.degradation()),
+                rto,
+                back,
+                degradation == null ? null : brief(degradation),
                 simulated - fault.at(),
                 dataAtRisk(fault),
-                longest == null ? Map.of() : longest.parts(),
+                parts,
                 outcome.whyUnknown(fault),
-                curve(result, fault));
-        ObjectiveResult objective = fault.objective();
+                ServiceCurves.of(result, fault),
+                detail(ended));
         return new CellMeasurement(
-                outcome.sample().verdict(),
-                objective == null ? null : objective.rtoVerdict(),
+                sample.verdict(),
+                rtoVerdict,
                 objective == null ? null : objective.rpoVerdict(),
                 effect,
-                evidence(outcome, fault, cause),
+                evidence(cause),
                 outcome.seconds(),
                 null,
-                outcome.sample());
+                sample);
+    }
+
+    private double afterRepair() {
+        Fault first = scenario.faults().get(0);
+        return outcome.downtimeAfter((first.atNanos() + first.forNanos()) / 1e9);
+    }
+
+    private EffectDetail detail(boolean ended) {
+        boolean beforeObjective = fault.objective() != null
+                && fault.objective().rtoVerdict() == Verdict.MISSED
+                && result.run().simulated() < outcome.seconds();
+        boolean permanent =
+                !ended && !outcome.last().recovering() && (outcome.last().down() || beforeObjective);
+        Double failback = style == RunStyle.FAILBACK && Double.isFinite(afterRepair()) ? (Double) afterRepair() : null;
+        return new EffectDetail(
+                permanent,
+                style == RunStyle.SURGE ? null : fault.findings().application(),
+                failback,
+                null,
+                scale < 1.01 ? null : (Long) Math.round(scale));
+    }
+
+    /** Returns by workload the failed transactions, as seconds of its whole load. The load of a long outage is reduced, so counts would be too low. */
+    private List<Double> failedSeconds() {
+        List<Double> all = new ArrayList<>();
+        for (WorkloadSpec workload : scenario.workloads()) {
+            double seconds = 0;
+            for (RecoveryTime time : fault.workloadRto()) {
+                Downtime downtime = time.downtime();
+                if (downtime != null && workload.name().equals(time.workload())) {
+                    double hit = workload.transactions().stream()
+                            .filter(each -> downtime.transaction() != null
+                                    ? each.name().equals(downtime.transaction())
+                                    : time.operation().equals(each.writes() > 0 ? "write" : "read"))
+                            .mapToDouble(each -> LoadEstimate.rate(workload, each))
+                            .sum();
+                    seconds += downtime.total()
+                            * (style == RunStyle.RESTORE ? downtime.unserved() : downtime.failed())
+                            * hit
+                            / LoadEstimate.rate(workload);
+                }
+            }
+            all.add(seconds);
+        }
+        return all;
+    }
+
+    /** Returns the real transactions that ended with some errors. */
+    private long gaveUp(Predicate<String> cause) {
+        return Math.round(scale
+                * result.workloads().stream()
+                        .flatMap(each -> each.errors().stream())
+                        .filter(each -> cause.test(each.cause()))
+                        .mapToLong(ErrorCount::transactions)
+                        .sum());
+    }
+
+    static boolean isConflict(String cause) {
+        return cause.equals("occ-data") || cause.equals("deadlock");
     }
 
     private static Double dataAtRisk(FaultResult fault) {
@@ -110,8 +210,7 @@ final class MeasurementReader {
                 + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
-    private static RunEvidence evidence(FailureOutcome outcome, FaultResult fault, LongestOutage cause) {
-        RunResult result = outcome.result();
+    private RunEvidence evidence(LongestOutage cause) {
         ServiceReturn service = ServiceReturn.of(fault);
         Degradation degradation = service.degradation();
         Downtime downtime = cause.longest() == null ? null : cause.longest().downtime();
@@ -137,7 +236,16 @@ final class MeasurementReader {
                 degradation != null || !fault.degraded().isEmpty(),
                 !result.failoverGaps().isEmpty(),
                 DelayedEffects.raisedAlarm(result),
-                usualP99(result));
+                usualP99(result),
+                result.workloads().stream()
+                        .map(WorkloadResult::retryAmplification)
+                        .filter(Objects::nonNull)
+                        .max(Comparator.naturalOrder())
+                        .orElse(1.0),
+                new FailedWork(
+                        failedSeconds(),
+                        gaveUp(each -> !isConflict(each) && !each.equals(Outcome.UNKNOWN.label())),
+                        gaveUp(Outcome.UNKNOWN.label()::equals)));
     }
 
     /** Returns the worst-case exposure in sentences, or the loss of the run if that is larger. */
@@ -153,7 +261,7 @@ final class MeasurementReader {
         for (WorkloadResult workload : result.workloads()) {
             for (ErrorCount each : workload.errors()) {
                 all += each.transactions();
-                if (each.cause().equals("occ-data") || each.cause().equals("deadlock")) {
+                if (isConflict(each.cause())) {
                     conflicts += each.transactions();
                 }
             }
@@ -179,69 +287,5 @@ final class MeasurementReader {
             }
         }
         return highest;
-    }
-
-    /** Returns the availability of the worst workload in each step. */
-    private static ServiceCurve curve(RunResult result, FaultResult fault) {
-        Timeline timeline = result.timeline();
-        double end = result.run().simulated();
-        double from = Math.max(result.run().warmup(), fault.at() - CURVE_LEAD * (end - fault.at()));
-        int first = (int) Math.max(0, Math.floor((from - timeline.from()) / timeline.bucket()));
-        int buckets = (int) Math.floor((end - timeline.from()) / timeline.bucket()) - first;
-        if (buckets < MIN_BUCKETS) {
-            return curveOfFigures(ServiceReturn.of(fault), fault.at(), end);
-        }
-        int perStep = Math.max(1, (buckets + CURVE_STEPS - 1) / CURVE_STEPS);
-
-        List<Double> served = new ArrayList<>();
-        for (int start = first; start < first + buckets; start += perStep) {
-            Double worst = null;
-            for (Series series : timeline.series()) {
-                Double mean =
-                        series.name().equals(Series.AVAILABILITY_TIME) ? mean(series.values(), start, perStep) : null;
-                if (mean != null && (worst == null || mean < worst)) {
-                    worst = mean;
-                }
-            }
-            served.add(worst);
-        }
-        double start = timeline.from() + first * timeline.bucket() - fault.at();
-        return new ServiceCurve(rounded(start), rounded(perStep * timeline.bucket()), served);
-    }
-
-    /** Draws the outage and the degradation. A run that ends long before its limit has too coarse a timeline. */
-    private static ServiceCurve curveOfFigures(ServiceReturn service, double at, double end) {
-        double step = (end - at) / CURVE_STEPS;
-        Degradation degradation = service.degradation();
-        List<Double> served = new ArrayList<>();
-        for (int i = 0; i < CURVE_STEPS; i++) {
-            double since = (i + 0.5) * step;
-            if (service.after() == null || since < service.after()) {
-                served.add(0.0);
-            } else if (degradation != null
-                    && at + since >= degradation.from()
-                    && at + since <= degradation.from() + degradation.seconds()) {
-                served.add(rounded(1 - degradation.shares().ofWorkload()));
-            } else {
-                served.add(1.0);
-            }
-        }
-        return new ServiceCurve(0, rounded(step), served);
-    }
-
-    private static Double mean(List<Double> values, int from, int count) {
-        double sum = 0;
-        int samples = 0;
-        for (int i = from; i < Math.min(values.size(), from + count); i++) {
-            if (values.get(i) != null) {
-                sum += values.get(i);
-                samples++;
-            }
-        }
-        return samples == 0 ? null : (Double) rounded(sum / samples);
-    }
-
-    private static double rounded(double value) {
-        return Math.round(value * 1_000) / 1_000.0;
     }
 }

@@ -33,10 +33,11 @@ final class NearerWitness implements Remedy {
                 .filter(each -> NearbyRegions.roundTripNanos(each, system.regions(), system.settings()) <= NEARER * now)
                 .map(each -> SystemChange.ofFile(
                                 "Move the witness to " + each + " (topology.witness)",
-                                ChangeEffort.PROCESS,
+                                ChangeEffort.TOPOLOGY,
                                 (file, changed) -> move(file, changed.witness(), each))
                         .withCaveat(
-                                "The witness stores the journal, so check that the data may be kept in " + each + "."))
+                                "A new witness needs a new cluster. It stores the journal, so check that the data may be kept in "
+                                        + each + "."))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.ArchitectureChange;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.kernel.Durations;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
@@ -17,6 +18,11 @@ import java.util.stream.Stream;
 final class Refit {
     /** Sections that can name roles, regions or faults which the other architecture lacks. */
     private static final List<String> OPTIONAL_SECTIONS = List.of("expect", "sweep", "clocks", "risk");
+
+    /** The parameters of one fact in a managed service, and in a self-managed database. */
+    private static final List<List<String>> SAME_FACTS = List.of(
+            List.of("backup.data-size", "self-managed.data-size"),
+            List.of("backup.every", "self-managed.backup-every"));
 
     private Refit() {}
 
@@ -124,6 +130,10 @@ final class Refit {
         if (architecture.family() != Family.DSQL) {
             removeResizes(file);
         }
+        if (ArchitectureChange.losesPointInTime(system.scenario(), architecture)) {
+            file.map("settings").put("backup.point-in-time", "on");
+        }
+
         ArchitectureChange change = ArchitectureChange.of(system.scenario(), architecture);
         if (change.adapted() != null) {
             change.writeRouting(file);
@@ -139,5 +149,27 @@ final class Refit {
             topology.put("regions", regions.subList(0, 1));
             List.of("monitoring", "operations", "cache", "network").forEach(file::remove);
         }
+    }
+
+    /** Returns a moved system with the data size and the backups that the original states, under the names of its own architecture. */
+    static Optional<SystemFile> withFactsOf(SystemFile original, SystemFile moved) {
+        boolean toOwn = moved.architecture().selfOperated();
+        if (toOwn == original.architecture().selfOperated()) {
+            return Optional.of(moved);
+        }
+        return moved.edited(file -> {
+            for (List<String> names : SAME_FACTS) {
+                String from = names.get(toOwn ? 0 : 1);
+                String to = names.get(toOwn ? 1 : 0);
+                if (original.settings().overridden(from)
+                        && !original.settings().overridden(to)
+                        && Ledger.problem(to, original.settings().text(from)).isEmpty()) {
+                    file.map("settings").put(to, original.settings().text(from));
+                }
+            }
+            if (toOwn && (original.is(Family.AURORA) || original.settings().on("backup.point-in-time"))) {
+                file.map("settings").put("self-managed.log-every", "1m");
+            }
+        });
     }
 }

@@ -1,11 +1,12 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.List;
 
 /** The catalogue of remedies. It holds only what a user controls, and never an unpublished parameter of a service. */
 final class Remedies {
     /** If two remedies of one effort both work, the earlier one is recommended. */
-    static final List<Remedy> ALL = List.of(
+    private static final List<Remedy> ALL = List.of(
             new FailoverEndpoint(),
             new ReadOnlyReconnect(),
             new AttemptTimeout(),
@@ -14,10 +15,15 @@ final class Remedies {
             new TopologyAwareDriver(),
             new MoreRetries(),
             new ShorterBackoff(),
+            new RetryLimit(),
             new LargerPool(),
+            new SmallerPool(),
             new ShorterPoolWait(),
             new ClientSideFailover(),
             new FasterDns(),
+            new FasterLoadBalancer(),
+            new FasterTrafficSwitch(),
+            new LargerStandby(),
             new AuroraReader(),
             new SecondaryInstance(),
             new PointInTimeRecovery(),
@@ -28,15 +34,18 @@ final class Remedies {
             new AutomaticPromotion(),
             new FasterHealthCheck(),
             new LargerInstance(),
-            new NearerWitness(),
             new WorkingAlarm(),
             new BlueGreenUpgrade(),
             new FasterOperator(),
             new FasterRepointing(),
-            new SpreadHotRow(),
-            new SecondRegion(),
-            new ThirdPeer(),
-            new MoveToDsql());
+            new MigrationLockTimeout(),
+            new ApplicationStandby(),
+            new SpreadHotRow());
 
     private Remedies() {}
+
+    /** Returns the remedies that a symptom may need. Only a standby answers the question where the application runs. */
+    static List<Remedy> of(Symptom symptom) {
+        return symptom.part() == ObjectivePart.PLACEMENT ? List.of(new ApplicationStandby()) : ALL;
+    }
 }

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 /**
- * Combines changes until a system passes every failure. Each step takes the first remaining symptom, diagnoses it on the system as
- * changed so far, and adds what helps. Changes that turn out to be unnecessary are then removed.
+ * Adds light changes to a start until a system passes every failure. Each step takes the first remaining symptom, diagnoses it on the
+ * system as changed so far, and adds what helps. Changes that turn out to be unnecessary are then removed or softened.
  */
 final class RemedyCombination {
     private static final int MAX_STEPS = 16;
@@ -22,96 +24,94 @@ final class RemedyCombination {
 
     private final Trials trials;
     private final SystemFile original;
-    private final Set<String> originalKeys = new LinkedHashSet<>();
+    private final List<SystemChange> start;
 
     /** Every symptom that has been seen, by its key. */
     private final Map<String, Symptom> seen = new LinkedHashMap<>();
 
-    /** The keys of the symptoms for which no change helps. */
+    /** The row keys of the symptoms for which no change helps. */
     private final Set<String> hopeless = new LinkedHashSet<>();
 
     private final List<SystemChange> chosen = new ArrayList<>();
 
+    /** By the text of a change: the milder steps of its remedy. */
+    private final Map<String, List<SystemChange>> milder = new ConcurrentSkipListMap<>();
+
+    /**
+     * The end of a search.
+     *
+     * @param remaining the row keys of the symptoms that the changes leave
+     */
+    record ChangeSet(List<SystemChange> changes, SystemFile system, Set<String> remaining) {}
+
     /** Some changes, and the target of a symptom after them. */
     private record ChangeProbe(List<SystemChange> changes, CellMeasurement measured) {}
 
-    RemedyCombination(Trials trials, SystemFile original, List<Symptom> symptoms) {
+    /** The changes of {@code start} must fit the system. They are always kept. */
+    RemedyCombination(Trials trials, SystemFile original, List<Symptom> symptoms, List<SystemChange> start) {
         this.trials = trials;
         this.original = original;
+        this.start = start;
         symptoms.forEach(each -> seen.put(each.key(), each));
-        originalKeys.addAll(seen.keySet());
+        chosen.addAll(start);
     }
 
-    /** Returns the changes that remove as many symptoms as possible; none if they would cause a new one. */
-    List<SystemChange> search() {
-        SystemFile system = original;
-        for (int step = 0; step < MAX_STEPS; step++) {
+    /** Searches until no symptom is left, or until one remains whose row key is not tolerated. */
+    ChangeSet search(Predicate<String> tolerated) {
+        SystemFile system = SystemChange.apply(original, start).orElseThrow();
+        for (int step = 0; ; step++) {
             Optional<Symptom> next = new Retest(trials, system).firstSymptom(List.copyOf(seen.values()), hopeless);
             if (next.isEmpty()) {
-                break;
+                return trimmed(system);
             }
             seen.putIfAbsent(next.get().key(), next.get());
-            List<SystemChange> helpful = helpful(next.get());
+            List<SystemChange> helpful = step < MAX_STEPS ? helpful(next.get()) : List.of();
             if (helpful.isEmpty()) {
-                hopeless.add(next.get().key());
+                hopeless.add(next.get().rowKey());
+                if (!tolerated.test(next.get().rowKey())) {
+                    return new ChangeSet(
+                            List.copyOf(chosen), system, Set.of(next.get().rowKey()));
+                }
             }
             chosen.addAll(helpful);
             system = SystemChange.apply(system, helpful).orElseThrow();
         }
-
-        Retest whole = new Retest(trials, system);
-        List<Symptom> fixed = seen.values().stream()
-                .filter(each -> whole.firstRemaining(List.of(each)).isEmpty())
-                .toList();
-        Set<String> remaining = new LinkedHashSet<>(originalKeys);
-        fixed.forEach(each -> remaining.remove(each.key()));
-        for (List<SystemChange> changes : List.of(necessary(fixed), chosen)) {
-            SystemFile changed = SystemChange.apply(original, changes).orElseThrow();
-            if (new Retest(trials, changed).firstSymptom(fixed, remaining).isEmpty()) {
-                return List.copyOf(changes);
-            }
-        }
-        return List.of();
     }
 
     /** Returns the lightest changes that remove or reduce a symptom; none if nothing does. */
     private List<SystemChange> helpful(Symptom symptom) {
-        for (boolean light : List.of(true, false)) {
-            List<ChangeProbe> probes = new ArrayList<>();
-            trials.each(Remedies.ALL, remedy -> mildest(symptom, remedy, light))
-                    .forEach(each -> each.ifPresent(probes::add));
-            Optional<ChangeProbe> passing = probes.stream()
-                    .filter(each -> each.measured.passes(symptom.part()))
-                    .min(Comparator.comparing(each -> each.changes.get(0).effort()));
-            if (passing.isPresent()) {
-                return passing.get().changes;
-            }
-            if (light && probes.size() > 1) {
-                // Two changes can be useless alone, such as a failover endpoint and the timeout that triggers it.
-                probe(symptom, probes.stream().map(each -> each.changes.get(0)).toList())
-                        .ifPresent(probes::add);
-            }
-            Optional<ChangeProbe> best = probes.stream()
-                    .filter(each -> each.measured.passes(symptom.part())
-                            || each.measured.harm(symptom.part()) <= IMPROVEMENT * symptom.harm() && symptom.harm() > 0)
-                    .min(Comparator.comparingDouble(each -> each.measured.harm(symptom.part())));
-            if (best.isPresent()) {
-                return best.get().changes;
-            }
+        List<ChangeProbe> probes = new ArrayList<>();
+        trials.each(Remedies.of(symptom), remedy -> mildest(symptom, remedy))
+                .forEach(each -> each.ifPresent(probes::add));
+        Optional<ChangeProbe> passing = probes.stream()
+                .filter(each -> symptom.isGoneIn(each.measured))
+                .min(Comparator.comparing(each -> each.changes.get(0).effort()));
+        if (passing.isPresent()) {
+            return passing.get().changes;
         }
-        return List.of();
+        if (probes.size() > 1) {
+            // Two changes can be useless alone, such as a failover endpoint and the timeout that triggers it.
+            probe(symptom, probes.stream().map(each -> each.changes.get(0)).toList())
+                    .ifPresent(probes::add);
+        }
+        return probes.stream()
+                .filter(each -> each.measured.passes(symptom.part())
+                        || (each.measured.harm(symptom.part()) <= IMPROVEMENT * symptom.harm() && symptom.harm() > 0))
+                .min(Comparator.comparingDouble(each -> each.measured.harm(symptom.part())))
+                .map(ChangeProbe::changes)
+                .orElse(List.of());
     }
 
-    private Optional<ChangeProbe> mildest(Symptom symptom, Remedy remedy, boolean light) {
+    private Optional<ChangeProbe> mildest(Symptom symptom, Remedy remedy) {
         Optional<ChangeProbe> last = Optional.empty();
-        for (SystemChange change : remedy.propose(symptom)) {
+        List<SystemChange> steps = remedy.propose(symptom);
+        for (SystemChange change : steps) {
+            milder.putIfAbsent(change.text(), steps.subList(0, steps.indexOf(change)));
             boolean repeated = chosen.stream().anyMatch(each -> each.text().equals(change.text()));
-            Optional<ChangeProbe> probe = change.effort().isLight() == light && !repeated
-                    ? probe(symptom, List.of(change))
-                    : Optional.empty();
+            Optional<ChangeProbe> probe = repeated ? Optional.empty() : probe(symptom, List.of(change));
             if (probe.isPresent()) {
                 last = probe;
-                if (probe.get().measured.passes(symptom.part())) {
+                if (symptom.isGoneIn(probe.get().measured)) {
                     break;
                 }
             }
@@ -121,25 +121,43 @@ final class RemedyCombination {
 
     private Optional<ChangeProbe> probe(Symptom symptom, List<SystemChange> changes) {
         return SystemChange.apply(symptom.system(), changes)
+                .filter(changed -> !changed.text().equals(symptom.system().text()))
                 .flatMap(changed -> new Retest(trials, changed).of(symptom))
                 .map(trial -> new ChangeProbe(changes, trial.measured()));
     }
 
-    /** Removes each change without which the fixed symptoms stay away. The most disruptive change is considered first. */
-    private List<SystemChange> necessary(List<Symptom> fixed) {
+    /** Removes or softens each added change if the fixed symptoms stay away without it. The most disruptive one is considered first. */
+    private ChangeSet trimmed(SystemFile whole) {
+        List<Symptom> fixed = seen.values().stream()
+                .filter(each -> !hopeless.contains(each.rowKey()))
+                .toList();
         List<SystemChange> kept = new ArrayList<>(chosen);
-        List<SystemChange> candidates = new ArrayList<>(chosen);
-        Collections.reverse(candidates);
-        candidates.sort(Comparator.comparing(SystemChange::effort, Comparator.reverseOrder()));
-        for (SystemChange candidate : candidates) {
-            List<SystemChange> others = new ArrayList<>(kept);
-            others.remove(candidate);
-            Optional<SystemFile> without = SystemChange.apply(original, others);
-            if (without.isPresent()
-                    && new Retest(trials, without.get()).firstRemaining(fixed).isEmpty()) {
-                kept = others;
+        List<SystemChange> added = new ArrayList<>(chosen.subList(start.size(), chosen.size()));
+        Collections.reverse(added);
+        added.sort(Comparator.comparing(SystemChange::effort, Comparator.reverseOrder()));
+        for (SystemChange candidate : added) {
+            int index = kept.indexOf(candidate);
+            List<List<SystemChange>> replacements = new ArrayList<>(List.of(List.of()));
+            milder.getOrDefault(candidate.text(), List.of()).forEach(each -> replacements.add(List.of(each)));
+            for (List<SystemChange> replacement : replacements) {
+                List<SystemChange> others = new ArrayList<>(kept);
+                others.remove(index);
+                others.addAll(index, replacement);
+                if (SystemChange.apply(original, others)
+                        .filter(each ->
+                                new Retest(trials, each).firstRemaining(fixed).isEmpty())
+                        .isPresent()) {
+                    kept = others;
+                    break;
+                }
             }
         }
-        return kept;
+        SystemFile lighter = SystemChange.apply(original, kept).orElseThrow();
+        return kept.equals(chosen)
+                        || new Retest(trials, lighter)
+                                .firstSymptom(fixed, hopeless)
+                                .isPresent()
+                ? new ChangeSet(List.copyOf(chosen), whole, hopeless)
+                : new ChangeSet(kept, lighter, hopeless);
     }
 }

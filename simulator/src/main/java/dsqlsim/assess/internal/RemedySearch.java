@@ -1,139 +1,92 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Tests the remedies for the findings of one system. Each change runs on the finding's worst target, then on its other targets, and then
- * on the whole column. It stops at the first run that fails.
- */
+/** Tests each light change alone on the findings of one system. A change runs on the finding's worst target, and then on its others. */
 final class RemedySearch {
     private final Trials trials;
+    private final Trials screening;
     private final SystemFile system;
-    private final List<SymptomGroup> findings;
-    private final List<Symptom> symptoms = new ArrayList<>();
+    private final List<Symptom> symptoms;
 
-    /**
-     * The outcome of a search.
-     *
-     * @param remedies for each finding, the changes that were tried, the best first
-     * @param recommended empty if no change fixes a finding without causing another
-     */
-    record RemedyOutcome(List<List<RemedyTrial>> remedies, List<SystemChange> recommended) {}
-
-    RemedySearch(Trials trials, SystemFile system, List<SymptomGroup> findings) {
+    RemedySearch(Trials trials, SystemFile system, List<Symptom> symptoms) {
         this.trials = trials;
+        this.screening = trials.screening(symptoms);
         this.system = system;
-        this.findings = findings;
-        findings.forEach(each -> symptoms.addAll(each.symptoms()));
+        this.symptoms = symptoms;
     }
 
-    /** Searches the file's own architecture. If no single change passes, changes are combined, and the topology may change. */
-    RemedyOutcome thorough() {
-        List<List<RemedyTrial>> remedies = trials.each(findings, finding -> singles(finding, true));
-        Optional<RemedyTrial> best = bestPassing(remedies);
-        if (findings.isEmpty() || best.isPresent()) {
-            return outcome(remedies, best.map(RemedyTrial::changes).orElse(List.of()));
-        }
-
-        List<SystemChange> combined = new RemedyCombination(trials, system, symptoms).search();
-        Optional<RemedyTrial> together = combined.isEmpty()
-                ? Optional.empty()
-                : test(findings.get(0), combined).filter(RemedyTrial::passes);
-        if (together.isPresent() && together.get().effort().isLight()) {
-            return outcome(remedies, combined);
-        }
-
-        for (int i = 0; i < findings.size(); i++) {
-            if (remedies.get(i).stream().noneMatch(RemedyTrial::fixes)) {
-                remedies.get(i).addAll(singles(findings.get(i), false));
-            }
-        }
-        best = bestPassing(remedies)
-                .filter(each -> together.isEmpty() || RemedyTrial.BEST_FIRST.compare(each, together.get()) <= 0);
-        return outcome(remedies, best.map(RemedyTrial::changes).orElse(combined));
-    }
-
-    private static Optional<RemedyTrial> bestPassing(List<List<RemedyTrial>> remedies) {
-        return remedies.stream()
-                .flatMap(List::stream)
-                .filter(RemedyTrial::passes)
-                .min(RemedyTrial.BEST_FIRST);
-    }
-
-    /** Searches an alternative architecture. It tries each light change alone, and all of them together if none is enough. */
-    RemedyOutcome brief() {
-        List<List<RemedyTrial>> remedies = trials.each(findings, finding -> {
-            List<RemedyTrial> tried = singles(finding, true);
-            if (tried.size() > 1 && tried.stream().noneMatch(RemedyTrial::fixes)) {
-                test(finding, tried.stream().map(each -> each.changes().get(0)).toList())
-                        .ifPresent(tried::add);
-            }
-            return tried;
-        });
-        return outcome(remedies, List.of());
-    }
-
-    /** Adds the recommended changes to every finding that they fix, and ranks the remedies. */
-    private RemedyOutcome outcome(List<List<RemedyTrial>> remedies, List<SystemChange> recommended) {
-        boolean fixesAny = false;
-        for (int i = 0; i < findings.size(); i++) {
-            List<RemedyTrial> tried = remedies.get(i);
-            Optional<RemedyTrial> own = recommended.isEmpty() ? Optional.empty() : test(findings.get(i), recommended);
-            tried.sort(RemedyTrial.BEST_FIRST);
-            if (own.isPresent() && own.get().fixes()) {
-                fixesAny = true;
-                tried.removeIf(each -> each.text().equals(own.get().text()));
-                tried.add(0, own.get());
-            }
-        }
-        return new RemedyOutcome(remedies, fixesAny ? recommended : List.of());
-    }
-
-    private List<RemedyTrial> singles(SymptomGroup finding, boolean light) {
+    /** Returns the changes that were tried on a finding, the best first. Every strategy for the application is shown. */
+    List<RemedyTrial> singles(SymptomGroup finding) {
         List<RemedyTrial> tried = new ArrayList<>();
-        trials.each(Remedies.ALL, remedy -> mildest(finding, remedy, light))
-                .forEach(each -> each.ifPresent(tried::add));
+        boolean all = finding.worst().part() == ObjectivePart.PLACEMENT;
+        trials.each(Remedies.of(finding.worst()), remedy -> steps(finding, remedy, all))
+                .forEach(tried::addAll);
+        tried.sort(RemedyTrial.BEST_FIRST);
         return tried;
     }
 
-    /** Returns the mildest change of a remedy that fixes the finding, or else the strongest. */
-    private Optional<RemedyTrial> mildest(SymptomGroup finding, Remedy remedy, boolean light) {
+    /** Does the same for an alternative architecture. It adds all changes together if none is enough, and settles the verdict of the best. */
+    List<RemedyTrial> brief(SymptomGroup finding) {
+        List<RemedyTrial> tried = singles(finding);
+        if (tried.size() > 1
+                && tried.stream().noneMatch(RemedyTrial::fixes)
+                && finding.worst().part() != ObjectivePart.PLACEMENT) {
+            test(finding, tried.stream().map(each -> each.changes().get(0)).toList(), false)
+                    .ifPresent(tried::add);
+            tried.sort(RemedyTrial.BEST_FIRST);
+        }
+        if (!tried.isEmpty() && tried.get(0).isPromising()) {
+            tried.set(0, test(finding, tried.get(0).changes(), true).orElseThrow());
+        }
+        return tried;
+    }
+
+    /** Returns the mildest step of a remedy that fixes the finding, or else the strongest. With {@code all}, it returns each. */
+    private List<RemedyTrial> steps(SymptomGroup finding, Remedy remedy, boolean all) {
         List<SystemChange> changes = finding.symptoms().stream()
                 .map(remedy::propose)
                 .filter(each -> !each.isEmpty())
                 .findFirst()
                 .orElse(List.of());
-        Optional<RemedyTrial> last = Optional.empty();
+        List<RemedyTrial> tried = new ArrayList<>();
         for (SystemChange change : changes) {
-            Optional<RemedyTrial> trial =
-                    change.effort().isLight() == light ? test(finding, List.of(change)) : Optional.empty();
-            if (trial.isPresent()) {
-                last = trial;
-                if (trial.get().fixes()) {
-                    break;
-                }
+            test(finding, List.of(change), false).ifPresent(tried::add);
+            if (!all && tried.stream().anyMatch(RemedyTrial::fixes)) {
+                break;
             }
         }
-        return last;
+        return all || tried.isEmpty() ? tried : tried.subList(tried.size() - 1, tried.size());
     }
 
-    /** Returns the result of some changes; empty if they do not fit the system, or remove the finding's failure from it. */
-    private Optional<RemedyTrial> test(SymptomGroup finding, List<SystemChange> changes) {
-        return SystemChange.apply(system, changes).flatMap(changed -> {
-            Retest retest = new Retest(trials, changed);
-            return retest.of(finding.worst()).map(worst -> {
-                Optional<TargetTrial> remaining = retest.firstRemaining(finding.symptoms());
-                if (remaining.isPresent()) {
-                    return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get());
-                }
-                TargetTrial deciding = retest.firstSymptom(symptoms, Set.of())
-                        .map(Symptom::trial)
-                        .orElse(worst);
-                return new RemedyTrial(changes, changed, worst, true, deciding);
-            });
-        });
+    /**
+     * Returns the result of some changes; empty if they change nothing, do not fit the system, or remove the finding's failure from it. The
+     * other failures are only screened, unless {@code inFull}.
+     */
+    Optional<RemedyTrial> test(SymptomGroup finding, List<SystemChange> changes, boolean inFull) {
+        return SystemChange.apply(system, changes)
+                .filter(changed -> !changed.text().equals(system.text()))
+                .flatMap(changed -> {
+                    Retest quick = new Retest(screening, changed);
+                    Retest settled = new Retest(trials, changed);
+                    return quick.of(finding.worst()).map(first -> {
+                        Optional<TargetTrial> remaining =
+                                inFull ? Optional.empty() : quick.firstRemaining(finding.symptoms());
+                        remaining = remaining.or(() -> settled.firstRemaining(finding.symptoms()));
+                        if (remaining.isPresent()) {
+                            return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get(), true);
+                        }
+                        TargetTrial worst = settled.of(finding.worst()).orElseThrow();
+                        TargetTrial deciding = (inFull ? settled : quick)
+                                .firstSymptom(symptoms, Set.of())
+                                .map(Symptom::trial)
+                                .orElse(worst);
+                        return new RemedyTrial(changes, changed, worst, true, deciding, inFull);
+                    });
+                });
     }
 }

@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.report.Verdict;
 import java.util.Comparator;
 import java.util.List;
 
@@ -11,24 +12,33 @@ import java.util.List;
  * @param shown the finding's worst target after the changes, or the target in which the finding remains
  * @param fixes true if the changes remove every symptom of the finding
  * @param deciding a target that still fails; if every failure passes, the same as {@code shown}
+ * @param settled false if the other failures had only one run each
  */
 record RemedyTrial(
-        List<SystemChange> changes, SystemFile system, TargetTrial shown, boolean fixes, TargetTrial deciding) {
+        List<SystemChange> changes,
+        SystemFile system,
+        TargetTrial shown,
+        boolean fixes,
+        TargetTrial deciding,
+        boolean settled) {
     /** Changes that pass every failure come first, then those that fix the finding. The least effort wins among them. */
-    static final Comparator<RemedyTrial> BEST_FIRST = Comparator.comparing((RemedyTrial each) -> !each.passes())
+    static final Comparator<RemedyTrial> BEST_FIRST = Comparator.comparing((RemedyTrial each) -> !each.isPromising())
             .thenComparing(each -> !each.fixes)
             .thenComparing(RemedyTrial::effort)
             .thenComparingInt(each -> each.changes.size());
 
-    boolean passes() {
+    /** Returns true if no run of the changed system has missed. */
+    boolean isPromising() {
         return fixes && deciding.passes();
     }
 
+    /** Returns the verdict on all failures. */
+    Verdict verdict() {
+        return !isPromising() ? deciding.measured().verdict() : settled ? Verdict.MET : Verdict.UNKNOWN;
+    }
+
     ChangeEffort effort() {
-        return changes.stream()
-                .map(SystemChange::effort)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+        return SystemChange.effort(changes);
     }
 
     String text() {

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** Looks for symptoms on a changed system. Every run has the seed that it had on the original system. */
 record Retest(Trials trials, SystemFile system) {
@@ -28,8 +27,7 @@ record Retest(Trials trials, SystemFile system) {
     /** Returns the first target in which one of the symptoms remains. Later ones are not simulated. */
     Optional<TargetTrial> firstRemaining(Collection<Symptom> symptoms) {
         for (Symptom symptom : symptoms) {
-            Optional<TargetTrial> remaining =
-                    of(symptom).filter(each -> !each.measured().passes(symptom.part()));
+            Optional<TargetTrial> remaining = of(symptom).filter(each -> !symptom.isGoneIn(each.measured()));
             if (remaining.isPresent()) {
                 return remaining;
             }
@@ -40,7 +38,7 @@ record Retest(Trials trials, SystemFile system) {
     /** Returns the first symptom of the system that is not ignored. The targets of the suspects are tried before the whole column. */
     Optional<Symptom> firstSymptom(Collection<Symptom> suspects, Set<String> ignoredKeys) {
         for (Symptom suspect : suspects) {
-            if (!ignoredKeys.contains(suspect.key())) {
+            if (!ignoredKeys.contains(suspect.rowKey())) {
                 Optional<Symptom> found = first(of(suspect).stream().toList(), ignoredKeys);
                 if (found.isPresent()) {
                     return found;
@@ -53,25 +51,24 @@ record Retest(Trials trials, SystemFile system) {
     private static Optional<Symptom> first(List<TargetTrial> trials, Set<String> ignoredKeys) {
         return trials.stream()
                 .flatMap(each -> Symptom.of(each).stream())
-                .filter(each -> !ignoredKeys.contains(each.key()))
+                .filter(each -> !ignoredKeys.contains(each.rowKey()))
                 .findFirst();
     }
 
     /** Runs every target that an objective judges. Targets whose first run misses are settled first, because one miss ends the search. */
     private Optional<Symptom> firstOfColumn(Set<String> ignoredKeys) {
-        List<Supplier<TargetTrial>> suspects = new ArrayList<>();
-        List<Supplier<TargetTrial>> others = new ArrayList<>();
-        List<FailureRow> rows = system.judgedFailures();
-        List<List<CellMeasurement>> firstRuns =
-                trials.each(rows, row -> trials.each(row.targets(), each -> trials.firstRun(system, row, each)));
-        for (int i = 0; i < rows.size(); i++) {
-            FailureRow row = rows.get(i);
-            for (int j = 0; j < row.targets().size(); j++) {
-                FailureTarget target = row.targets().get(j);
-                (firstRuns.get(i).get(j).passes() ? others : suspects).add(() -> trials.target(system, row, target));
+        List<SystemTarget> others = new ArrayList<>();
+        for (FailureRow row : system.judgedFailures()) {
+            for (TargetTrial first :
+                    trials.each(row.targets(), each -> trials.screened(new SystemTarget(system, row, each)))) {
+                Optional<Symptom> found = first(List.of(first), ignoredKeys)
+                        .flatMap(each -> first(List.of(trials.target(system, row, first.target())), ignoredKeys));
+                if (found.isPresent()) {
+                    return found;
+                }
+                others.add(first.place());
             }
         }
-        return first(trials.each(suspects, Supplier::get), ignoredKeys)
-                .or(() -> first(trials.each(others, Supplier::get), ignoredKeys));
+        return first(trials.each(others, each -> trials.target(system, each.row(), each.target())), ignoredKeys);
     }
 }

@@ -1,10 +1,13 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.DecidingFact;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.FaultResult.RecoveryRange;
+import dsqlsim.report.ServiceRecovery;
 import dsqlsim.report.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,8 +22,9 @@ import java.util.function.Supplier;
  * The runs of one row of the matrix, with what qualifies its verdict.
  *
  * @param range of the worst target's RTO; null without one
+ * @param application the downtime of the worst run beside that of its database; null without a hosted workload
  */
-record RowTrial(List<TargetTrial> targets, RecoveryRange range, List<TestedFact> facts) {
+record RowTrial(List<TargetTrial> targets, ServiceRecovery application, RecoveryRange range, List<TestedFact> facts) {
     /** A setup whose first runs all pass is not examined further. */
     private static final int SCREENING_RUNS = 6;
 
@@ -40,7 +44,8 @@ record RowTrial(List<TargetTrial> targets, RecoveryRange range, List<TestedFact>
         List<TargetTrial> worstFirst = new ArrayList<>(targets);
         worstFirst.sort(Comparator.comparing(
                 TargetTrial::measured, CellMeasurement.byHarm().reversed()));
-        boolean passes = worst.measured().verdict() == Verdict.MET;
+        boolean passes =
+                worst.measured().verdict() == Verdict.MET || worst.measured().isUnplaced();
         Map<String, Supplier<TestedFact>> tests = new LinkedHashMap<>();
         for (TargetTrial trial : worstFirst) {
             UserFact.behind(trial)
@@ -50,7 +55,30 @@ record RowTrial(List<TargetTrial> targets, RecoveryRange range, List<TestedFact>
                                     ? tested(trials, trial, fact)
                                     : new TestedFact(fact, null, null)));
         }
-        return new RowTrial(targets, trials.range(worst), trials.each(List.copyOf(tests.values()), Supplier::get));
+        return new RowTrial(
+                targets,
+                application(trials, worst),
+                trials.range(worst),
+                trials.each(List.copyOf(tests.values()), Supplier::get));
+    }
+
+    /** Runs a row for its verdict and figures alone. */
+    static RowTrial plain(Trials trials, SystemFile system, FailureRow row) {
+        List<TargetTrial> targets = trials.row(system, row);
+        return new RowTrial(targets, application(trials, TargetTrial.worst(targets)), null, List.of());
+    }
+
+    /** The figure of the database is missing if the application was disturbed. The run is then repeated with its control run. */
+    private static ServiceRecovery application(Trials trials, TargetTrial worst) {
+        ServiceRecovery known = worst.measured().effect() == null
+                ? null
+                : worst.measured().effect().detail().application();
+        return known == null || known.databaseUnknown() == null
+                ? known
+                : trials.measure(worst.shown().run().withTwoFigures())
+                        .effect()
+                        .detail()
+                        .application();
     }
 
     private static TestedFact tested(Trials trials, TargetTrial trial, UserFact fact) {
@@ -76,9 +104,11 @@ record RowTrial(List<TargetTrial> targets, RecoveryRange range, List<TestedFact>
 
     private static boolean fails(Trials trials, SystemTarget other, int runs) {
         for (int replication = 0; replication < Math.min(runs, SCREENING_RUNS); replication++) {
-            if (!trials.run(other, replication, true).measured().passes()) {
+            if (!trials.run(other, replication, true, RunFidelity.LIGHT)
+                    .measured()
+                    .passes()) {
                 return !trials.target(other.system(), other.row(), other.target())
-                        .passes();
+                        .databasePasses();
             }
         }
         return false;
@@ -88,8 +118,24 @@ record RowTrial(List<TargetTrial> targets, RecoveryRange range, List<TestedFact>
         return TargetTrial.worst(targets);
     }
 
+    /** Returns true if every target passes, or lacks only the place of the application. */
     boolean passes() {
-        return targets.stream().allMatch(TargetTrial::passes);
+        return targets.stream().allMatch(TargetTrial::databasePasses);
+    }
+
+    /** Returns the effect of the worst target, with the most data at risk in any target. */
+    FailureEffect effect() {
+        FailureEffect effect = worst().measured().effect();
+        for (TargetTrial each : targets) {
+            FailureEffect other = each.measured().effect();
+            if (other != null
+                    && effect != null
+                    && effect.rpo() != null
+                    && (other.rpo() == null || other.rpo() > effect.rpo())) {
+                effect = effect.with(other.rpo(), effect.unknown(), effect.detail());
+            }
+        }
+        return effect;
     }
 
     /** Returns the assumed facts that the row's pass needs, a clause each. */

@@ -71,7 +71,10 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
 
     private static HashCode hash(CellRun run) {
         return Hashing.sha256()
-                .hashString(run.style() + " " + run.typesVerified() + "\n" + run.text(), StandardCharsets.UTF_8);
+                .hashString(
+                        run.style() + " " + run.typesVerified() + " " + run.fidelity() + " " + run.twoFigures() + "\n"
+                                + run.text(),
+                        StandardCharsets.UTF_8);
     }
 
     /** The batch number of a run is part of its hash, so it does not depend on the order of the runs. */

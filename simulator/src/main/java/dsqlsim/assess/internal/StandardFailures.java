@@ -3,21 +3,10 @@ package dsqlsim.assess.internal;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FileFault;
-import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
-import dsqlsim.fault.Operate;
-import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Restore;
-import dsqlsim.fault.RollingRestart;
-import dsqlsim.kernel.Durations;
 import dsqlsim.run.ShortRun;
-import dsqlsim.scenario.FaultText;
-import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Scenario;
-import dsqlsim.surroundings.Order;
-import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.world.Geography;
@@ -26,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Lists the rows of the matrix for one system: the standard failures, and then each fault of its file. */
@@ -45,28 +33,33 @@ final class StandardFailures {
     /** The number of shards whose leaders are crashed. */
     private static final int MAX_SHARDS = 8;
 
-    /** A fault of the file whose effect can grow is watched for as long as the file watches it, up to this time. */
-    private static final long MAX_WATCHED_NANOS = 3_600 * SECOND;
-
     private final SystemFile system;
     private final Geography places;
     private final String home;
     private final long atNanos;
+    private final TargetWriter writer;
     private final List<FailureRow> rows = new ArrayList<>();
 
     StandardFailures(SystemFile system) {
         this.system = system;
         this.places = system.scenario().topology().places();
         this.home = system.regions().get(0);
-        this.atNanos = CellScenario.failureNanos(system.scenario());
+        this.writer = new TargetWriter(system);
+        this.atNanos = writer.atNanos;
     }
 
     List<FailureRow> all() {
+        EverydayFailures everyday = new EverydayFailures(system, writer, writerRole());
         addInstance();
+        addEveryday(EverydayFailures.RESTART, Disruption.INFRASTRUCTURE, everyday.restarts());
+        addEveryday(EverydayFailures.SLOW, Disruption.INFRASTRUCTURE, everyday.slowdowns());
         addZones();
         addPartitions();
         addRegions();
+        addEveryday(EverydayFailures.FAILBACK, Disruption.REGION, everyday.failbacks());
         addEndpoints();
+        addEveryday(EverydayFailures.SURGE, Disruption.APPLICATION, List.of(everyday.surge()));
+        addEveryday(EverydayFailures.MIGRATION, Disruption.APPLICATION, List.of(everyday.migration()));
         addMistake();
         addMaintenance();
         FileFault.of(system.scenario()).stream()
@@ -88,13 +81,22 @@ final class StandardFailures {
         add(name, disruption, List.of(only), only);
     }
 
+    /** Adds a row that is newer than some files. A fault of the file with its name keeps that name. A row without targets is left out. */
+    private void addEveryday(String name, Disruption disruption, List<FailureTarget> targets) {
+        boolean taken =
+                system.scenario().faults().stream().anyMatch(each -> each.id().equals(name));
+        if (!targets.isEmpty()) {
+            add(taken ? name + "-standard" : name, disruption, targets, targets.get(0));
+        }
+    }
+
     /** Adds a row of failed places. A place in which the architecture has no node is not simulated. */
     private void addPlaces(String name, Disruption disruption, Map<String, YamlMap> faults) {
         List<FailureTarget> all = new ArrayList<>();
         List<FailureTarget> effective = new ArrayList<>();
         faults.forEach((label, fault) -> {
-            Fault parsed = parsed(fault);
-            FailureTarget target = target(label, fault, parsed);
+            Fault parsed = writer.parsed(fault);
+            FailureTarget target = writer.target(label, fault, parsed);
             all.add(target);
             if (!ShortRun.cannotAffect(parsed, system.scenario(), system.architecture())) {
                 effective.add(target);
@@ -103,46 +105,22 @@ final class StandardFailures {
         add(name, disruption, effective, all.get(0));
     }
 
-    private YamlMap fault(String id, String kind, Object value) {
-        return new YamlMap()
-                .put("id", id)
-                .put("at", time(atNanos))
-                .put(kind, value)
-                .flow();
-    }
-
-    private Fault parsed(YamlMap fault) {
-        try {
-            return FaultText.read(fault.toString(), system.scenario().topology(), 2 * atNanos);
-        } catch (InvalidScenario e) {
-            throw new IllegalStateException("a standard failure is invalid", e);
-        }
-    }
-
-    /** Returns a target whose operator responds as to the fault {@code seen}. */
-    private FailureTarget target(String label, YamlMap fault, Fault seen) {
-        List<ScheduledOrder> steps = OperatorPolicy.respond(system.scenario(), seen);
-        return new FailureTarget(
-                label,
-                steps.isEmpty() ? RunStyle.AUTOMATIC : RunStyle.OPERATED,
-                atNanos,
-                steps.stream().mapToLong(ScheduledOrder::atNanos).max().orElse(atNanos),
-                List.of(fault),
-                written(steps));
+    private String writerRole() {
+        List<String> roles = system.architecture().roles();
+        return WRITER_ROLES.stream().filter(roles::contains).findFirst().orElse(roles.get(0));
     }
 
     private void addInstance() {
-        List<String> roles = system.architecture().roles();
-        String role = WRITER_ROLES.stream().filter(roles::contains).findFirst().orElse(roles.get(0));
+        String role = writerRole();
         if (system.is(Family.DSQL)) {
             List<FailureTarget> leaders = shardLeaders(role);
             add("instance", Disruption.INFRASTRUCTURE, leaders, leaders.get(0));
             return;
         }
         String zone = places.zoneNames(home).get(0);
-        YamlMap crash =
-                fault("instance", "crash", new YamlMap().put("role", role).put("zone", zone));
-        add("instance", Disruption.INFRASTRUCTURE, target(role + " crashed", crash, parsed(crash)));
+        YamlMap crash = writer.fault(
+                "instance", "crash", new YamlMap().put("role", role).put("zone", zone));
+        add("instance", Disruption.INFRASTRUCTURE, writer.target(role + " crashed", crash, writer.parsed(crash)));
     }
 
     /** Shards differ in their load, so a judged row crashes the leader of each. */
@@ -152,10 +130,10 @@ final class StandardFailures {
                 : 1;
         List<FailureTarget> targets = new ArrayList<>();
         for (int shard = 0; shard < shards; shard++) {
-            YamlMap crash =
-                    fault("instance", "crash", new YamlMap().put("role", role).put("shard", shard));
+            YamlMap crash = writer.fault(
+                    "instance", "crash", new YamlMap().put("role", role).put("shard", shard));
             String leader = shards == 1 ? "shard leader" : "leader of shard " + shard;
-            targets.add(target(leader + " crashed", crash, parsed(crash)));
+            targets.add(writer.target(leader + " crashed", crash, writer.parsed(crash)));
         }
         return targets;
     }
@@ -167,7 +145,7 @@ final class StandardFailures {
             boolean hasStandby = region.equals(home) && (system.is(Family.AURORA) || system.is(Family.SELF_MANAGED));
             places.zoneNames(region).stream()
                     .limit(hasStandby ? 2 : 1)
-                    .forEach(zone -> faults.put(zone + " lost", fault("zone", "zone-outage", zone)));
+                    .forEach(zone -> faults.put(zone + " lost", writer.fault("zone", "zone-outage", zone)));
         }
         addPlaces("zone", Disruption.ZONE, faults);
     }
@@ -175,7 +153,8 @@ final class StandardFailures {
     private void addPartitions() {
         Map<String, YamlMap> faults = new LinkedHashMap<>();
         for (String region : system.servingRegions()) {
-            faults.put(region + " isolated", fault("partition", "partition", Map.of("isolate", List.of(region))));
+            faults.put(
+                    region + " isolated", writer.fault("partition", "partition", Map.of("isolate", List.of(region))));
         }
         addPlaces("partition", Disruption.REGION, faults);
     }
@@ -186,7 +165,7 @@ final class StandardFailures {
             regions.add(system.witness());
         }
         Map<String, YamlMap> faults = new LinkedHashMap<>();
-        regions.forEach(region -> faults.put(region + " lost", fault("region", "region-outage", region)));
+        regions.forEach(region -> faults.put(region + " lost", writer.fault("region", "region-outage", region)));
         addPlaces("region", Disruption.REGION, faults);
     }
 
@@ -196,12 +175,15 @@ final class StandardFailures {
             if (system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region))) {
                 YamlMap blocked =
                         new YamlMap().put("target", region).put("share", "100%").put("mode", "drop");
-                YamlMap fault = fault("endpoint", "connection-failure", blocked).put("disruption", "region");
-                // Other regions still reach a healthy database, so an operator acts only if there are none.
-                boolean alone = system.servingRegions().size() == 1
-                        && !system.architecture().selfOperated();
-                Fault seen = parsed(alone ? fault("endpoint", "region-outage", region) : fault);
-                targets.add(target(region + " unreachable", fault, seen));
+                YamlMap fault =
+                        writer.fault("endpoint", "connection-failure", blocked).put("disruption", "region");
+                // With a single writer region, no other endpoint takes writes, so an operator acts as after a loss of
+                // the region.
+                boolean singleWriter = system.is(Family.AURORA)
+                        || (system.servingRegions().size() == 1
+                                && !system.architecture().selfOperated());
+                Fault seen = writer.parsed(singleWriter ? writer.fault("endpoint", "region-outage", region) : fault);
+                targets.add(writer.target(region + " unreachable", fault, seen));
             }
         }
         // The operator of a self-managed database replaces only a failed machine, so no design could pass this row.
@@ -218,21 +200,19 @@ final class StandardFailures {
 
     private void addMistake() {
         long at = system.scenario().warmupNanos() + CellScenario.LIGHT_BASELINE_NANOS;
-        List<YamlMap> faults = List.of(fault(MISTAKE, "bad-write", Map.of()).put("at", time(at)), restoreAfter(at));
+        List<YamlMap> faults = List.of(
+                writer.fault(MISTAKE, "bad-write", Map.of()).put("at", TargetWriter.time(at)), writer.restoreAfter(at));
         add(
                 MISTAKE,
                 Disruption.APPLICATION,
                 new FailureTarget(
-                        "bad write, then restore", RunStyle.RESTORE, at, restoreNanos(at), faults, List.of()));
-    }
-
-    private YamlMap restoreAfter(long mistakeNanos) {
-        String decision = time(OperatorPolicy.decisionNanos(system.scenario(), true));
-        return fault("restore", Restore.NAME, Map.of("decision-time", decision)).put("at", time(mistakeNanos + SECOND));
-    }
-
-    private long restoreNanos(long mistakeNanos) {
-        return mistakeNanos + SECOND + OperatorPolicy.decisionNanos(system.scenario(), true);
+                        "bad write, then restore",
+                        RunStyle.RESTORE,
+                        at,
+                        writer.restoreNanos(at),
+                        writer.parsed(faults.get(0)),
+                        faults,
+                        List.of()));
     }
 
     private void addMaintenance() {
@@ -243,11 +223,11 @@ final class StandardFailures {
     private FailureTarget upgrade() {
         for (FileFault each : FileFault.of(system.scenario())) {
             if (each.fault().action() instanceof MaintenanceAction) {
-                return alone(each);
+                return new FileTargets(system, writer).alone(each);
             }
         }
-        List<YamlMap> faults = List.of(fault(MAINTENANCE, "upgrade", "major"));
-        return new FailureTarget("major upgrade in place", RunStyle.MAINTENANCE, atNanos, atNanos, faults, List.of());
+        return writer.unattended(
+                "major upgrade in place", RunStyle.MAINTENANCE, writer.fault(MAINTENANCE, "upgrade", "major"));
     }
 
     /** Restarts one node in each zone of the first region. Further shards and regions only repeat these steps. */
@@ -265,8 +245,9 @@ final class StandardFailures {
                 .put("gap", RESTART_SECONDS + "s");
         long end =
                 atNanos + 2 * RESTART_SECONDS * SECOND * places.zoneNames(home).size();
-        List<YamlMap> faults = List.of(fault(MAINTENANCE, "rolling-restart", restart));
-        return new FailureTarget("rolling restart", RunStyle.MAINTENANCE, atNanos, end, faults, List.of());
+        List<YamlMap> faults = List.of(writer.fault(MAINTENANCE, "rolling-restart", restart));
+        return new FailureTarget(
+                "rolling restart", RunStyle.MAINTENANCE, atNanos, end, writer.parsed(faults.get(0)), faults, List.of());
     }
 
     private void addFileFault(FileFault own) {
@@ -276,94 +257,8 @@ final class StandardFailures {
                 name += "-in-file";
             }
         }
-        FailureTarget target = alone(own);
+        FailureTarget target = new FileTargets(system, writer).alone(own);
         boolean idle = ShortRun.cannotAffect(own.fault(), system.scenario(), system.architecture());
         add(name, own.fault().disruption(), idle ? List.of() : List.of(target), target);
-    }
-
-    /** Returns a fault of the file with its responses. It moves to the usual time, except a mistake, whose time selects the backup. */
-    private FailureTarget alone(FileFault own) {
-        Scenario scenario = system.scenario();
-        Fault fault = own.fault();
-        long shift = own.isMistake() ? 0 : atNanos - fault.atNanos();
-        YamlMap file = system.file();
-        List<YamlMap> written = SystemFile.maps(file, "faults");
-
-        List<YamlMap> faults = new ArrayList<>();
-        faults.add(written.get(own.index()).put("id", fault.id()).put("at", time(fault.atNanos() + shift)));
-        long last = own.endNanos() + shift;
-        if (fault.everyNanos() > 0) {
-            faults.get(0).put("count", fault.count());
-        } else if (fault.action() instanceof RandomFaults && fault.lasts()) {
-            long span = Math.min(scenario.durationNanos() - fault.atNanos(), MAX_WATCHED_NANOS);
-            faults.get(0).put("for", time(span));
-            last += span;
-        } else if (fault.action() instanceof RollingRestart restart) {
-            last += (restart.downNanos() + restart.gapNanos())
-                    * restart.nodes()
-                    * places.placeNames().size();
-        } else if (fault.lasts() && own.canWorsen()) {
-            last += Math.min(scenario.durationNanos() - fault.atNanos(), MAX_WATCHED_NANOS);
-        }
-        for (int index : own.responses()) {
-            faults.add(written.get(index)
-                    .put("at", time(scenario.faults().get(index).atNanos() + shift)));
-        }
-        List<YamlMap> operations = new ArrayList<>();
-        for (int index : own.operations()) {
-            YamlMap step = SystemFile.maps(file, "operations").get(index);
-            if (step.has("at")) {
-                step.put("at", time(scenario.around().operations().get(index).atNanos() + shift));
-            }
-            operations.add(step);
-        }
-
-        List<Long> responses = new ArrayList<>();
-        own.responseTimes(scenario).forEach(each -> responses.add(each + shift));
-        if (responses.isEmpty() && own.isMistake()) {
-            faults.add(restoreAfter(fault.atNanos()));
-            responses.add(restoreNanos(fault.atNanos()));
-        } else if (responses.isEmpty()) {
-            List<ScheduledOrder> steps = OperatorPolicy.respond(system.scenario(), fault);
-            for (ScheduledOrder step : steps) {
-                responses.add(step.atNanos() + shift);
-                operations.addAll(written(List.of(new ScheduledOrder(step.atNanos() + shift, step.order(), 0))));
-            }
-        }
-        for (long each : responses) {
-            last = Math.max(last, each);
-        }
-        String label = fault.kind().replace('-', ' ') + " (" + fault.action().describe() + ")";
-        return new FailureTarget(
-                label, style(own, !responses.isEmpty()), fault.atNanos() + shift, last, faults, operations);
-    }
-
-    private static RunStyle style(FileFault own, boolean answered) {
-        if (own.isMistake()) {
-            return RunStyle.RESTORE;
-        }
-        if (own.fault().action() instanceof MaintenanceAction) {
-            return RunStyle.MAINTENANCE;
-        }
-        return answered || own.fault().action() instanceof Operate ? RunStyle.OPERATED : RunStyle.AUTOMATIC;
-    }
-
-    private static String time(long nanos) {
-        return Durations.format((double) nanos);
-    }
-
-    /** Returns steps as entries of {@code operations}. */
-    private static List<YamlMap> written(List<ScheduledOrder> steps) {
-        List<YamlMap> entries = new ArrayList<>();
-        for (ScheduledOrder step : steps) {
-            Map<String, String> parameters = new TreeMap<>(step.order().parameters());
-            entries.add(new YamlMap()
-                    .put("at", Durations.format((double) step.atNanos()))
-                    .put(
-                            step.order().action(),
-                            parameters.containsKey(Order.REGION) ? step.order().region() : parameters)
-                    .flow());
-        }
-        return entries;
     }
 }

@@ -5,7 +5,9 @@ import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,7 +34,7 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
 
     /** Returns a name that is the same for this symptom on a changed system. */
     String key() {
-        return trial.row().name() + "/" + trial.target().label() + "/" + part;
+        return trial.place().key() + "/" + part;
     }
 
     SystemFile system() {
@@ -92,7 +94,7 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
 
     /** Returns true if the clients could have been served, had they behaved differently in one of these phases. */
     boolean clientsSpentOn(RecoveryPhase... phases) {
-        return spentOn(phases) || isUnexplained() && !lostOnlyRegion();
+        return spentOn(phases) || isUnexplained() && !lostOnlyRegion() && !ApplicationStandby.isMissing(this);
     }
 
     boolean lostOnlyRegion() {
@@ -105,5 +107,27 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
         return evidence().hotTable() != null
                 && (spentOn(RecoveryPhase.CONTENTION)
                         || unverified && evidence().failingByConflicts());
+    }
+
+    /** Returns a name that is the same for this miss on another architecture, whose targets differ. */
+    String rowKey() {
+        return trial.row().name() + "/" + part;
+    }
+
+    /** Returns the hosted workloads whose region is lost. */
+    List<WorkloadSpec> displaced() {
+        return system().scenario().workloads().stream()
+                .filter(each -> each.hosted() && trial.target().loses(each.region()))
+                .toList();
+    }
+
+    /** Returns true if retries add much load to a saturated database. */
+    boolean isRetryStorm() {
+        return spentOn(RecoveryPhase.SATURATION) && evidence().attempts() >= OutageCause.STORM_ATTEMPTS;
+    }
+
+    /** Returns true if the same target no longer has this symptom. An application that has been placed must also be back in time. */
+    boolean isGoneIn(CellMeasurement after) {
+        return after.passes(part) && (part != ObjectivePart.PLACEMENT || after.passes(ObjectivePart.RTO));
     }
 }

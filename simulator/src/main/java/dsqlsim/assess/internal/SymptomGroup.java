@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The symptoms of one system that have one cause.
@@ -22,15 +24,40 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms) {
 
     /** Groups the misses of some trials, and returns the most harmful group first. */
     static List<SymptomGroup> of(List<TargetTrial> trials) {
-        Map<FindingCause, List<Symptom>> byCause = new LinkedHashMap<>();
-        trials.stream()
-                .flatMap(each -> Symptom.of(each).stream())
+        return byCause(
+                trials.stream().flatMap(each -> Symptom.of(each).stream()).toList());
+    }
+
+    /** Groups symptoms by the kind of their cause, so that ten hot rows give one group. */
+    static List<SymptomGroup> byCause(List<Symptom> symptoms) {
+        Map<String, List<Symptom>> byKind = new LinkedHashMap<>();
+        symptoms.stream()
                 .sorted(WORST_FIRST)
-                .forEach(each -> byCause.computeIfAbsent(FindingCause.of(each), cause -> new ArrayList<>())
+                .forEach(each -> byKind.computeIfAbsent(FindingCause.of(each).kind(), kind -> new ArrayList<>())
                         .add(each));
-        List<SymptomGroup> groups = new ArrayList<>();
-        byCause.forEach((cause, symptoms) -> groups.add(new SymptomGroup(cause, List.copyOf(symptoms))));
-        return groups;
+        return byKind.values().stream()
+                .map(each -> new SymptomGroup(FindingCause.of(each.get(0)), List.copyOf(each)))
+                .toList();
+    }
+
+    /** Returns the cause in a few words. Contention names the tables of all symptoms. */
+    String title() {
+        if (!cause.kind().equals(FindingCause.CONTENTION)) {
+            return cause.title();
+        }
+        Set<String> tables = new TreeSet<>();
+        symptoms.forEach(each -> tables.add(String.valueOf(each.evidence().hotTable())));
+        return "Transactions conflict on hot rows of the table" + (tables.size() > 1 ? "s " : " ")
+                + String.join(", ", tables);
+    }
+
+    /** Returns the names of its rows, in the order of the matrix. */
+    List<String> failures() {
+        return worst().system().failures().stream()
+                .map(FailureRow::name)
+                .filter(name -> symptoms.stream()
+                        .anyMatch(each -> each.trial().row().name().equals(name)))
+                .toList();
     }
 
     Symptom worst() {

@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -24,9 +25,14 @@ record SystemChange(String text, ChangeEffort effort, String caveat, Function<Sy
         CONFIGURATION,
         PROCESS,
         SCHEMA,
-        /** Further regions. These changes are tried only if no lighter one is enough. */
+        /** Further regions. From here on, a change is the start of an option, and no remedy for one finding. */
         TOPOLOGY,
-        MIGRATION;
+
+        /** Another product that runs the same SQL. */
+        MIGRATION,
+
+        /** Another product that needs changes to the application. */
+        REWRITE;
 
         boolean isLight() {
             return compareTo(TOPOLOGY) < 0;
@@ -52,14 +58,32 @@ record SystemChange(String text, ChangeEffort effort, String caveat, Function<Sy
         if (symptom.system().scenario().workloads().stream().noneMatch(needed)) {
             return List.of();
         }
-        return List.of(ofFile(text, ChangeEffort.CLIENT, (file, system) -> {
+        return List.of(ofWorkloads(text, ChangeEffort.CLIENT, needed, edit));
+    }
+
+    static SystemChange ofWorkloads(
+            String text, ChangeEffort effort, Predicate<WorkloadSpec> needed, Consumer<YamlMap> edit) {
+        return ofFile(text, effort, (file, system) -> {
             List<WorkloadSpec> workloads = system.scenario().workloads();
             for (int i = 0; i < workloads.size(); i++) {
                 if (needed.test(workloads.get(i))) {
                     edit.accept(SystemFile.maps(file, "workload").get(i));
                 }
             }
-        }));
+        });
+    }
+
+    /** Returns the most disruptive kind among some changes. */
+    static ChangeEffort effort(List<SystemChange> changes) {
+        return changes.stream()
+                .map(SystemChange::effort)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Returns the text without the keys at its end. */
+    String words() {
+        return text.replaceFirst(" \\([a-z][^()]*(\\([^()]*\\))?\\)$", "");
     }
 
     SystemChange withCaveat(String sentence) {

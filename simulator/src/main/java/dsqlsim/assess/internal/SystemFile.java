@@ -3,6 +3,7 @@ package dsqlsim.assess.internal;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.failure.internal.OverrideEdit;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.Disruption;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Settings;
@@ -22,10 +23,17 @@ final class SystemFile {
     private static final List<Disruption> OUTAGES =
             List.of(Disruption.INFRASTRUCTURE, Disruption.ZONE, Disruption.REGION);
 
+    /** The sections on which the scale model depends, apart from settings that no remedy or margin changes. */
+    private static final List<String> LOAD_SECTIONS = List.of("topology", "tables", "workload");
+
     private final YamlMap file;
     private final String text;
     private final Scenario scenario;
     private List<FailureRow> failures;
+    private ScaleModel model;
+
+    /** The system of which this is a copy with the same load; null if there is none. */
+    private SystemFile sameLoad;
 
     private SystemFile(YamlMap file, String path) throws InvalidScenario {
         this.file = file;
@@ -73,7 +81,11 @@ final class SystemFile {
         YamlMap copy = file();
         edit.accept(copy);
         try {
-            return Optional.of(new SystemFile(copy, scenario.source().path()));
+            SystemFile changed = new SystemFile(copy, scenario.source().path());
+            boolean same = LOAD_SECTIONS.stream()
+                    .allMatch(key -> String.valueOf(copy.get(key)).equals(String.valueOf(file.get(key))));
+            changed.sameLoad = same ? this : null;
+            return Optional.of(changed);
         } catch (InvalidScenario e) {
             return Optional.empty();
         }
@@ -132,6 +144,14 @@ final class SystemFile {
             failures = new StandardFailures(this).all();
         }
         return failures;
+    }
+
+    /** Returns the scale model. Building it takes samples, so copies with the same load share it. */
+    synchronized ScaleModel model() {
+        if (model == null) {
+            model = sameLoad == null ? ScaleModel.of(scenario) : sameLoad.model();
+        }
+        return model;
     }
 
     /** Returns the rows that an objective judges. */

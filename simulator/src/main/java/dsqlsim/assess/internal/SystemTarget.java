@@ -1,14 +1,25 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One target of one row on one system. */
 record SystemTarget(SystemFile system, FailureRow row, FailureTarget target) {
-    CellRun run(int replication) {
-        return CellScenario.of(system, row, target, replication);
+    CellRun run(int replication, boolean typesVerified, RunFidelity fidelity) {
+        return CellScenario.of(system, row, target, replication).on(model(), fidelity, typesVerified);
+    }
+
+    /** A restore has a light load of its own. */
+    ScaleModel model() {
+        return target.style() == RunStyle.RESTORE
+                ? ScaleModel.NONE
+                : system.model().forFaultsOf(system.scenario().facing(List.of(target.fault())));
     }
 
     /** Returns the same target on a changed copy of the system; empty if the change is invalid, or removes the target. */
@@ -26,5 +37,17 @@ record SystemTarget(SystemFile system, FailureRow row, FailureTarget target) {
     /** Returns the same target with other values of some parameters. The operator's steps move with them. */
     Optional<SystemTarget> with(Map<String, String> settings) {
         return settings.isEmpty() ? Optional.of(this) : edited(file -> settings.forEach(file.map("settings")::put));
+    }
+
+    /** Returns true if an RTO judges the loss of a region whose clients run on, because the file does not say where they run. */
+    boolean losesUnplacedClients() {
+        return Double.isFinite(row.rtoSeconds())
+                && system.scenario().workloads().stream()
+                        .anyMatch(each -> each.application() == null && target.loses(each.region()));
+    }
+
+    /** Returns a name that is the same for this target on a changed system. */
+    String key() {
+        return row.name() + "/" + target.label();
     }
 }

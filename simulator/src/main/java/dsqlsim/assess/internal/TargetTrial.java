@@ -1,14 +1,17 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
+import dsqlsim.report.EffectDetail;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
+import java.util.Comparator;
 import java.util.List;
 
 /**
  * The runs of one target on one system.
  *
- * @param shown the worst run. For a pass, it is the worst run that met the objective, so that its scenario gives the same verdict.
+ * @param shown the worst run among those of the highest fidelity. For a pass, it is the worst run that met the objective, so that its scenario gives the same verdict.
  * @param measured the measurement of that run, with the verdict of the target and the most data at risk in any of those runs
  */
 record TargetTrial(
@@ -26,10 +29,15 @@ record TargetTrial(
         List<TargetRun> eligible = tested.runs().stream()
                 .filter(each -> tested.verdict() != Verdict.MET || each.measured.verdict() == Verdict.MET)
                 .toList();
-        TargetRun shown = eligible.get(0);
+        RunFidelity highest = eligible.stream()
+                .map(each -> each.run.fidelity())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        TargetRun shown = null;
         double mostAtRisk = 0;
         for (TargetRun each : eligible) {
-            if (CellMeasurement.byHarm().compare(each.measured, shown.measured) > 0) {
+            if (each.run.fidelity() == highest
+                    && (shown == null || CellMeasurement.byHarm().compare(each.measured, shown.measured) > 0)) {
                 shown = each;
             }
             if (each.measured.effect() != null && each.measured.effect().rpo() != null) {
@@ -44,8 +52,12 @@ record TargetTrial(
                     measured.effect().rpo() == null ? null : (Double) mostAtRisk,
                     unknown ? tested.share().reason() : measured.effect().unknown());
         }
-        return new TargetTrial(
-                place.system(), place.row(), place.target(), tested.runs(), shown, measured, tested.share());
+        RunShare share = tested.share();
+        if (tested.verdict() == Verdict.MET && place.losesUnplacedClients()) {
+            measured = measured.ofTarget(Verdict.UNKNOWN, measured.effect().rpo(), EffectDetail.UNPLACED);
+            share = new RunShare(share.runs(), share.met(), share.required(), EffectDetail.UNPLACED);
+        }
+        return new TargetTrial(place.system(), place.row(), place.target(), tested.runs(), shown, measured, share);
     }
 
     /** Returns the most harmful of some trials, and the first of equally harmful ones. */
@@ -59,12 +71,25 @@ record TargetTrial(
         return worst;
     }
 
+    /** Returns the cheapest form of the model that gave this verdict. */
+    RunFidelity lowestFidelity() {
+        return runs.stream()
+                .map(each -> each.run.fidelity())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
     SystemTarget place() {
         return new SystemTarget(system, row, target);
     }
 
     boolean passes() {
         return measured.passes();
+    }
+
+    /** Returns true if the target passes, or lacks only the place of the application. */
+    boolean databasePasses() {
+        return passes() || measured.isUnplaced();
     }
 
     /** Returns the scenario of the worst run. */

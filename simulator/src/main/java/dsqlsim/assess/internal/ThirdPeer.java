@@ -20,7 +20,7 @@ final class ThirdPeer implements Remedy {
                         ChangeEffort.TOPOLOGY,
                         null,
                         changed -> changed.edited(file -> add(file, changed, third))
-                                .flatMap(SecondRegion::withFailover)))
+                                .flatMap(FailoverEndpoint::added)))
                 .toList();
     }
 

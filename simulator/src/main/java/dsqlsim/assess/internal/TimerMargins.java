@@ -35,7 +35,8 @@ final class TimerMargins {
     static List<FoundMargin> of(Trials trials, List<TargetTrial> passing) {
         Map<String, TargetTrial> longest = new LinkedHashMap<>();
         for (TargetTrial trial : passing) {
-            if (trial.measured().rtoVerdict() == Verdict.MET) {
+            // A failback repeats the timers of the region's loss in longer runs.
+            if (trial.measured().rtoVerdict() == Verdict.MET && trial.target().style() != RunStyle.FAILBACK) {
                 parameters(trial).stream()
                         .findFirst()
                         .ifPresent(parameter -> longest.merge(

@@ -18,8 +18,11 @@ final class TopologyAwareDriver implements Remedy {
                         RecoveryPhase.DEAD_CONNECTION,
                         RecoveryPhase.REROUTE);
         return applies
-                ? List.of(SystemChange.ofSetting(
-                        "Use a topology-aware driver", ChangeEffort.CLIENT, "aurora.driver", "wrapper"))
+                ? List.of(
+                        SystemChange.ofSetting(
+                                "Use a topology-aware driver", ChangeEffort.CLIENT, "aurora.driver", "wrapper"),
+                        SystemChange.ofSetting(
+                                "Connect through RDS Proxy", ChangeEffort.CONFIGURATION, "aurora.driver", "proxy"))
                 : List.of();
     }
 }

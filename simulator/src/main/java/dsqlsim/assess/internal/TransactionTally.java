@@ -81,7 +81,7 @@ final class TransactionTally implements Observer {
                 types.add(new TransactionType(
                         workload.name(),
                         workload.transactions().get(t).name(),
-                        type.offered / seconds,
+                        type.offered * scenario.settings().scale().weight(w, t) / seconds,
                         share(type.aborted, type.aborted + type.committed),
                         share(type.failed, type.failed + type.latenciesNanos.size()),
                         quantile(type.latenciesNanos, 0.5),

@@ -3,17 +3,28 @@ package dsqlsim.assess.internal;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.assess.internal.TargetTrial.TargetRun;
+import dsqlsim.failure.internal.FidelityLadder;
 import dsqlsim.failure.internal.OperatorPolicy;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
+import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult.RecoveryRange;
+import dsqlsim.report.RunShare;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Tasks;
+import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.run.internal.RangeStudy;
+import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Runs the targets of an assessment. It repeats a target as often as its verdict needs, and remembers every measurement. */
@@ -26,17 +37,40 @@ final class Trials {
     private final Runnable onRun;
 
     // Looked up, never iterated.
-    private final Map<CellRun, CellMeasurement> measurements = new HashMap<>();
+    private final Map<CellRun, CellMeasurement> measurements;
+
+    /** Null unless this is a {@link #screening}. It holds the targets that missed on the original system, by their keys. */
+    private final Map<String, TargetTrial> missed;
 
     Trials(Function<CellRun, CellMeasurement> runner, Tasks tasks, Runnable onRun) {
+        this(runner, tasks, onRun, new HashMap<>(), null);
+    }
+
+    private Trials(
+            Function<CellRun, CellMeasurement> runner,
+            Tasks tasks,
+            Runnable onRun,
+            Map<CellRun, CellMeasurement> measurements,
+            Map<String, TargetTrial> missed) {
         this.runner = runner;
         this.tasks = tasks;
         this.onRun = onRun;
+        this.measurements = measurements;
+        this.missed = missed;
+    }
+
+    /** Returns trials that make one run of each target, with the seed of its symptom if it has one. A search uses them. Their pass is no verdict. */
+    Trials screening(List<Symptom> symptoms) {
+        Map<String, TargetTrial> byKey = new TreeMap<>();
+        symptoms.forEach(each -> byKey.put(each.trial().place().key(), each.trial()));
+        return new Trials(runner, tasks, onRun, measurements, byKey);
     }
 
     /** Returns the number of distinct runs so far. */
-    synchronized int runs() {
-        return measurements.size();
+    int runs() {
+        synchronized (measurements) {
+            return measurements.size();
+        }
     }
 
     /** Applies a function to each element, in parallel if the assessment has threads. */
@@ -45,14 +79,14 @@ final class Trials {
     }
 
     CellMeasurement measure(CellRun run) {
-        synchronized (this) {
+        synchronized (measurements) {
             CellMeasurement known = measurements.get(run);
             if (known != null) {
                 return known;
             }
         }
         CellMeasurement measured = runner.apply(run);
-        synchronized (this) {
+        synchronized (measurements) {
             measurements.put(run, measured);
         }
         onRun.run();
@@ -63,44 +97,78 @@ final class Trials {
         return measure(CellScenario.baseline(system)).normal();
     }
 
-    /** Runs every target of a row. */
+    /** Runs every target of a row. Once one has missed, the row's verdict is known, and a target whose first run passes gets no more. */
     List<TargetTrial> row(SystemFile system, FailureRow row) {
-        return each(row.targets(), target -> target(system, row, target));
+        List<TargetTrial> tried = new ArrayList<>();
+        if (row.isJudged() && row.targets().size() > 1) {
+            tried = each(row.targets(), target -> {
+                TargetTrial first = screened(new SystemTarget(system, row, target));
+                return first.databasePasses() ? first : target(system, row, target);
+            });
+        }
+        return tried.stream().anyMatch(each -> each.measured().verdict() == Verdict.MISSED)
+                ? tried
+                : each(row.targets(), target -> target(system, row, target));
     }
 
-    /** Runs a target until its verdict is settled. */
+    /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
     TargetTrial target(SystemFile system, FailureRow row, FailureTarget target) {
-        return tested(new SystemTarget(system, row, target), 0, CellMeasurement::sample);
+        SystemTarget place = new SystemTarget(system, row, target);
+        if (missed != null) {
+            return screened(place);
+        }
+        RunFidelity lowest = row.isJudged() ? RunFidelity.LIGHT : RunFidelity.SCALED;
+        return TargetTrial.of(place, ladder(place, 0, CellMeasurement::sample).from(lowest));
+    }
+
+    /** Makes one run of a target. A search uses it to find a miss early. Its pass is no verdict. */
+    TargetTrial screened(SystemTarget place) {
+        TargetTrial before = missed == null ? null : missed.get(place.key());
+        int number = before == null ? 0 : before.shown().number();
+        boolean queued = before != null && before.measured().sample().queued();
+        TargetRun run = run(place, number, false, queued ? RunFidelity.SCALED : RunFidelity.LIGHT);
+        // A small pool can have a queue by chance.
+        if (!run.measured().passes() && run.measured().sample().queued()) {
+            run = run(place, number, false, RunFidelity.SCALED);
+        }
+        RunShare share = new RunShare(
+                1,
+                run.measured().passes() ? 1 : 0,
+                ShareTest.required(place.system().settings()),
+                run.measured().sample().unknown());
+        return TargetTrial.of(place, new ShareVerdict<>(run.measured().verdict(), List.of(run), share));
     }
 
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */
-    TargetTrial withNewSeeds(SystemTarget target) {
-        return tested(
+    TargetTrial withNewSeeds(SystemTarget target, RunFidelity fidelity) {
+        return TargetTrial.of(
                 target,
-                NEW_SEEDS,
-                each -> each.passes()
-                        ? each.sample()
-                        : new RunSample(
-                                each.verdict(), true, true, false, each.sample().unknown()));
+                ladder(
+                                target,
+                                NEW_SEEDS,
+                                each -> each.passes()
+                                        ? each.sample()
+                                        : each.sample().asDecisive())
+                        .onlyIn(fidelity));
     }
 
-    private TargetTrial tested(SystemTarget target, int first, Function<CellMeasurement, RunSample> sampleOf) {
-        ShareVerdict<TargetRun> tested = ShareTest.of(
+    private FidelityLadder<TargetRun> ladder(
+            SystemTarget target, int first, Function<CellMeasurement, RunSample> sampleOf) {
+        return new FidelityLadder<>(
+                target.model(),
                 ShareTest.required(target.system().settings()),
-                (from, to, verified) -> ShareTest.each(
-                        tasks, first + from, first + to, number -> run(target, number, verified || first > 0)),
+                1,
+                (from, to, verified, fidelity) -> ShareTest.each(
+                        tasks,
+                        first + from,
+                        first + to,
+                        number -> run(target, number, verified || first > 0, fidelity)),
                 each -> sampleOf.apply(each.measured()));
-        return TargetTrial.of(target, tested);
-    }
-
-    /** Makes only the first run of a target. A search uses it to find a miss early. Its pass is no verdict. */
-    CellMeasurement firstRun(SystemFile system, FailureRow row, FailureTarget target) {
-        return run(new SystemTarget(system, row, target), 0, false).measured();
     }
 
     /** Makes one run. See {@link FailureRun#withTypesVerified} for the last argument. */
-    TargetRun run(SystemTarget target, int replication, boolean typesVerified) {
-        CellRun run = target.run(replication).withTypesVerified(typesVerified);
+    TargetRun run(SystemTarget target, int replication, boolean typesVerified, RunFidelity fidelity) {
+        CellRun run = target.run(replication, typesVerified, fidelity);
         return new TargetRun(replication, run, measure(run));
     }
 
@@ -113,14 +181,34 @@ final class Trials {
         List<Double> seeds = trial.runs().stream()
                 .map(each -> each.measured().outage().seconds())
                 .toList();
+        RunFidelity fidelity = trial.measured().outage().dependsOnLoad() ? RunFidelity.SCALED : RunFidelity.LIGHT;
         return RangeStudy.of(
                 trial.target().style() == RunStyle.RESTORE ? scenario : OperatorPolicy.withoutFaults(scenario),
                 trial.measured().outage(),
                 seeds,
-                (variation, replication) -> trial.place()
-                        .with(variation.values())
-                        .map(each -> run(each, replication, true).measured())
-                        .orElse(trial.measured())
-                        .outage());
+                (variation, replication) -> varied(trial, variation, replication, fidelity));
+    }
+
+    /** The operator's time before a restore adds to the outage second for second. Simulating hours of it would show nothing more. */
+    private MeasuredOutage varied(TargetTrial trial, Variation variation, int replication, RunFidelity fidelity) {
+        Map<String, String> values = new LinkedHashMap<>(variation.values());
+        String decision =
+                trial.target().style() == RunStyle.RESTORE ? values.remove(OperatorPolicy.DECISION_TIME) : null;
+        MeasuredOutage outage = trial.place()
+                .with(values)
+                .map(each -> run(each, replication, true, fidelity).measured())
+                .orElse(trial.measured())
+                .outage();
+        if (decision == null
+                || OperatorPolicy.statedNanos(trial.system().scenario(), true).isPresent()) {
+            return outage;
+        }
+        Settings settings = trial.system().settings();
+        double longer = (settings.with(OperatorPolicy.DECISION_TIME, decision).nanos(OperatorPolicy.DECISION_TIME)
+                        - settings.nanos(OperatorPolicy.DECISION_TIME))
+                / 1e9;
+        Map<String, Double> parts = new LinkedHashMap<>(outage.parts());
+        parts.merge(RecoveryPhase.DECIDE.id(), longer, Double::sum);
+        return new MeasuredOutage(outage.seconds() + longer, parts, outage.timers());
     }
 }

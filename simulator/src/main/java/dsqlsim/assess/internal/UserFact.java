@@ -6,6 +6,7 @@ import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.assess.internal.MarginSearch.MarginInput;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.fault.Disruption;
+import dsqlsim.fault.SchemaChange;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
@@ -70,6 +71,9 @@ record UserFact(
         if (RecoveryPhase.TRAFFIC_SWITCH.isIn(effect.parts())) {
             trafficSwitch(trial).ifPresent(facts::add);
         }
+        if (trial.target().fault().action() instanceof SchemaChange && RecoveryPhase.TABLE_LOCK.isIn(effect.parts())) {
+            facts.add(longTransaction(trial));
+        }
         if (restored) {
             facts.add(dataSize(trial));
             facts.add(backupPlan(trial, mistake));
@@ -77,7 +81,8 @@ record UserFact(
         if (outage && !restored && system.is(Family.AURORA) && trial.target().style() != RunStyle.MAINTENANCE) {
             readers(trial).ifPresent(facts::add);
         }
-        if (!mistake && (outage || !trial.measured().evidence().errors().isEmpty())) {
+        if (!mistake
+                && (outage || !trial.measured().evidence().errors().stream().allMatch(MeasurementReader::isConflict))) {
             facts.add(libraries(system));
         }
         return facts;
@@ -150,6 +155,19 @@ record UserFact(
                 ? Optional.empty()
                 : Optional.of(
                         ofTime(trial, name, stated, Figures.duration(seconds), REACTION, seconds, ObjectivePart.RTO));
+    }
+
+    private static UserFact longTransaction(TargetTrial trial) {
+        String id = "assess.long-transaction";
+        double seconds = TimerMargins.seconds(trial.system().settings(), id);
+        return ofTime(
+                trial,
+                "longest transaction",
+                trial.system().settings().overridden(id),
+                Figures.duration(seconds),
+                id,
+                seconds,
+                ObjectivePart.RTO);
     }
 
     /** Commits between a mistake and the end of its restore are lost, so a slower recovery also counts towards the RPO. */

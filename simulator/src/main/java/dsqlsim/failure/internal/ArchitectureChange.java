@@ -3,6 +3,7 @@ package dsqlsim.failure.internal;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.RegionSpan;
 import dsqlsim.architecture.Topology;
+import dsqlsim.fault.Mistake;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -18,6 +19,8 @@ import java.util.List;
  * @param reason the reason why it does not fit; null if it does
  */
 public record ArchitectureChange(Scenario original, Scenario adapted, String reason) {
+    private static final String POINT_IN_TIME = "backup.point-in-time";
+
     /** Fits a scenario to an architecture. Clients, arrivals, keys, places and faults stay as they are. */
     public static ArchitectureChange of(Scenario scenario, Architecture architecture) {
         RegionSpan span = architecture.span();
@@ -39,7 +42,16 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
         }
         boolean alone = span.most() == 1 && regions > 1;
         List<WorkloadSpec> workloads = alone ? atHome(scenario) : atNearestEndpoints(scenario);
-        Scenario adapted = scenario.on(own, workloads, span.most() > 1 && regions > 1);
+        if (followsWriter(scenario) && span.several() && architecture.family() != Architecture.Family.AURORA) {
+            List<String> names = topology.places().fullRegionNames();
+            workloads = workloads.stream()
+                    .map(each -> each.routing().failover().isEmpty()
+                            ? each.routed(withFailover(each.routing(), names))
+                            : each)
+                    .toList();
+        }
+        Scenario base = losesPointInTime(scenario, architecture) ? scenario.assuming(POINT_IN_TIME, "on") : scenario;
+        Scenario adapted = base.on(own, workloads, span.most() > 1 && regions > 1);
         List<String> broken = adapted.broken();
         if (!broken.isEmpty()) {
             return refused(scenario, String.join("; ", broken));
@@ -48,6 +60,23 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
         boolean otherSteps =
                 !OperatorPolicy.in(adapted, architecture).notes().isEmpty() && !architecture.selfOperated();
         return new ArchitectureChange(scenario, otherSteps ? OperatorPolicy.withStatedTime(adapted) : adapted, null);
+    }
+
+    /** The clients of a global database reach its writer in any region. Elsewhere they need failover endpoints for that. */
+    private static boolean followsWriter(Scenario scenario) {
+        Architecture written = scenario.topology().design();
+        return written.family() == Architecture.Family.AURORA && written.span().several();
+    }
+
+    /** Returns true if a system has point-in-time recovery, and would lack it on another architecture unless it is turned on. */
+    public static boolean losesPointInTime(Scenario scenario, Architecture to) {
+        Architecture written = scenario.topology().design();
+        boolean has = written.family() == Architecture.Family.AURORA
+                || (written.selfOperated() && scenario.settings().nanos("self-managed.log-every") != Long.MAX_VALUE);
+        return has
+                && to.family() != Architecture.Family.AURORA
+                && !to.selfOperated()
+                && !scenario.settings().overridden(POINT_IN_TIME);
     }
 
     private static ArchitectureChange refused(Scenario scenario, String reason) {
@@ -114,7 +143,13 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
         if (span.most() == 1 && names.size() > 1) {
             changes.add("runs only in " + names.get(0) + "; clients in other regions connect across regions");
         }
-        if (span.several() && !adapted.workloads().equals(original.workloads())) {
+        if (losesPointInTime(original, adapted.topology().design())
+                && original.faults().stream().anyMatch(each -> each.action() instanceof Mistake)) {
+            changes.add("has point-in-time recovery, as the scenario's own architecture has");
+        }
+        if (span.several() && !adapted.workloads().equals(original.workloads()) && followsWriter(original)) {
+            changes.add("gives the clients failover endpoints, in place of an endpoint that follows the writer");
+        } else if (span.several() && !adapted.workloads().equals(original.workloads())) {
             changes.add("has an endpoint in each region; clients outside " + names.get(0)
                     + " use their own, and fail over to the others");
         }

@@ -35,6 +35,19 @@ public final class DelayedEffects {
                 .orElse(0);
     }
 
+    /** Returns the time after a failure by which the action of every alarm has usually taken effect, in whole seconds; 0 without one. */
+    public static long reactionNanos(Scenario scenario) {
+        double nanos = scenario.around().monitors().stream()
+                .filter(each -> each.order() != null)
+                .mapToDouble(each -> (double) detectionNanos(each)
+                        + each.notification().quantile(BOUND)
+                        + each.reaction().quantile(BOUND)
+                        + OperatorPolicy.OUTCOME_NANOS)
+                .max()
+                .orElse(0);
+        return (long) Math.ceil(nanos / 1e9) * 1_000_000_000L;
+    }
+
     private static long detectionNanos(MonitorSpec monitor) {
         return (long) ((double) monitor.everyNanos() * (1 + monitor.alarm().of())
                 + monitor.lateness().quantile(BOUND)

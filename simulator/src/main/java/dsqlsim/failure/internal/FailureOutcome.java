@@ -1,5 +1,6 @@
 package dsqlsim.failure.internal;
 
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
@@ -44,18 +45,28 @@ public record FailureOutcome(
     /** Returns the part of the outcome that a {@link ShareTest} counts. */
     public RunSample sample() {
         boolean violated = result.verdict() == RunVerdict.VIOLATED;
-        boolean close = false;
+        double used = 0;
+        CauseKind cause = CauseKind.OTHER;
         String unknown = shortfall;
         for (FaultResult fault : result.faults()) {
             ObjectiveResult objective = fault.objective();
             if (objective != null) {
-                close |= ShareTest.isClose(downtimeSeconds(fault), objective.rto())
-                        || ShareTest.isClose(dataAtRiskSeconds(fault), objective.rpo());
+                used = Math.max(used, ShareTest.used(downtimeSeconds(fault), objective.rto()));
+                used = Math.max(used, ShareTest.used(dataAtRiskSeconds(fault), objective.rpo()));
+                CauseKind own = fault.findings().failingLoad() != null
+                        ? CauseKind.QUEUE
+                        : LongestOutage.of(result, fault, last.down()).kind();
+                cause = cause == CauseKind.QUEUE || own == CauseKind.OTHER ? cause : own;
                 unknown = unknown == null ? whyUnknown(fault) : unknown;
             }
         }
         return new RunSample(
-                violated ? Verdict.MISSED : verdict(), close, violated || shortfall != null, typesVerified, unknown);
+                violated ? Verdict.MISSED : verdict(),
+                used,
+                cause,
+                violated || shortfall != null,
+                typesVerified,
+                unknown);
     }
 
     /** Returns the reason why the run cannot verify a fault's objective; null if it can. */
@@ -85,6 +96,14 @@ public record FailureOutcome(
         double lost = fault.rpo().seconds() == null ? 0 : fault.rpo().seconds();
         RpoExposure exposure = fault.findings().exposure();
         return exposure == null ? lost : Math.max(lost, exposure.seconds());
+    }
+
+    /** Returns the longest downtime after a moment of the run; infinite if it had not ended. An earlier start does not count. */
+    public double downtimeAfter(double moment) {
+        return last.trial().away().stream()
+                .mapToDouble(each -> Math.max(0, each.to() - Math.max(each.from(), moment)))
+                .max()
+                .orElse(0);
     }
 
     /** Returns true if the database was restored from a backup that is older than the run. */

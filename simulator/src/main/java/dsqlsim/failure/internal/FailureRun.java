@@ -56,7 +56,14 @@ public final class FailureRun {
     /** The heartbeats of an idle DSQL cluster cost as much as this many transactions per second. */
     private static final double HEARTBEAT_TRANSACTIONS = 200;
 
-    private final Scenario scenario;
+    /** Transaction types are watched at the light load if that is this many times smaller. */
+    private static final double WATCH_GAIN = 3;
+
+    private Scenario scenario;
+
+    /** The form in which transaction types are watched, if it is not {@link #scenario}. */
+    private Optional<Scenario> forWatching = Optional.empty();
+
     private final long seed;
     private final Options options;
     private boolean judging = true;
@@ -79,6 +86,24 @@ public final class FailureRun {
         this.scenario = scenario;
         this.seed = seed;
         this.options = options;
+    }
+
+    /** Simulates one form of a scale model instead of the scenario itself. Counts, shares and costs still refer to the real load. */
+    public FailureRun on(ScaleModel given, RunFidelity fidelity) {
+        ScaleModel model = options.checks() ? given.withRealHeartbeats() : given;
+        if (model.factor(RunFidelity.LIGHT) >= WATCH_GAIN * model.factor(fidelity)) {
+            forWatching = Optional.of(given.apply(scenario, RunFidelity.LIGHT));
+        }
+        scenario = model.apply(scenario, fidelity);
+        return this;
+    }
+
+    /** Leaves out the control run that measures the database beside the service. Call it after {@link #on}. */
+    public FailureRun withoutDatabaseFigure() {
+        scenario = scenario.toBuilder()
+                .settings(scenario.settings().scaled(scenario.settings().scale().asBrief()))
+                .build();
+        return this;
     }
 
     /** Measures only the downtime, without regard to objectives or budgets. It also follows an outage that outlasts the last repair. */
@@ -133,7 +158,44 @@ public final class FailureRun {
             return outcome(first, last);
         }
         last = withDelayedEffects(last);
-        return typesVerified ? outcome(first, last) : withTypeEvidence(first, last);
+        if (typesVerified) {
+            return outcome(first, last);
+        }
+        return forWatching.isPresent() && lacksEvidence(last)
+                ? watchedAtLightLoad(first, last, limit, shortening)
+                : withTypeEvidence(first, last);
+    }
+
+    private boolean lacksEvidence(Try tried) {
+        long recovered = recoveredNanos(tried);
+        return tried.types.isPresent()
+                && tried.meetsObjectives()
+                && tried.types
+                        .get()
+                        .shortfall(recovered, Math.max(SECOND, tried.endNanos() - recovered) / 1e9)
+                        .isPresent();
+    }
+
+    /** Rare and contended types have the same rate at the light load. Any failure other than conflicts is watched at this run's load. */
+    private FailureOutcome watchedAtLightLoad(Try first, Try last, long limit, Shortening shortening) {
+        FailureRun light = new FailureRun(forWatching.orElseThrow(), seed, options.withoutChecks());
+        light.operated = operated;
+        FailureOutcome watched = light.outcomeAfter(limit, shortening);
+        if (watched.verdict() == Verdict.MET && last.types.orElseThrow().hasNoFailures(recoveredNanos(last))) {
+            return new FailureOutcome(
+                    first.run,
+                    last.run,
+                    last.result,
+                    null,
+                    Math.max(last.seconds, watched.seconds()),
+                    watched.typesVerified());
+        }
+        boolean contention = watched.result().faults().stream()
+                .anyMatch(each -> RecoveryPhase.CONTENTION.is(
+                        LongestOutage.of(watched.result(), each, false).phase()));
+        return watched.verdict() == Verdict.MISSED && contention
+                ? new FailureOutcome(first.run, watched.last(), watched.result(), null, watched.seconds(), false)
+                : withTypeEvidence(first, last);
     }
 
     /** A run that cannot be extended passes only if it is already long enough to show that its recovery lasts. */

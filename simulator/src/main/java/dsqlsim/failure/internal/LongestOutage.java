@@ -1,5 +1,6 @@
 package dsqlsim.failure.internal;
 
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.FaultResult;
@@ -73,5 +74,15 @@ public record LongestOutage(
     boolean isPersistent() {
         return RecoveryPhase.lastsWithFault(phase)
                 || RecoveryPhase.CONTENTION.is(phase) && unserved >= PERSISTENT_SHARE;
+    }
+
+    CauseKind kind() {
+        if (RecoveryPhase.SATURATION.is(phase)
+                || RecoveryPhase.CATCH_UP.is(phase)
+                || RecoveryPhase.SCALE.is(phase)
+                || RecoveryPhase.SLOW.is(phase)) {
+            return CauseKind.QUEUE;
+        }
+        return RecoveryPhase.CONTENTION.is(phase) ? CauseKind.CONFLICTS : CauseKind.OTHER;
     }
 }

@@ -49,6 +49,8 @@ public final class ShareTest {
     /** A run is close if it uses more than this part of a limit. */
     private static final double CLOSE_PART = 0.5;
 
+    private static final double MOST_USED = 1e9;
+
     /** The runs that are requested together, once the first two have passed. It must not depend on the number of threads. */
     private static final int BATCH = 4;
 
@@ -56,20 +58,53 @@ public final class ShareTest {
      * The part of a run's outcome that the test needs.
      *
      * @param verdict null if no objective applies to the run
-     * @param close true if the downtime or the data loss came close to its limit
+     * @param used the largest part of a limit that the downtime or the data loss used; above 1 for a miss
+     * @param cause the kind of cause behind most of the outage
      * @param decisive true if this run alone gives the verdict: it violated a safety check, or it exhausted its budget
      * @param typesVerified true if the run was long enough to show that every transaction type is served
      * @param unknown the reason for an unknown verdict, or null
      */
     public record RunSample(
             @Nullable Verdict verdict,
-            boolean close,
+            double used,
+            CauseKind cause,
             boolean decisive,
             boolean typesVerified,
-            @Nullable String unknown) implements Serializable {
+            @Nullable String unknown)
+            implements Serializable {
+        /** The sample of a run that no objective judges. */
+        public static final RunSample UNJUDGED = new RunSample(null, 0, CauseKind.OTHER, false, false, null);
+
         public boolean passes() {
             return verdict == null || verdict == Verdict.MET;
         }
+
+        /** Returns true if a saturated resource or a backlog caused most of the outage. */
+        public boolean queued() {
+            return cause == CauseKind.QUEUE;
+        }
+
+        /** Returns true if the run came close to a limit. */
+        public boolean close() {
+            return used > CLOSE_PART;
+        }
+
+        /** Returns this run as one that ends the test with its own verdict. */
+        public RunSample asDecisive() {
+            return new RunSample(verdict, used, cause, true, typesVerified, unknown);
+        }
+    }
+
+    /** The causes of an outage, by how well a scale model keeps them. */
+    public enum CauseKind {
+        /** Conflicts. The model keeps them, but they vary by chance, so one run confirms nothing. */
+        CONFLICTS,
+
+        /** A saturated resource or a backlog. The model saturates a little too soon. */
+        QUEUE,
+
+        /** Timers, or no outage. */
+        OTHER
     }
 
     /** The source of the runs of one failure. */
@@ -115,9 +150,14 @@ public final class ShareTest {
         return Integer.parseInt(settings.text(PASS_SHARE).replace("%", "")) / 100.0;
     }
 
-    /** Returns true if a figure is close to its limit. Either may be null. */
-    public static boolean isClose(@Nullable Double seconds, @Nullable Double limit) {
-        return seconds != null && limit != null && seconds > CLOSE_PART * limit;
+    /** Returns the part of a limit that a figure uses. The limit may be null. The result is finite, so that JSON can hold it. */
+    public static double used(double seconds, @Nullable Double limit) {
+        return limit == null || seconds == 0 ? 0 : Math.min(seconds / limit, MOST_USED);
+    }
+
+    /** Returns the runs that a pass takes if none comes close to a limit. */
+    static int runsOfClearPass(double required) {
+        return new ShareTest(required).runsToPass();
     }
 
     /** Makes the runs from {@code from} up to {@code to} as independent tasks. An interruption cancels the test. */

@@ -30,7 +30,7 @@ final class TypeEvidence implements Observer {
     private static final double CORRELATION = 10;
 
     /** Further attempts usually come too late to count as served. */
-    private static final int TIMELY_ATTEMPTS = 3;
+    static final int TIMELY_ATTEMPTS = 3;
 
     /** A type without a sign of trouble needs this many requests. */
     private static final int MIN_REQUESTS = 5;
@@ -230,5 +230,13 @@ final class TypeEvidence implements Observer {
             }
         }
         return true;
+    }
+
+    /** Returns true if every type whose attempts did not abort was served. Otherwise the load itself may be the cause. */
+    boolean hasNoFailures(long recoveredNanos) {
+        return types.stream()
+                .flatMap(List::stream)
+                .map(each -> each.since(recoveredNanos))
+                .allMatch(each -> each.unserved == 0 || each.aborted > 0);
     }
 }

@@ -1,6 +1,7 @@
 package dsqlsim.run.internal;
 
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.internal.RecoveryPhase;
 import java.util.List;
 import java.util.Map;
 
@@ -23,5 +24,13 @@ public record MeasuredOutage(double seconds, Map<String, Double> parts, List<Str
                 ? List.of()
                 : List.copyOf(time.downtime().timers().values());
         return time.seconds() == null ? ENDLESS : new MeasuredOutage(time.seconds(), time.parts(), timers);
+    }
+
+    /** Returns true if queues explain more than a tenth of the outage, so that a much lighter load would shorten it. */
+    public boolean dependsOnLoad() {
+        return RecoveryPhase.CATCH_UP.secondsIn(parts)
+                        + RecoveryPhase.SATURATION.secondsIn(parts)
+                        + RecoveryPhase.SCALE.secondsIn(parts)
+                > seconds / 10;
     }
 }

@@ -57,7 +57,7 @@ class ImportedFactsTest {
         FailureRow row = Assessments.row(system, "zone");
         TargetTrial trial = new TargetTrial(system, row, row.targets().get(0), List.of(), null, null, null);
 
-        assertThat(new MoveToDsql().propose(new Symptom(trial, CellMeasurement.ObjectivePart.RPO)))
+        assertThat(List.of(ArchitectureMoves.of(trial.system()).get("dsql-single-region")))
                 .singleElement()
                 .satisfies(change -> {
                     assertThat(change.text()).endsWith("after replacing the SQL that DSQL refuses");

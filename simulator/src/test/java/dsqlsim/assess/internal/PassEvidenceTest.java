@@ -3,6 +3,7 @@ package dsqlsim.assess.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
@@ -57,7 +58,10 @@ class PassEvidenceTest {
         FailureRow row = Assessments.row(system, "zone");
         SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
         List<Double> rto = IntStream.range(0, Campaign.size(20, 600))
-                .mapToObj(each -> target.run(each).simulate().effect().rto())
+                .mapToObj(each -> target.run(each, false, RunFidelity.FULL)
+                        .simulate()
+                        .effect()
+                        .rto())
                 .sorted()
                 .toList();
 

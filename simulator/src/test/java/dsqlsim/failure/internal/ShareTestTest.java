@@ -2,6 +2,7 @@ package dsqlsim.failure.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.kernel.Randomness;
@@ -15,7 +16,7 @@ class ShareTestTest {
     private static final int SEEDS = 2_000;
 
     private static RunSample run(Verdict verdict, boolean close) {
-        return new RunSample(verdict, close, false, false, null);
+        return new RunSample(verdict, close ? 0.9 : 0.1, CauseKind.OTHER, false, false, null);
     }
 
     private static ShareVerdict<RunSample> tested(int minRuns, IntFunction<RunSample> runs) {
@@ -84,7 +85,7 @@ class ShareTestTest {
 
     @Test
     void oneViolationIsNotOutvoted() {
-        RunSample violation = new RunSample(Verdict.MISSED, false, true, false, null);
+        RunSample violation = new RunSample(Verdict.MISSED, 0, CauseKind.OTHER, true, false, null);
         assertThat(tested(1, number -> number == 19 ? violation : run(Verdict.MET, false))
                         .verdict())
                 .isEqualTo(Verdict.MISSED);

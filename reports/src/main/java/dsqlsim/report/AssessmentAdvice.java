@@ -1,0 +1,98 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import java.util.List;
+
+/**
+ * The advice of an assessment on the file's own architecture. Times are seconds.
+ *
+ * @param rule the condition under which service counts as back, in a sentence
+ * @param options up to three, the recommended one first; empty if nothing is missed, or if no change helps
+ * @param reason the reason for the recommendation; empty without options
+ * @param considered a sentence on each architecture that was tried and is no option
+ * @param attainable for each missed objective, one that the unchanged system meets
+ * @param risks long outages and large losses that no objective covers
+ */
+public record AssessmentAdvice(
+        @JsonProperty(required = true) String rule,
+        @JsonProperty(required = true) List<RemedyOption> options,
+        @JsonProperty(required = true) String reason,
+        @JsonProperty(required = true) List<String> considered,
+        @JsonProperty(required = true) List<AttainableObjective> attainable,
+        @JsonProperty(required = true) List<UnjudgedRisk> risks) {
+    public AssessmentAdvice {
+        options = Frozen.list(options);
+        considered = Frozen.list(considered);
+        attainable = Frozen.list(attainable);
+        risks = Frozen.list(risks);
+    }
+
+    /** The criteria by which an option can lead. */
+    public enum OptionMerit {
+        /** It needs the least disruptive kind of change, and the fewest changes of that kind. */
+        @JsonProperty("least-change")
+        LEAST_CHANGE,
+
+        /** Its database has the lowest monthly cost. */
+        @JsonProperty("lowest-cost")
+        LOWEST_COST,
+
+        /** It has the least downtime and data at risk over the judged failures. */
+        @JsonProperty("best-recovery")
+        BEST_RECOVERY
+    }
+
+    /**
+     * One way to meet the objectives.
+     *
+     * @param summary its changes in plain words
+     * @param edits every difference from the user's file
+     * @param caveats the consequences that the simulation does not show
+     * @param changed the changed system, with every row
+     */
+    public record RemedyOption(
+            @JsonProperty(required = true) List<OptionMerit> merits,
+            @JsonProperty(required = true) List<String> summary,
+            @JsonProperty(required = true) List<String> edits,
+            @JsonProperty(required = true) List<String> caveats,
+            @JsonProperty(required = true) RecommendedChanges changed) {
+        public RemedyOption {
+            merits = Frozen.list(merits);
+            summary = Frozen.list(summary);
+            edits = Frozen.list(edits);
+            caveats = Frozen.list(caveats);
+        }
+    }
+
+    /**
+     * An objective that the unchanged system meets.
+     *
+     * @param rto null if the system meets none, or if the file states none
+     * @param rpo likewise
+     */
+    public record AttainableObjective(
+            @JsonProperty(required = true) String disruption, Double rto, Double rpo) {}
+
+    /**
+     * An outage or a loss of an hour or more that no objective covers.
+     *
+     * @param objective the limit that would cover it: {@code rto} or {@code rpo}
+     * @param kind a stable name of the cause, as in a finding
+     * @param remedy the first light change that reduced it much in one run; null if none did
+     * @param remedied the effect in that run
+     */
+    public record UnjudgedRisk(
+            @JsonProperty(required = true) List<String> failures,
+            @JsonProperty(required = true) String objective,
+            @JsonProperty(required = true) String kind,
+            @JsonProperty(required = true) String title,
+            @JsonProperty(required = true) FailureEffect effect,
+            String remedy,
+            FailureEffect remedied) {
+        public UnjudgedRisk {
+            failures = Frozen.list(failures);
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package dsqlsim.report;
+
+import dsqlsim.report.AssessmentAdvice.RemedyOption;
+import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.ComposedReport.Points;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.ReportTable.TableOf;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The sections of an assessment on its options. */
+final class OptionSections {
+    /** A commit that is this much slower is listed among the things that get worse. */
+    private static final double SLOWER_COMMITS = 1.25;
+
+    private static final double NOTICEABLE_SECONDS = 0.002;
+
+    private final AssessmentResult result;
+    private final List<RemedyOption> options;
+
+    /** An older result has only a recommendation, which is shown as one option. */
+    OptionSections(AssessmentResult result) {
+        this.result = result;
+        RecommendedChanges only = result.recommendation();
+        options = result.advice() != null
+                ? result.advice().options()
+                : only == null
+                        ? List.of()
+                        : List.of(new RemedyOption(List.of(), only.changes(), List.of(), List.of(), only));
+    }
+
+    private String title(RemedyOption option) {
+        List<String> merits = option.merits().stream()
+                .map(each -> each.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                .toList();
+        return "Option " + (options.indexOf(option) + 1)
+                + (merits.isEmpty() || options.size() == 1 ? "" : ": " + String.join(", ", merits));
+    }
+
+    /** Returns the options side by side, for the first page. */
+    Section overview() {
+        if (options.isEmpty()) {
+            return new Section("options", "", List.of());
+        }
+        Map<String, Function<RemedyOption, ReportText>> rows = new LinkedHashMap<>();
+        rows.put("Changes", each -> new ReportText(String.join(". ", each.summary()) + "."));
+        rows.put("Objectives", this::verdict);
+        rows.put("Database cost", each -> new ReportText(cost(each)));
+        rows.put("Gets worse", each -> new ReportText(Story.capitalized(worse(each))));
+        TableOf<String> table = new TableOf<>(List.copyOf(rows.keySet()))
+                .column(CellKind.NAME, "", each -> new ReportText(Tone.STRONG, each));
+        options.forEach(option ->
+                table.column(CellKind.NAME, title(option), row -> rows.get(row).apply(option)));
+        String reason = result.advice() == null ? "" : result.advice().reason();
+        ReportText advice = new ReportText(Tone.STRONG, "Recommended: option 1.")
+                .then(
+                        Tone.PLAIN,
+                        (reason + " " + String.join(" ", options.get(0).caveats())).strip());
+        return new Section(
+                "options", "What to change", List.of(table.table("Options").sideBySide(), advice));
+    }
+
+    private ReportText verdict(RemedyOption option) {
+        List<MatrixCell> judged = option.changed().cells().stream()
+                .filter(each -> each.verdict() != null && each.effect() != null)
+                .toList();
+        List<String> left = judged.stream()
+                .filter(each -> each.verdict() != Verdict.MET)
+                .map(MatrixCell::failure)
+                .toList();
+        PassStatus status = PassStatus.of(option.changed().verdict());
+        double downtime = judged.stream()
+                .map(each -> each.effect().rto())
+                .filter(Objects::nonNull)
+                .mapToDouble(each -> each)
+                .max()
+                .orElse(0);
+        double loss = judged.stream()
+                .map(each -> each.effect().rpo())
+                .filter(Objects::nonNull)
+                .mapToDouble(each -> each)
+                .max()
+                .orElse(0);
+        return new ReportText(status.tone(), status.label())
+                .then(
+                        Tone.PLAIN,
+                        left.isEmpty()
+                                ? (downtime == 0 ? "No downtime" : "Longest downtime " + AssessmentWords.time(downtime))
+                                        + "; " + (loss == 0 ? "no" : AssessmentWords.time(loss) + " of")
+                                        + " data at risk"
+                                : "Still not met: " + FailureTitles.listed(result, left));
+    }
+
+    private String cost(RemedyOption option) {
+        Double now = result.own().cost();
+        Double then = option.changed().system().cost();
+        if (now == null || then == null) {
+            return "not estimated";
+        }
+        return AssessmentWords.costChange(then - now, now).equals("same")
+                ? Figures.value(now, "USD") + " a month, as now"
+                : Figures.value(then, "USD") + " a month; now " + Figures.value(now, "USD");
+    }
+
+    /** The downtime of a system that does not say where its application runs covers only the database, so it is not compared. */
+    private String worse(RemedyOption option) {
+        List<String> clauses = new ArrayList<>();
+        boolean placed = false;
+        for (MatrixCell before : result.column(result.own().name())) {
+            Optional<MatrixCell> after =
+                    CellChange.same(before, option.changed().cells());
+            if (after.isPresent()) {
+                boolean nowCounted = countsApplication(after.get()) && !countsApplication(before);
+                for (String each : CellChange.worse(before, after.get())) {
+                    if (nowCounted && each.startsWith(CellChange.DOWNTIME)) {
+                        placed = true;
+                    } else {
+                        clauses.add(FailureTitles.of(result, before.failure()) + ": " + each);
+                    }
+                }
+            }
+        }
+        Double was = result.own().commitP50();
+        Double is = option.changed().system().commitP50();
+        if (was != null && is != null && is > SLOWER_COMMITS * was && is > was + NOTICEABLE_SECONDS) {
+            clauses.add("A commit takes " + Figures.duration(is) + " instead of " + Figures.duration(was));
+        }
+        if (placed) {
+            clauses.add("Downtime now includes the application's");
+        }
+        return (clauses.isEmpty() ? "nothing that was measured" : String.join(". ", clauses)) + ".";
+    }
+
+    /** Returns true if the application, and not the database, decides a cell's downtime. */
+    private static boolean countsApplication(MatrixCell cell) {
+        ServiceRecovery both =
+                cell.effect() == null ? null : cell.effect().detail().application();
+        return both != null && !Objects.equals(both.service(), both.database());
+    }
+
+    /** Returns every row and every edit of each option. */
+    Section details() {
+        List<ReportBlock> blocks = new ArrayList<>();
+        if (!options.isEmpty()) {
+            Map<String, List<MatrixCell>> columns = new LinkedHashMap<>();
+            columns.put("As it is", result.column(result.own().name()));
+            options.forEach(each -> columns.put(title(each), each.changed().cells()));
+            blocks.add(MatrixSections.sideBySide(result, columns));
+        }
+        for (RemedyOption option : options) {
+            List<ReportBlock> parts = new ArrayList<>();
+            parts.add(new ReportText(
+                    String.join(". ", option.changed().changes()) + ". " + String.join(" ", option.caveats())));
+            parts.add(new Points(
+                    option.edits().stream()
+                            .map(each -> new ReportText(Tone.SOFT, each))
+                            .toList(),
+                    Integer.MAX_VALUE));
+            blocks.add(new Section(
+                    "option",
+                    title(option),
+                    "With --out, the corrected scenario is " + option.changed().scenario() + ".",
+                    parts));
+        }
+        if (result.advice() != null && !result.advice().considered().isEmpty()) {
+            blocks.add(new Section(
+                    "considered",
+                    "Other architectures that were tried",
+                    "",
+                    List.of(new Points(
+                            result.advice().considered().stream()
+                                    .map(ReportText::new)
+                                    .toList(),
+                            Integer.MAX_VALUE))));
+        }
+        return new Section("option-details", "The options in detail", blocks);
+    }
+
+    /** Returns the options for a terminal. */
+    List<Section> brief() {
+        List<Section> sections = new ArrayList<>();
+        for (RemedyOption option : options) {
+            boolean first = sections.isEmpty();
+            List<ReportText> lines = new ArrayList<>(option.changed().changes().stream()
+                    .map(each -> new ReportText(each + "."))
+                    .toList());
+            List<ReportBlock> blocks = new ArrayList<>(List.of(
+                    new Points(lines, Integer.MAX_VALUE),
+                    verdict(option),
+                    new ReportText("Database cost: " + cost(option) + ". Gets worse: " + worse(option))));
+            if (first && result.advice() != null) {
+                blocks.add(new ReportText(result.advice().reason()));
+            }
+            sections.add(new Section("option", title(option), first ? "recommended" : "", blocks));
+        }
+        if (result.advice() != null) {
+            sections.add(new Section(
+                    "attainable",
+                    "",
+                    result.advice().attainable().stream()
+                            .map(each -> new ReportText(FirstPage.attainable(result, each)))
+                            .toList()));
+        }
+        return sections;
+    }
+}

@@ -1,0 +1,100 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.fault.Disruption;
+import dsqlsim.kernel.Durations;
+import dsqlsim.report.AssessmentAdvice.AttainableObjective;
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Finds, for each objective that a system misses, a round one that it meets as it is. That claim is tested like any other pass. */
+final class AttainableObjectives {
+    private static final List<Integer> ROUND_SECONDS = List.of(
+            1, 2, 5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1_200, 1_800, 2_700, 3_600, 5_400, 7_200, 14_400, 28_800,
+            43_200, 86_400, 108_000, 172_800, 604_800);
+
+    /** Further seeds can be slower than the few that showed the miss. */
+    private static final double HEADROOM = 1.15;
+
+    private static final int MAX_TRIES = 4;
+
+    private AttainableObjectives() {}
+
+    static List<AttainableObjective> of(Trials trials, List<Symptom> symptoms) {
+        Map<Disruption, List<Symptom>> byObjective = new LinkedHashMap<>();
+        symptoms.stream()
+                .filter(each -> each.part() != ObjectivePart.PLACEMENT)
+                .forEach(each -> byObjective
+                        .computeIfAbsent(each.trial().row().disruption(), key -> new ArrayList<>())
+                        .add(each));
+        List<AttainableObjective> all = new ArrayList<>();
+        trials.each(List.copyOf(byObjective.values()), each -> search(trials, each))
+                .forEach(each -> each.ifPresent(all::add));
+        return all;
+    }
+
+    private static Optional<AttainableObjective> search(Trials trials, List<Symptom> symptoms) {
+        FailureRow row = symptoms.get(0).trial().row();
+        Map<ObjectivePart, Double> limits = new TreeMap<>();
+        List<Symptom> missing = symptoms;
+        for (int round = 0; round < MAX_TRIES; round++) {
+            for (Symptom each : missing) {
+                double limit = Math.max(each.losesData() ? row.rpoSeconds() : row.rtoSeconds(), HEADROOM * each.harm());
+                limits.merge(
+                        each.part(),
+                        ROUND_SECONDS.stream()
+                                .filter(seconds -> seconds > limit)
+                                .findFirst()
+                                .map(Integer::doubleValue)
+                                .orElse(Double.POSITIVE_INFINITY),
+                        Math::max);
+            }
+            if (limits.values().stream().allMatch(each -> each.isInfinite())) {
+                return Optional.of(found(row, limits));
+            }
+            missing = new ArrayList<>();
+            for (Symptom each : symptoms) {
+                Optional<SystemTarget> relaxed = each.trial()
+                        .place()
+                        .edited(file -> write(
+                                SystemFile.section(
+                                        file.map("objectives"), row.disruption().label()),
+                                limits));
+                if (relaxed.isEmpty()) {
+                    return Optional.empty();
+                }
+                Symptom.of(trials.target(
+                                relaxed.get().system(),
+                                relaxed.get().row(),
+                                relaxed.get().target()))
+                        .stream()
+                        .filter(other -> other.part() != ObjectivePart.PLACEMENT)
+                        .forEach(missing::add);
+            }
+            if (missing.isEmpty()) {
+                return Optional.of(found(row, limits));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static void write(YamlMap objective, Map<ObjectivePart, Double> limits) {
+        limits.forEach((part, seconds) -> objective.put(
+                part == ObjectivePart.RPO ? "rpo" : "rto",
+                seconds.isInfinite() ? null : Durations.format(seconds * 1e9)));
+    }
+
+    private static AttainableObjective found(FailureRow row, Map<ObjectivePart, Double> limits) {
+        double rto = limits.getOrDefault(ObjectivePart.RTO, row.rtoSeconds());
+        double rpo = limits.getOrDefault(ObjectivePart.RPO, row.rpoSeconds());
+        return new AttainableObjective(
+                row.disruption().label(),
+                Double.isFinite(rto) ? (Double) rto : null,
+                Double.isFinite(rpo) ? (Double) rpo : null);
+    }
+}

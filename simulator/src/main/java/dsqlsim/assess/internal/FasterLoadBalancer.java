@@ -1,0 +1,41 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.fault.Disruption;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.List;
+
+/** Takes the application instances of a lost zone out of service sooner, or gives a workload instances in other zones. */
+final class FasterLoadBalancer implements Remedy {
+    private static final String ID = "application.health-check";
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        List<WorkloadSpec> workloads = symptom.system().scenario().workloads();
+        if (symptom.losesData()
+                || symptom.trial().row().disruption() != Disruption.ZONE
+                || workloads.stream().noneMatch(WorkloadSpec::hosted)) {
+            return List.of();
+        }
+        if (workloads.stream().anyMatch(FasterLoadBalancer::isInOneZone)) {
+            return List.of(SystemChange.ofWorkloads(
+                    "Run the application in every zone (zone)",
+                    ChangeEffort.CONFIGURATION,
+                    FasterLoadBalancer::isInOneZone,
+                    workload -> workload.remove("zone")));
+        }
+        return symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH)
+                        && symptom.system().settings().distribution(ID).mean() > 12e9
+                ? List.of(SystemChange.ofSetting(
+                        "Let the load balancer check the application every 5 s",
+                        ChangeEffort.CONFIGURATION,
+                        ID,
+                        "uniform(7s, 12s)"))
+                : List.of();
+    }
+
+    static boolean isInOneZone(WorkloadSpec workload) {
+        return workload.hosted() && workload.zone() != null;
+    }
+}

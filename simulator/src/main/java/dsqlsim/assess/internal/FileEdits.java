@@ -1,0 +1,61 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.yaml.internal.YamlList;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Lists the differences between two versions of a file, so that no edit of an option goes unnamed. */
+final class FileEdits {
+    private FileEdits() {}
+
+    /** Returns one line for each value that differs: {@code settings.backup.every: 1h (was 24h)}. */
+    static List<String> between(YamlMap before, YamlMap after) {
+        List<String> edits = new ArrayList<>();
+        compare("", before, after, edits);
+        return edits;
+    }
+
+    private static void compare(String path, YamlNode before, YamlNode after, List<String> edits) {
+        String prefix = path.isEmpty() ? "" : path + ".";
+        if (after instanceof YamlMap is && (before instanceof YamlMap || (before == null && path.equals("settings")))) {
+            YamlMap was = before == null ? new YamlMap() : (YamlMap) before;
+            Set<String> keys = new LinkedHashSet<>(is.keys());
+            keys.addAll(was.keys());
+            keys.forEach(key -> compare(prefix + key, was.get(key), is.get(key), edits));
+        } else if (before instanceof YamlList was
+                && after instanceof YamlList is
+                && was.elements().size() == is.elements().size()
+                && is.elements().stream().allMatch(YamlMap.class::isInstance)) {
+            for (int i = 0; i < is.elements().size(); i++) {
+                String name = is.maps().get(i).text("name");
+                compare(
+                        prefix + (name == null ? Integer.toString(i) : name),
+                        was.elements().get(i),
+                        is.elements().get(i),
+                        edits);
+            }
+        } else if (!line(before).equals(line(after))) {
+            edits.add(path
+                    + (after == null
+                            ? ": removed"
+                            : ": " + line(after) + (before == null ? "" : " (was " + line(before) + ")")));
+        }
+    }
+
+    private static String line(YamlNode node) {
+        if (node instanceof YamlMap map) {
+            return map.keys().stream()
+                    .map(key -> key + ": " + line(map.get(key)))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        if (node instanceof YamlList list) {
+            return list.elements().stream().map(FileEdits::line).collect(Collectors.joining(", ", "[", "]"));
+        }
+        return node == null ? "" : String.valueOf(node.text());
+    }
+}

@@ -1,0 +1,58 @@
+package dsqlsim.cli;
+
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.AssessmentCover;
+import dsqlsim.report.BaselineChanges;
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.ResultJson.UnreadableResultException;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The options of {@code assess} that prepare its document for a review. They do not affect any run. */
+final class ReviewOptions {
+    @Option(
+            names = "--baseline",
+            paramLabel = "RESULT",
+            description =
+                    "Say what changed since an earlier assessment: its JSON file or its folder. A regression gives exit status 1. The new result may replace RESULT.")
+    private Path file;
+
+    @Option(names = "--owner", paramLabel = "TEXT", description = "The owner of the system, for the title block.")
+    private String owner;
+
+    @Option(
+            names = "--date",
+            paramLabel = "TEXT",
+            description = "The date for the title block. Default: none, so that equal inputs give equal files.")
+    private String date;
+
+    private AssessmentResult baseline;
+
+    /** Reads the baseline before anything is run, and refuses one of another system. */
+    void read(Scenario scenario) throws InvalidScenario {
+        if (file == null) {
+            return;
+        }
+        String path = (Files.isDirectory(file) ? file.resolve("assessment.json") : file).toString();
+        try {
+            baseline = ResultJson.readAssessment(InputFiles.data(path));
+        } catch (UnreadableResultException e) {
+            throw InputFiles.problem("--baseline " + path, e.getMessage());
+        }
+        if (!baseline.scenario().name().equals(scenario.name())) {
+            throw InputFiles.problem(
+                    "--baseline " + path,
+                    "expected an assessment of " + scenario.name() + ", found one of "
+                            + baseline.scenario().name());
+        }
+    }
+
+    AssessmentResult addTo(AssessmentResult result) {
+        return result.forReview(
+                owner == null && date == null ? null : new AssessmentCover(owner, date),
+                baseline == null ? null : BaselineChanges.between(baseline, result));
+    }
+}

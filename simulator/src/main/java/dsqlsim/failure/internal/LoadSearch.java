@@ -1,0 +1,238 @@
+package dsqlsim.failure.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.kernel.internal.LoadScale.TypeScale;
+import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.txn.Verb;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds a {@link SmallerLoad} that keeps the contention of a scenario. It first folds every written table, and checks that guess with a
+ * second sample. A table whose contention changed stays as it is, and the types that use it keep their rate.
+ */
+final class LoadSearch {
+    /** A rare type keeps this many transactions per second, or all that it has. */
+    private static final double MIN_TYPE_RATE = 0.2;
+
+    /** A workload keeps this many transactions per second or clients, so that its outages can be measured. */
+    private static final double MIN_WORKLOAD_RATE = 10;
+
+    private static final int MIN_CLIENTS = 20;
+
+    /** A token bucket keeps this many tokens. */
+    private static final double MIN_TOKENS = 5;
+
+    /** An upper estimate of the time for which an attempt on DSQL is exposed to conflicts after a failure. */
+    private static final double OPTIMISTIC_SECONDS = 0.2;
+
+    /** The same for architectures that hold locks during a stall, or that overwrite updates during a partition. */
+    private static final double STALLED_SECONDS = 10;
+
+    /** Contention is negligible if it can fail only this part of the tolerated share. */
+    private static final double NEGLIGIBLE = 0.1;
+
+    /** The copy may have this much less and this much more contention, beyond the error of the samples. */
+    private static final double LESS = 0.95;
+
+    private static final double MORE = 1.3;
+
+    /** A smaller gain is not worth an approximation. */
+    private static final double MIN_FACTOR = 1.5;
+
+    private final Scenario scenario;
+    private final List<WorkloadSpec> workloads;
+    private final boolean optimistic;
+    private final double tolerated;
+    private final RowContention real;
+
+    LoadSearch(Scenario scenario) {
+        this.scenario = scenario;
+        workloads = scenario.workloads();
+        optimistic = scenario.topology().design().family() == Family.DSQL;
+        double served = scenario.settings().number("measure.served-share");
+        for (Scenario.Objective each : scenario.objectives()) {
+            served = Math.max(served, each.servedShare());
+        }
+        tolerated = 1 - served;
+        real = contention(workloads);
+    }
+
+    private RowContention contention(List<WorkloadSpec> load) {
+        return new RowContention(load, scenario.isolation() == Scenario.Isolation.SERIALIZABLE);
+    }
+
+    private boolean matters(int w, int t, double claimsPerSecond) {
+        WorkloadSpec workload = workloads.get(w);
+        double exposed = (optimistic ? OPTIMISTIC_SECONDS : STALLED_SECONDS)
+                + workload.transactions().get(t).work().mean() / 1e9;
+        double failing = 1;
+        for (int i = 0;
+                i
+                        < (optimistic
+                                ? Math.min(
+                                        TypeEvidence.TIMELY_ATTEMPTS,
+                                        workload.retry().attempts())
+                                : 1);
+                i++) {
+            failing *= claimsPerSecond * exposed;
+        }
+        return failing > NEGLIGIBLE * tolerated;
+    }
+
+    /**
+     * Returns the smallest load near a rate; the real one if none is much smaller.
+     *
+     * @param minPool a pool keeps this many connections, or all that it has
+     * @param keepsPoolUse true to keep the utilization of pools and servers, and to thin a workload only as far as its pool can follow
+     */
+    SmallerLoad near(double perSecond, int minPool, boolean keepsPoolUse) {
+        double most = LoadEstimate.rate(scenario) / perSecond;
+        for (WorkloadSpec each : workloads) {
+            // One weight for all busy workloads lets them share folded tables.
+            if (keepsPoolUse && LoadEstimate.rate(each) > perSecond) {
+                most = Math.min(most, (double) each.connections().pool() / minPool);
+            }
+        }
+        SmallerLoad best = SmallerLoad.REAL;
+        for (int weight = (int) Math.min(most, Integer.MAX_VALUE);
+                weight >= 2 && weight > MIN_FACTOR * best.factor();
+                weight /= 2) {
+            SmallerLoad tried = checked(weight, minPool, keepsPoolUse);
+            if (tried.factor() >= MIN_FACTOR * best.factor()) {
+                best = tried;
+            }
+        }
+        return best;
+    }
+
+    private SmallerLoad checked(int weight, int minPool, boolean keepsPoolUse) {
+        Set<String> exact = new TreeSet<>();
+        while (true) {
+            SmallerLoad load = thinned(weight, exact, minPool, keepsPoolUse);
+            if (load.factor() < MIN_FACTOR || !exact.addAll(changedTables(contention(load.workloads(workloads))))) {
+                return load;
+            }
+        }
+    }
+
+    /** Returns the tables of the types whose contention matters, and differs in a copy. */
+    private Set<String> changedTables(RowContention copy) {
+        Set<String> changed = new TreeSet<>();
+        for (int w = 0; w < workloads.size(); w++) {
+            for (int t = 0; t < real.types.get(w).size(); t++) {
+                RowContention.TypeContention was = real.types.get(w).get(t);
+                RowContention.TypeContention is = copy.types.get(w).get(t);
+                double meetings = (double) (is.meetings == 0 ? was.meetings : Math.min(was.meetings, is.meetings));
+                double error = 1 + 4 / Math.sqrt(Math.max(1, meetings));
+                boolean less = was.meetings > 0 && is.claimsPerSecond * error < LESS * was.claimsPerSecond;
+                boolean more = was.meetings > 0 && is.claimsPerSecond > MORE * error * was.claimsPerSecond;
+                if ((less || more) && matters(w, t, Math.max(was.claimsPerSecond, is.claimsPerSecond))) {
+                    changed.addAll(was.tables);
+                    changed.addAll(more ? is.tables : Set.of());
+                }
+            }
+        }
+        return changed;
+    }
+
+    private SmallerLoad thinned(int weight, Set<String> exact, int minPool, boolean keepsPoolUse) {
+        List<WorkloadScale> scales = new ArrayList<>();
+        Map<String, Integer> folds = new TreeMap<>();
+        double[] rowsWritten = new double[2];
+        for (WorkloadSpec workload : workloads) {
+            List<TypeScale> types =
+                    types(workload, Math.min(weight, mostWeight(workload, keepsPoolUse ? minPool : 0)), exact);
+            for (int t = 0; t < types.size(); t++) {
+                TypeScale type = types.get(t);
+                double rows = type.rate() * real.types.get(scales.size()).get(t).meanRowsWritten;
+                rowsWritten[0] += rows / type.weight();
+                rowsWritten[1] += rows;
+                claimedTables(workload, workload.transactions().get(t))
+                        .filter(each -> !exact.contains(each))
+                        .forEach(each -> folds.merge(each, type.weight(), Math::max));
+            }
+            scales.add(new WorkloadScale(types, connections(workload, types, minPool, SmallerLoad.room(keepsPoolUse))));
+        }
+        return new SmallerLoad(
+                new LoadScale(scales, 0, keepsPoolUse, false),
+                folds,
+                rowsWritten[1] == 0 ? 1 : rowsWritten[0] / rowsWritten[1]);
+    }
+
+    private static int mostWeight(WorkloadSpec workload, int minPool) {
+        double most = workload.arrivals() instanceof ArrivalsSpec.Closed closed
+                ? (double) closed.count() / MIN_CLIENTS
+                : LoadEstimate.rate(workload) / MIN_WORKLOAD_RATE;
+        if (minPool > 0) {
+            most = Math.min(most, (double) workload.connections().pool() / minPool);
+        }
+        if (workload.retry().bucket() != null) {
+            most = Math.min(most, workload.retry().bucket().capacity() / MIN_TOKENS);
+        }
+        return (int) Math.max(1, most);
+    }
+
+    /** The clients of a closed loop and the tokens of a bucket are shared by all types, so those get one weight. */
+    private List<TypeScale> types(WorkloadSpec workload, int weight, Set<String> exact) {
+        boolean shared = workload.arrivals() instanceof ArrivalsSpec.Closed
+                || workload.retry().bucket() != null;
+        boolean anyKept = workload.transactions().stream().anyMatch(each -> keepsRate(workload, each, exact));
+        List<TypeScale> types = new ArrayList<>();
+        for (TransactionSpec each : workload.transactions()) {
+            double rate = LoadEstimate.rate(workload, each);
+            boolean kept = shared ? anyKept : keepsRate(workload, each, exact);
+            int own = shared ? weight : (int) Math.max(1, Math.min(weight, rate / MIN_TYPE_RATE));
+            types.add(new TypeScale(kept ? 1 : own, rate, each.writes() > 0));
+        }
+        return types;
+    }
+
+    /** Bulk commits of DSQL take turns in a queue of their own, which is not scaled. */
+    private boolean keepsRate(WorkloadSpec workload, TransactionSpec type, Set<String> exact) {
+        return claimedTables(workload, type).anyMatch(exact::contains)
+                || (optimistic && type.writes() > scenario.settings().number("bulk.threshold"));
+    }
+
+    private static Stream<String> claimedTables(WorkloadSpec workload, TransactionSpec type) {
+        if (type.script() == null) {
+            return RowContention.claims(type) ? Stream.of(workload.keys().table()) : Stream.empty();
+        }
+        return SmallerLoad.references(type)
+                .filter(each -> each.verb() != Verb.READ && each.table().hasKey())
+                .map(each -> each.table().name());
+    }
+
+    /**
+     * Returns the real connections per simulated one. Reads, writes and client time hold a connection for different times, and a failure
+     * changes their ratio. The pool therefore shrinks as much as the most thinned type, plus room for the least time that the others hold it.
+     */
+    private static double connections(WorkloadSpec workload, List<TypeScale> types, int minPool, double tightness) {
+        int pool = workload.connections().pool();
+        int most = types.stream().mapToInt(TypeScale::weight).max().orElseThrow();
+        if (most == 1) {
+            return 1;
+        }
+        double room = 0;
+        for (int t = 0; t < types.size(); t++) {
+            TypeScale type = types.get(t);
+            room += type.rate()
+                    * (1.0 / type.weight() - 1.0 / most)
+                    * LoadEstimate.leastSeconds(workload.transactions().get(t));
+        }
+        double exact = workload.arrivals() instanceof ArrivalsSpec.Closed closed && pool >= closed.count()
+                ? Math.ceil((double) pool / most)
+                : Math.floor(tightness * pool / most + room);
+        return pool / Math.max(Math.min(pool, Math.floor(Math.min(1, tightness) * minPool)), Math.min(pool, exact));
+    }
+}

@@ -1,0 +1,246 @@
+package dsqlsim.failure.internal;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.Disruption;
+import dsqlsim.fault.HotKeys;
+import dsqlsim.kernel.Durations;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cheaper forms of one system. The {@linkplain RunFidelity#SCALED scaled} form errs towards failure: its pools, limits and servers are
+ * a little tighter than the real ones. The {@linkplain RunFidelity#LIGHT light} form has room in all of them, so it shows only timers, clients and conflicts. In both, DSQL's
+ * leaders send fewer heartbeats. {@link FidelityLadder} checks each form against the next.
+ *
+ * <p>A model fits every scenario with the same workloads and architecture, whatever its faults and timers are.
+ *
+ * @param heartbeatNanos the interval between the closed timestamps of both forms; 0 if they have the real one
+ * @param slowLeaders true if the light form slows the timers of DSQL's leaders, which makes a failover longer
+ * @param obstacle the reason why a heavy load is not scaled, as a clause; null if it is scaled or light
+ */
+public record ScaleModel(
+        SmallerLoad scaled,
+        SmallerLoad light,
+        long heartbeatNanos,
+        boolean slowLeaders,
+        @Nullable String obstacle) implements Serializable {
+    /** The parameter that turns the model off. */
+    public static final String SETTING = "measure.scale-model";
+
+    /** The model whose every form is the real system. */
+    public static final ScaleModel NONE = new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, 0, false, null);
+
+    private static final double SCALED_RATE = 200;
+    private static final double LIGHT_RATE = 20;
+
+    /** A smaller pool behaves differently, because a single dead connection is a large part of it. */
+    private static final int SCALED_POOL = 20;
+
+    private static final int LIGHT_POOL = 10;
+
+    /** A load from this rate on is slow enough to need an explanation if it is not scaled. */
+    private static final double HEAVY_RATE = 1_000;
+
+    private static final long MILLISECOND = 1_000_000L;
+    private static final long HEARTBEAT_NANOS = 100 * MILLISECOND;
+
+    /** A stall begins up to one interval late, so the interval is at most this part of a timeout or of the latency that counts as served. */
+    private static final int HEARTBEATS_PER_LIMIT = 10;
+
+    private static final String HEARTBEAT = "adjudicator.promise-interval";
+
+    /** The light form can multiply the timers of a leader by this factor. */
+    private static final int LEADER_SLOWDOWN = 10;
+
+    /** With an RTO from this length on, the seconds that slow leaders add in several regions do not matter. */
+    private static final long LONG_RTO_NANOS = 120_000 * MILLISECOND;
+
+    private static final List<String> LEADER_TIMERS = List.of(
+            "adjudicator.election-timeout",
+            "adjudicator.keepalive-interval",
+            "adjudicator.lease",
+            "adjudicator.lease-renewal");
+
+    /** Builds the model of a system. That samples its transactions, so keep the result. */
+    public static ScaleModel of(Scenario scenario) {
+        if (!scenario.settings().on(SETTING)) {
+            return NONE;
+        }
+        double rate = LoadEstimate.rate(scenario);
+        String obstacle = obstacle(scenario);
+        if (obstacle != null) {
+            return new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, 0, false, rate < HEAVY_RATE ? null : obstacle);
+        }
+        long heartbeatNanos = heartbeatNanos(scenario);
+        boolean slowLeaders = heartbeatNanos == HEARTBEAT_NANOS
+                && !scenario.topology().design().span().several();
+        if (rate < 3 * LIGHT_RATE) {
+            return new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, heartbeatNanos, slowLeaders, null);
+        }
+        LoadSearch search = new LoadSearch(scenario);
+        SmallerLoad scaled = search.near(SCALED_RATE, SCALED_POOL, true);
+        SmallerLoad light = search.near(LIGHT_RATE, LIGHT_POOL, false);
+        if (scaled.scale().isReal() && rate >= HEAVY_RATE) {
+            obstacle = light.scale().isReal()
+                    ? "most of its transactions contend for rows that a smaller load would leave idle"
+                    : "its pools, token buckets or contended rows are too few to shrink";
+        }
+        return new ScaleModel(
+                scaled, light.factor() >= scaled.factor() ? light : scaled, heartbeatNanos, slowLeaders, obstacle);
+    }
+
+    private static @Nullable String obstacle(Scenario scenario) {
+        if (scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
+            return "a workload has a schedule";
+        }
+        if (scenario.around().cache() != null) {
+            return "the hit rate of its cache depends on the load";
+        }
+        if (scenario.stopAttempts() > 0) {
+            return "'stop' counts its attempts";
+        }
+        return null;
+    }
+
+    private static long heartbeatNanos(Scenario scenario) {
+        Settings settings = scenario.settings();
+        if (scenario.topology().design().family() != Family.DSQL
+                || settings.overridden(HEARTBEAT)
+                || settings.nanos(HEARTBEAT) == 0) {
+            return 0;
+        }
+        double limit = settings.nanos("measure.served-within");
+        for (Scenario.Objective each : scenario.objectives()) {
+            limit = each.withinNanos() < 0 ? limit : Math.min(limit, (double) each.withinNanos());
+        }
+        for (WorkloadSpec each : scenario.workloads()) {
+            limit = Math.min(limit, (double) Math.min(each.timeoutNanos(), each.deadlineNanos()));
+        }
+        long nanos = Math.min(HEARTBEAT_NANOS, MILLISECOND * (long) (limit / HEARTBEATS_PER_LIMIT / MILLISECOND));
+        return nanos < 2 * settings.nanos(HEARTBEAT) ? 0 : nanos;
+    }
+
+    /** Returns the model for one scenario of its system. Some faults and all safety checks need the real one. */
+    public ScaleModel forFaultsOf(Scenario scenario) {
+        if (scenario.faults().stream().anyMatch(each -> each.action() instanceof HotKeys)) {
+            return new ScaleModel(
+                    SmallerLoad.REAL,
+                    SmallerLoad.REAL,
+                    0,
+                    false,
+                    !scalesLoad() ? obstacle : "the fault hot-keys depends on the load of single rows");
+        }
+        if (FailureRun.checkedIfUnsafe(scenario).checks()) {
+            return new ScaleModel(
+                    SmallerLoad.REAL,
+                    SmallerLoad.REAL,
+                    0,
+                    false,
+                    !scalesLoad() ? obstacle : "a safety violation is more likely at the real load");
+        }
+        // Users move to a standby more slowly than any leader is replaced, and such runs are long.
+        boolean movesUsers = scenario.workloads().stream().anyMatch(WorkloadSpec::hosted)
+                && !scenario.faults().isEmpty()
+                && scenario.faults().stream().allMatch(each -> each.disruption() == Disruption.REGION)
+                && scenario.objectives().stream()
+                        .noneMatch(each -> each.disruption() == Disruption.REGION
+                                && each.rtoNanos() >= 0
+                                && each.rtoNanos() < LONG_RTO_NANOS);
+        return movesUsers && heartbeatNanos == HEARTBEAT_NANOS
+                ? new ScaleModel(scaled, light, heartbeatNanos, true, obstacle)
+                : this;
+    }
+
+    /** Returns the highest fidelity that simulates the same as this one. */
+    public RunFidelity effective(RunFidelity fidelity) {
+        if (fidelity == RunFidelity.LIGHT && (slowLeaders || !light.equals(scaled))) {
+            return fidelity;
+        }
+        return fidelity == RunFidelity.FULL || (heartbeatNanos == 0 && !scalesLoad())
+                ? RunFidelity.FULL
+                : RunFidelity.SCALED;
+    }
+
+    /** Returns true if the scaled form has a smaller load. */
+    public boolean scalesLoad() {
+        return !scaled.scale().isReal();
+    }
+
+    /** Returns the form of the runs whose whole result is reported. Sparse heartbeats alone save too little to give up exact figures. */
+    public RunFidelity reported() {
+        return scalesLoad() ? RunFidelity.SCALED : RunFidelity.FULL;
+    }
+
+    /** Returns this model with the real heartbeats, which safety checks need. */
+    ScaleModel withRealHeartbeats() {
+        return new ScaleModel(scaled, light, 0, false, obstacle);
+    }
+
+    /** Returns the real transactions per simulated one. */
+    public double factor(RunFidelity fidelity) {
+        return fidelity == RunFidelity.FULL ? 1 : (fidelity == RunFidelity.LIGHT ? light : scaled).factor();
+    }
+
+    /** Returns a scenario of the model's system in one form. Its runs must have no safety checks. */
+    public Scenario apply(Scenario scenario, RunFidelity fidelity) {
+        RunFidelity form = effective(fidelity);
+        if (form == RunFidelity.FULL) {
+            return scenario;
+        }
+        SmallerLoad load = form == RunFidelity.LIGHT ? light : scaled;
+        Scenario smaller = load.applyTo(scenario);
+        Settings settings = smaller.settings()
+                .scaled(new LoadScale(
+                        load.scale().workloads(),
+                        heartbeatNanos,
+                        load.scale().loadsServers(),
+                        form == RunFidelity.LIGHT));
+        if (form == RunFidelity.LIGHT && slowLeaders && LEADER_TIMERS.stream().noneMatch(settings::overridden)) {
+            for (String id : LEADER_TIMERS) {
+                long[] real = id.endsWith("election-timeout") ? settings.range(id) : new long[] {settings.nanos(id)};
+                settings = settings.withDefault(
+                        id,
+                        Arrays.stream(real)
+                                .mapToObj(each -> Durations.format((double) each * LEADER_SLOWDOWN))
+                                .collect(Collectors.joining("..")));
+            }
+        }
+        return smaller.toBuilder().settings(settings).build();
+    }
+
+    /** Returns the notes that say where the figures of some architectures come from. Architectures with the same note share it. */
+    public static List<String> notes(Map<String, ScaleModel> byArchitecture) {
+        Map<String, List<String>> subjects = new LinkedHashMap<>();
+        byArchitecture.forEach((name, model) -> model.note()
+                .ifPresent(note -> subjects.computeIfAbsent(note, each -> new ArrayList<>())
+                        .add(name)));
+        List<String> notes = new ArrayList<>();
+        subjects.forEach((note, names) -> notes.add((names.size() > 1 && names.size() == byArchitecture.size()
+                        ? "all architectures"
+                        : String.join(", ", names))
+                + " " + note));
+        return notes;
+    }
+
+    private Optional<String> note() {
+        if (obstacle != null) {
+            return Optional.of("ran at full size, because " + obstacle);
+        }
+        return scaled.scale().isReal()
+                ? Optional.empty()
+                : Optional.of("used a scale model with 1/" + Math.round(scaled.factor())
+                        + " of the load for shortened runs; close calls were confirmed at full size (see --full)");
+    }
+}

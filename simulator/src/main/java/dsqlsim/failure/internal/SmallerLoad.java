@@ -1,0 +1,215 @@
+package dsqlsim.failure.internal;
+
+import dsqlsim.expression.Builtin;
+import dsqlsim.expression.Expression;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.RetrySpec;
+import dsqlsim.workload.RetrySpec.RetryTokens;
+import dsqlsim.workload.Script;
+import dsqlsim.workload.Script.KeyPart;
+import dsqlsim.workload.Script.RowReference;
+import dsqlsim.workload.Script.StepSpec;
+import dsqlsim.workload.TableSpec;
+import dsqlsim.workload.TableSpec.KeyRange;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.WorkloadSpec.KeysSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.io.Serializable;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * A copy of a load with fewer transactions. Each type is thinned by its weight. The keys of a written table are folded onto fewer rows, so
+ * that each row keeps its rate. Pools and limits shrink with the load, and timers stay.
+ *
+ * @param folds by table: the real rows that one simulated row stands for; tables that are not folded are left out
+ * @param rowsWritten the simulated share of all written rows
+ */
+public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double rowsWritten) implements Serializable {
+    /** The load as it is. */
+    static final SmallerLoad REAL = new SmallerLoad(LoadScale.REAL, Map.of(), 1);
+
+    /** The pools and limits of a copy that loads its servers are this much tighter than in proportion, so that it saturates first. */
+    private static final double TIGHT = 0.95;
+
+    /** Those of any other copy have this much room. */
+    private static final double LOOSE = 2;
+
+    private static final List<String> CONNECTION_LIMITS =
+            List.of("router.connect-burst", "router.max-connections", "engine.max-connections");
+    private static final List<String> BANDWIDTHS = List.of("aurora-global.bandwidth", "active-active-lww.bandwidth");
+
+    static double room(boolean tight) {
+        return tight ? TIGHT : LOOSE;
+    }
+
+    /** Returns the real transactions per simulated one. */
+    double factor() {
+        return scale.weightOf(each -> true);
+    }
+
+    Scenario applyTo(Scenario scenario) {
+        if (scale.isReal()) {
+            return scenario;
+        }
+        List<WorkloadSpec> workloads = workloads(scenario.workloads());
+        double connections = (double) connections(workloads) / connections(scenario.workloads());
+        Settings settings = scenario.settings().scaled(scale);
+        double room = room(scale.loadsServers());
+        for (String id : CONNECTION_LIMITS) {
+            // A limit that holds all real pools must hold all smaller ones.
+            double least = settings.number(id) >= connections(scenario.workloads()) ? connections(workloads) : 1;
+            settings = limited(settings, id, real -> Long.toString((long) Math.max(least, connections * real)));
+        }
+        for (String id : BANDWIDTHS) {
+            settings = limited(settings, id, real -> Math.max(1, (long) (room * rowsWritten * real)) + "B");
+        }
+        settings = limited(settings, "router.connect-rate", real -> rate(connections * real));
+        settings = limited(settings, "aurora.green-apply-rate", real -> rate(room * rowsWritten * real));
+        return scenario.toBuilder().workloads(workloads).settings(settings).build();
+    }
+
+    private static long connections(List<WorkloadSpec> workloads) {
+        return workloads.stream().mapToLong(each -> each.connections().pool()).sum();
+    }
+
+    private static Settings limited(Settings settings, String id, DoubleFunction<String> smaller) {
+        return Double.isInfinite(settings.number(id))
+                ? settings
+                : settings.withDefault(id, smaller.apply(settings.number(id)));
+    }
+
+    private static String rate(double perSecond) {
+        return new BigDecimal(perSecond, new MathContext(6)).toPlainString() + "/s";
+    }
+
+    List<WorkloadSpec> workloads(List<WorkloadSpec> real) {
+        List<WorkloadSpec> all = new ArrayList<>();
+        for (WorkloadSpec each : real) {
+            all.add(workload(each, scale.workloads().get(all.size()), real));
+        }
+        return all;
+    }
+
+    private WorkloadSpec workload(WorkloadSpec real, WorkloadScale smaller, List<WorkloadSpec> all) {
+        List<TransactionSpec> mix = new ArrayList<>();
+        for (TransactionSpec each : real.transactions()) {
+            mix.add(new TransactionSpec(
+                    each.name(),
+                    each.weight() / smaller.types().get(mix.size()).weight(),
+                    each.reads(),
+                    each.writes(),
+                    each.statements(),
+                    each.blind(),
+                    each.work(),
+                    each.forUpdate(),
+                    each.shards(),
+                    each.script() == null ? null : folded(each.script(), all)));
+        }
+        double weight = smaller.weightOf(each -> true);
+        ArrivalsSpec arrivals = real.arrivals() instanceof ArrivalsSpec.Closed closed
+                ? new ArrivalsSpec.Closed((int) Math.ceil(closed.count() / weight - 1e-9), closed.think())
+                : new ArrivalsSpec.OpenLoop(LoadEstimate.rate(real) / weight);
+        RetrySpec retry = real.retry();
+        if (retry.bucket() != null) {
+            RetryTokens tokens = new RetryTokens(
+                    retry.bucket().capacity() / weight,
+                    retry.bucket().refillPerSecond() / weight,
+                    retry.bucket().refillPerSuccess());
+            retry = new RetrySpec(
+                    retry.attempts(), retry.backoff(), tokens, retry.retryUnknown(), retry.conflictsOnly());
+        }
+        ConnectionsSpec pool = real.connections();
+        return real.withLoad(
+                arrivals,
+                mix,
+                folded(real),
+                retry,
+                new ConnectionsSpec(
+                        (int) Math.round(pool.pool() / smaller.connections()),
+                        pool.maxAgeNanos(),
+                        pool.maxAgeJitter(),
+                        pool.connectTimeoutNanos(),
+                        pool.waitNanos(),
+                        pool.policy()));
+    }
+
+    /** The key space keeps its size, because the size of the data decides costs and restores. Zipf keys cannot be folded. */
+    private KeysSpec folded(WorkloadSpec workload) {
+        KeysSpec keys = workload.keys();
+        int fold = folds.getOrDefault(keys.table(), 1);
+        if (fold == 1 || keys.kind() == KeysSpec.KeyLaw.ZIPF) {
+            return keys;
+        }
+        boolean uniform = keys.kind() == KeysSpec.KeyLaw.UNIFORM;
+        int rows = Math.max(
+                (uniform ? keys.space() : keys.hotKeys()) / fold,
+                uniform ? Math.min(keys.space(), 4 * workload.rowsMax()) : 1);
+        return KeysSpec.hotspot(keys.table(), keys.space(), uniform ? 1 : keys.hotShare(), rows);
+    }
+
+    private Script folded(Script script, List<WorkloadSpec> all) {
+        List<StepSpec> steps = new ArrayList<>();
+        for (StepSpec step : script.steps()) {
+            steps.add(new StepSpec(
+                    step.when(),
+                    step.times(),
+                    step.work(),
+                    step.rows().stream().map(each -> folded(each, all)).toList(),
+                    step.batch()));
+        }
+        return new Script(script.let(), steps, script.limitedWritesMax(), script.burst());
+    }
+
+    /** Folds the widest key column that no step uses with a range. */
+    private RowReference folded(RowReference rows, List<WorkloadSpec> all) {
+        int fold = folds.getOrDefault(rows.table().name(), 1);
+        List<KeyRange> columns = rows.table().key();
+        int widest = -1;
+        for (int i = 0; fold > 1 && i < columns.size(); i++) {
+            if (!hasRange(all, rows.table(), i)
+                    && (widest < 0
+                            || columns.get(i).size() > columns.get(widest).size())) {
+                widest = i;
+            }
+        }
+        if (widest < 0) {
+            return rows;
+        }
+        KeyRange column = columns.get(widest);
+        Expression offset = call(Builtin.SUBTRACT, rows.key().get(widest).from(), column.min());
+        Expression wrapped =
+                call(Builtin.ADD, call(Builtin.REMAINDER, offset, Math.max(1, column.size() / fold)), column.min());
+        List<KeyPart> key = new ArrayList<>(rows.key());
+        key.set(widest, new KeyPart(wrapped, null));
+        return new RowReference(rows.verb(), rows.table(), key);
+    }
+
+    private static Expression call(Builtin operator, Expression left, long right) {
+        return new Expression.Call(operator, List.of(left, new Expression.Literal(right, 0)), 0);
+    }
+
+    private static boolean hasRange(List<WorkloadSpec> all, TableSpec table, int column) {
+        return all.stream()
+                .flatMap(each -> each.transactions().stream())
+                .flatMap(SmallerLoad::references)
+                .anyMatch(each -> each.table().name().equals(table.name())
+                        && each.key().get(column).to() != null);
+    }
+
+    static Stream<RowReference> references(TransactionSpec type) {
+        return type.script() == null
+                ? Stream.empty()
+                : type.script().steps().stream().flatMap(step -> step.rows().stream());
+    }
+}
