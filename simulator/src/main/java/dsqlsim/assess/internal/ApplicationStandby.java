@@ -5,6 +5,7 @@ import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs a standby of the application in another region. Each step is one of AWS's recovery strategies, the cheapest first. */
 final class ApplicationStandby implements Remedy {
@@ -43,11 +44,13 @@ final class ApplicationStandby implements Remedy {
             return List.of();
         }
         return PLANS.stream()
-                .map(plan -> SystemChange.ofFile(
-                                "Run " + plan.words + " (application)",
-                                ChangeEffort.PROCESS,
-                                (file, system) -> write(file, system, plan))
-                        .withCaveat(CAVEAT))
+                .map(plan -> new SystemChange(
+                        "Run " + plan.words + " (application)",
+                        ChangeEffort.PROCESS,
+                        CAVEAT,
+                        system -> system.regions().size() == 1
+                                ? Optional.empty()
+                                : system.edited(file -> write(file, system, plan))))
                 .toList();
     }
 
