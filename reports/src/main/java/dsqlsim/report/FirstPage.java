@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -148,21 +149,30 @@ final class FirstPage {
     /** Returns the objective that the unchanged system meets, in a sentence. */
     static String attainable(AssessmentResult result, AttainableObjective objective) {
         Optional<StatedObjective> stated = AssessmentWords.stated(result, objective.disruption());
-        List<String> limits = new ArrayList<>();
+        List<String> met = new ArrayList<>();
+        List<String> unlimited = new ArrayList<>();
+        BiConsumer<String, Double> add = (name, seconds) -> {
+            if (seconds == null) {
+                unlimited.add(name);
+            } else {
+                met.add("a " + name + " limit of " + AssessmentWords.time(seconds));
+            }
+        };
         if (stated.map(StatedObjective::rto).isPresent()) {
-            limits.add(
-                    objective.rto() == null
-                            ? "no limit on downtime"
-                            : "a downtime limit of " + AssessmentWords.time(objective.rto()));
+            add.accept("downtime", objective.rto());
         }
         if (stated.map(StatedObjective::rpo).isPresent()) {
-            limits.add(
-                    objective.rpo() == null
-                            ? "no limit on data loss"
-                            : "a data loss limit of " + AssessmentWords.time(objective.rpo()));
+            add.accept("data loss", objective.rpo());
         }
-        return "In " + FailureTitles.ofObjective(objective.disruption()) + ", the unchanged system can meet "
-                + String.join(", and ", limits) + ".";
+        List<String> clauses = new ArrayList<>();
+        if (!met.isEmpty()) {
+            clauses.add("can meet " + String.join(" and ", met));
+        }
+        if (!unlimited.isEmpty()) {
+            clauses.add("cannot meet any limit on " + String.join(" or ", unlimited));
+        }
+        return "In " + FailureTitles.ofObjective(objective.disruption()) + ", the unchanged system "
+                + String.join(", but ", clauses) + ".";
     }
 
     private Section picture() {
