@@ -6,6 +6,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +101,11 @@ final class DrillSections {
             return new Section("drills", "Drills", List.of());
         }
         ReportTable table = new TableOf<>(result.drills())
-                .name("Failure", CellDrill::failure)
+                .column(
+                        CellKind.NAME,
+                        "Failure",
+                        each -> new ReportText(FailureTitles.of(result, each.failure()))
+                                .then(Tone.SOFT, each.failure()))
                 .name("Predicted RTO", DrillSections::range)
                 .prose(
                         "Drill",

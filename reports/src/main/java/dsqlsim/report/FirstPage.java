@@ -4,6 +4,7 @@ import dsqlsim.report.AssessmentAdvice.AttainableObjective;
 import dsqlsim.report.AssessmentAdvice.UnjudgedRisk;
 import dsqlsim.report.AssessmentResult.AssessmentCover;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.ComposedReport.Picture;
@@ -11,6 +12,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.EffectDetail.TransactionToll;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -89,7 +91,7 @@ final class FirstPage {
         List<AssessmentFinding> own = result.findingsOf(result.own().name());
         for (AssessmentFinding each : own.subList(0, Math.min(TOP + 1, own.size()))) {
             blocks.add(new ReportText(Tone.STRONG, each.number() + ". " + each.title() + ".")
-                    .then(Tone.PLAIN, FailureTitles.listed(result, each.failures()) + ": " + miss(each)));
+                    .then(Tone.PLAIN, subject(each.failures()) + miss(each)));
         }
         if (own.size() > TOP + 1) {
             blocks.add(new ReportText(Tone.STRONG, "Further findings:")
@@ -105,18 +107,34 @@ final class FirstPage {
         for (UnjudgedRisk each : risks.subList(0, Math.min(TOP, risks.size()))) {
             blocks.add(
                     new ReportText(Tone.STRONG, "Without an objective: " + FindingSections.lowered(each.title()) + ".")
-                            .then(
-                                    Tone.PLAIN,
-                                    FailureTitles.listed(result, each.failures()) + ": "
-                                            + FindingSections.harm(each.objective(), each.effect()) + "."));
+                            .then(Tone.PLAIN, subject(each.failures()) + harm(each.objective(), each.effect()) + "."));
         }
-        List<AttainableObjective> attainable =
-                result.advice() == null ? List.of() : result.advice().attainable();
+        List<String> attainable = attainable(result);
         if (!attainable.isEmpty()) {
-            blocks.add(new ReportText(
-                    attainable.stream().map(each -> attainable(result, each)).collect(Collectors.joining(" "))));
+            blocks.add(new ReportText(String.join(" ", attainable)));
         }
         return new Section("problems", own.isEmpty() ? "Risks" : "What fails, and why", blocks);
+    }
+
+    private String subject(List<String> failures) {
+        return FailureTitles.listed(result, failures) + (failures.size() > 1 ? ": at worst, " : ": ");
+    }
+
+    private static String harm(String objective, FailureEffect effect) {
+        return FindingSections.harm(objective, effect).replace("never back", "down until the failure is repaired");
+    }
+
+    /** Returns the transactions that a failure costs, in a sentence; empty if their number has no bound. */
+    private static String toll(MatrixCell cell, boolean loss) {
+        TransactionToll toll =
+                cell.effect() == null ? null : cell.effect().detail().transactions();
+        Long count = toll == null ? null : loss ? toll.lost() : toll.failed();
+        if (count == null || count < 2) {
+            return "";
+        }
+        return loss
+                ? " That is up to " + AssessmentWords.about(count) + " confirmed transactions."
+                : " About " + AssessmentWords.about(count) + " transactions fail.";
     }
 
     /** Returns the effect of a finding beside the limit that it breaks. */
@@ -142,12 +160,26 @@ final class FirstPage {
         boolean sometimes = cell.runsMet() > 0
                 && cell.runsMet() < cell.runs()
                 && cell.target().equals(finding.target());
-        return FindingSections.harm(finding.objective(), finding.effect()) + "." + allowed
+        return harm(finding.objective(), finding.effect()) + "." + toll(cell, loss) + allowed
                 + (sometimes ? " That held in only " + cell.runsMet() + " of " + cell.runs() + " runs." : "");
     }
 
-    /** Returns the objective that the unchanged system meets, in a sentence. */
-    static String attainable(AssessmentResult result, AttainableObjective objective) {
+    /** Returns the objectives that the unchanged system meets, in sentences. Failures with equal limits share one. */
+    static List<String> attainable(AssessmentResult result) {
+        Map<String, List<String>> subjects = new LinkedHashMap<>();
+        if (result.advice() != null) {
+            result.advice()
+                    .attainable()
+                    .forEach(each -> subjects.computeIfAbsent(limits(result, each), key -> new ArrayList<>())
+                            .add(FailureTitles.ofObjective(each.disruption())));
+        }
+        List<String> sentences = new ArrayList<>();
+        subjects.forEach((limits, failures) ->
+                sentences.add("In " + String.join(" and in ", failures) + ", the unchanged system " + limits + "."));
+        return sentences;
+    }
+
+    private static String limits(AssessmentResult result, AttainableObjective objective) {
         Optional<StatedObjective> stated = AssessmentWords.stated(result, objective.disruption());
         List<String> met = new ArrayList<>();
         List<String> unlimited = new ArrayList<>();
@@ -171,8 +203,7 @@ final class FirstPage {
         if (!unlimited.isEmpty()) {
             clauses.add("cannot meet any limit on " + String.join(" or ", unlimited));
         }
-        return "In " + FailureTitles.ofObjective(objective.disruption()) + ", the unchanged system "
-                + String.join(", but ", clauses) + ".";
+        return String.join(", but ", clauses);
     }
 
     private Section picture() {
@@ -202,7 +233,7 @@ final class FirstPage {
                         result.own().facts().stream(),
                         recommended == null ? Stream.empty() : recommended.system().facts().stream())
                 .filter(each -> !each.stated())
-                .forEach(each -> facts.add(each.name() + ": " + AssessmentWords.units(each.value())));
+                .forEach(each -> facts.add(plain(each.name() + ": " + each.value())));
         if (!facts.isEmpty()) {
             blocks.add(new ReportText("The file does not state these facts, so they were assumed. "
                     + Story.capitalized(String.join("; ", facts)) + "."));
@@ -217,8 +248,12 @@ final class FirstPage {
         needs.forEach((need, failures) -> blocks.add(new ReportText(Tone.UNSURE, "CHECK")
                 .then(
                         Tone.PLAIN,
-                        FailureTitles.listed(result, List.copyOf(failures)) + when + " rests on the assumed "
-                                + AssessmentWords.units(need) + ".")));
+                        FailureTitles.listed(result, List.copyOf(failures)) + when + ": the pass needs an assumption. "
+                                + Story.capitalized(plain(need))
+                                        .replace("): does not", "). It does not")
+                                        .replace("): passes", "). It passes")
+                                        .replace("): has", "). It has")
+                                + ".")));
         Stream.concat(
                         recommended == null ? Stream.empty() : recommended.margins().stream(),
                         result.margins().stream()
@@ -237,5 +272,15 @@ final class FirstPage {
                                         + AssessmentWords.time(each.assumed()) + ", and passes up to "
                                         + AssessmentWords.time(each.limit()) + ".")));
         return new Section("assumed", "What was assumed", blocks);
+    }
+
+    /** Spells out the short names that facts have in the tables. */
+    private static String plain(String fact) {
+        return AssessmentWords.units(fact)
+                .replace("operator's time", "time until a person acts")
+                .replace("the default client", "one that replaces bad connections at once and retries errors")
+                .replace("client libraries", "database client")
+                .replace("only the rows of the file's tables", "only the rows that the file lists")
+                .replace("the defaults of HikariCP", "the defaults of HikariCP, a common Java connection pool");
     }
 }

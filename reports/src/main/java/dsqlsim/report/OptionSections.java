@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.ComposedReport.Points;
@@ -58,15 +59,17 @@ final class OptionSections {
         rows.put("Objectives", this::verdict);
         rows.put("Database cost", each -> new ReportText(cost(each)));
         rows.put("Gets worse", each -> new ReportText(Story.capitalized(worse(each))));
+        if (options.stream().anyMatch(each -> !each.caveats().isEmpty())) {
+            rows.put(
+                    "Also consider",
+                    each -> new ReportText(each.caveats().isEmpty() ? Figures.NONE : String.join(" ", each.caveats())));
+        }
         TableOf<String> table = new TableOf<>(List.copyOf(rows.keySet()))
                 .column(CellKind.NAME, "", each -> new ReportText(Tone.STRONG, each));
         options.forEach(option ->
                 table.column(CellKind.NAME, title(option), row -> rows.get(row).apply(option)));
         String reason = result.advice() == null ? "" : result.advice().reason();
-        ReportText advice = new ReportText(Tone.STRONG, "Recommended: option 1.")
-                .then(
-                        Tone.PLAIN,
-                        (reason + " " + String.join(" ", options.get(0).caveats())).strip());
+        ReportText advice = new ReportText(Tone.STRONG, "Recommended: option 1.").then(Tone.PLAIN, reason);
         return new Section(
                 "options", "What to change", List.of(table.table("Options").sideBySide(), advice));
     }
@@ -80,26 +83,29 @@ final class OptionSections {
                 .map(MatrixCell::failure)
                 .toList();
         PassStatus status = PassStatus.of(option.changed().verdict());
-        double downtime = judged.stream()
-                .map(each -> each.effect().rto())
-                .filter(Objects::nonNull)
-                .mapToDouble(each -> each)
-                .max()
-                .orElse(0);
-        double loss = judged.stream()
-                .map(each -> each.effect().rpo())
-                .filter(Objects::nonNull)
-                .mapToDouble(each -> each)
-                .max()
-                .orElse(0);
+        Optional<Double> downtime = worst(judged, FailureEffect::rto);
+        Optional<Double> loss = worst(judged, FailureEffect::rpo);
+        String figures =
+                downtime.map(each -> each == 0 ? "No downtime" : "Longest downtime " + AssessmentWords.time(each))
+                                .orElse("Some downtime has no limit")
+                        + "; "
+                        + loss.map(each -> (each == 0 ? "no" : AssessmentWords.time(each) + " of") + " data at risk")
+                                .orElse("all data can be unavailable");
         return new ReportText(status.tone(), status.label())
-                .then(
-                        Tone.PLAIN,
-                        left.isEmpty()
-                                ? (downtime == 0 ? "No downtime" : "Longest downtime " + AssessmentWords.time(downtime))
-                                        + "; " + (loss == 0 ? "no" : AssessmentWords.time(loss) + " of")
-                                        + " data at risk"
-                                : "Still not met: " + FailureTitles.listed(result, left));
+                .then(Tone.PLAIN, left.isEmpty() ? figures : "Still not met: " + FailureTitles.listed(result, left));
+    }
+
+    /** Returns the largest figure of some cells; empty if one has no bound. */
+    private static Optional<Double> worst(List<MatrixCell> cells, Function<FailureEffect, Double> figure) {
+        double worst = 0;
+        for (MatrixCell cell : cells) {
+            Double each = figure.apply(cell.effect());
+            if (each == null) {
+                return Optional.empty();
+            }
+            worst = Math.max(worst, each);
+        }
+        return Optional.of(worst);
     }
 
     private String cost(RemedyOption option) {
@@ -199,6 +205,9 @@ final class OptionSections {
                     new Points(lines, Integer.MAX_VALUE),
                     verdict(option),
                     new ReportText("Database cost: " + cost(option) + ". Gets worse: " + worse(option))));
+            if (!option.caveats().isEmpty()) {
+                blocks.add(new ReportText(Tone.SOFT, String.join(" ", option.caveats())));
+            }
             if (first && result.advice() != null) {
                 blocks.add(new ReportText(result.advice().reason()));
             }
@@ -208,9 +217,7 @@ final class OptionSections {
             sections.add(new Section(
                     "attainable",
                     "",
-                    result.advice().attainable().stream()
-                            .map(each -> new ReportText(FirstPage.attainable(result, each)))
-                            .toList()));
+                    FirstPage.attainable(result).stream().map(ReportText::new).toList()));
         }
         return sections;
     }

@@ -18,17 +18,17 @@ final class ArchitectureMoves {
 
     /**
      * Returns a move to every architecture that can run the system. Last-writer-wins replication has no transactions, so it can replace
-     * no other architecture. A second region is added only for an objective that needs it.
+     * no other architecture. A region is added or removed only if an objective judges the effect.
      */
     static Map<String, SystemChange> of(SystemFile system) {
         Map<String, SystemChange> moves = new LinkedHashMap<>();
-        boolean regional = system.objective(Disruption.REGION).isPresent()
-                || system.servingRegions().size() > 1;
+        boolean judged = system.objective(Disruption.REGION).isPresent();
+        boolean regional = system.servingRegions().size() > 1;
         for (Architecture each : Architectures.all()) {
             boolean several = each.span().several();
             if (!each.equals(system.architecture())
                     && each.family() != Family.ACTIVE_ACTIVE
-                    && (regional || !several)) {
+                    && (judged || regional == several)) {
                 (several ? NearbyRegions.withSecond(system) : Optional.of(system.regions()))
                         .ifPresent(regions -> moves.put(each.name(), move(system, each, regions)));
             }

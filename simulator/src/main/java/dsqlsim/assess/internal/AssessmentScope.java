@@ -7,6 +7,7 @@ import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.ArchitectureNames;
+import dsqlsim.report.internal.FailureNames;
 import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
@@ -90,11 +91,11 @@ final class AssessmentScope {
         List<String> sentences = new ArrayList<>();
         List<String> unjudged = own.failures().stream()
                 .filter(each -> each.objective() == null && each.applies())
-                .map(FailureRow::name)
+                .map(each -> FailureNames.of(each.name()))
                 .toList();
         if (!unjudged.isEmpty()) {
-            sentences.add("No objective covers " + String.join(", ", unjudged)
-                    + ". These failures were measured once, and not judged.");
+            sentences.add("These failures have no objective, so they were measured once and not judged: "
+                    + String.join(", ", unjudged) + ".");
         }
         if (own.architecture().selfOperated()) {
             sentences.add(

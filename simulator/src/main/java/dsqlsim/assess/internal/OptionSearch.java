@@ -6,6 +6,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.ArchitectureNames;
+import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -133,11 +134,14 @@ final class OptionSearch {
         Map<Disruption, Double> worst = new TreeMap<>();
         for (FailureRow row : set.system().judgedFailures()) {
             for (TargetTrial each : screening.row(set.system(), row)) {
-                worst.merge(
-                        row.disruption(),
-                        each.measured().harm(ObjectivePart.RTO)
-                                + each.measured().harm(ObjectivePart.RPO),
-                        Math::max);
+                double harm = 0;
+                for (ObjectivePart part : List.of(ObjectivePart.RTO, ObjectivePart.RPO)) {
+                    // A miss that remains would outweigh every difference between the candidates.
+                    harm += set.remaining().contains(row.name() + "/" + part)
+                            ? 0
+                            : each.measured().harm(part);
+                }
+                worst.merge(row.disruption(), harm, Math::max);
             }
         }
         double recovery = 0;
@@ -244,8 +248,8 @@ final class OptionSearch {
             return " cannot run this file.";
         }
         int split = key.lastIndexOf('/');
-        return " misses the " + (key.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime")
-                + " objective of the row '" + key.substring(0, split) + "' with every tested change.";
+        return " misses the " + (key.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime") + " objective for '"
+                + FailureNames.of(key.substring(0, split)) + "' with every tested change.";
     }
 
     private static OptionCandidate winner(Map<OptionCandidate, List<OptionMerit>> winners, OptionMerit merit) {
