@@ -44,7 +44,7 @@ final class AssessmentSections {
                 FindingSections.all(result),
                 options.details(),
                 MatrixSections.alternatives(result),
-                facts(),
+                facts(true),
                 margins(),
                 system(),
                 alternatives(),
@@ -74,7 +74,7 @@ final class AssessmentSections {
         }
         sections.add(DrillSections.measured(result));
         sections.add(new Section("margins", "Margins", "", margins));
-        sections.add(facts());
+        sections.add(facts(false));
         sections.add(new Section("rule", "", List.of(new ReportText(Tone.SOFT, FirstPage.rule(result)))));
         if (result.architectures().stream().anyMatch(each -> each.annualDowntime() != null)) {
             sections.add(new Section(
@@ -103,7 +103,7 @@ final class AssessmentSections {
 
     private record FactOfSystem(String system, DecidingFact fact) {}
 
-    private Section facts() {
+    private Section facts(boolean withFailures) {
         List<FactOfSystem> all = new ArrayList<>();
         result.architectures()
                 .forEach(system -> system.facts().forEach(each -> all.add(new FactOfSystem(system.name(), each))));
@@ -116,8 +116,10 @@ final class AssessmentSections {
                         "Source",
                         each -> each.fact.stated() ? "stated" : "assumed",
                         each -> each.fact.stated() ? Tone.PLAIN : Tone.UNSURE)
-                .prose("Value", each -> AssessmentWords.units(each.fact.value()))
-                .prose("Failures", each -> FailureTitles.listed(result, each.fact.failures()));
+                .prose("Value", each -> AssessmentWords.units(each.fact.value()));
+        if (withFailures) {
+            table.prose("Failures", each -> FailureTitles.listed(result, each.fact.failures()));
+        }
         return new Section(
                 "facts",
                 "Stated or assumed",
