@@ -238,6 +238,13 @@ final class FirstPage {
             blocks.add(new ReportText("The file does not state these facts, so they were assumed. "
                     + Story.capitalized(String.join("; ", facts)) + "."));
         }
+        if (column.stream()
+                .allMatch(
+                        each -> each.effect() == null || each.effect().detail().application() == null)) {
+            blocks.add(
+                    new ReportText(
+                            "The application of the unchanged system was assumed to keep running in every failure, so its figures cover only the database."));
+        }
         Map<String, Set<String>> needs = new LinkedHashMap<>();
         for (MatrixCell cell : recommended == null ? column : recommended.cells()) {
             cell.assumed()
