@@ -54,6 +54,15 @@ public final class AssessmentReport {
             cases.add(new JUnitCase(
                     result.own().name(), "imported traffic", Ending.FAILED, AssessmentWords.verdict(result), ""));
         }
+        if (result.baseline() != null) {
+            List<String> regressions = result.baseline().regressions();
+            cases.add(new JUnitCase(
+                    result.own().name(),
+                    "baseline",
+                    regressions.isEmpty() ? Ending.PASSED : Ending.FAILED,
+                    regressions.isEmpty() ? "Nothing became worse." : String.join(" ", regressions),
+                    ""));
+        }
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("architecture", result.own().name());
         properties.put("seed", Long.toString(result.seed()));

@@ -58,7 +58,7 @@ final class AssessmentSections {
     ComposedReport summary() {
         List<Section> sections = new ArrayList<>(FindingSections.brief(result));
         sections.addAll(new OptionSections(result).brief());
-        sections.add(new FirstPage(result).changes());
+        sections.add(0, new FirstPage(result).changes());
         List<ReportBlock> margins = new ArrayList<>();
         for (ParameterMargin each : result.margins()) {
             margins.add(new ReportText(each.architecture() + ": " + AssessmentWords.margin(each)));

@@ -30,7 +30,12 @@ final class AssessmentWords {
 
     /** Returns the verdict on the file's own architecture, and what the remedies achieve. */
     static String verdict(AssessmentResult result) {
-        return (simulatedVerdict(result) + " " + String.join(" ", result.qualifications())).strip();
+        boolean worse =
+                result.baseline() != null && !result.baseline().regressions().isEmpty();
+        return (simulatedVerdict(result)
+                        + (worse ? " It is worse than its baseline. " : " ")
+                        + String.join(" ", result.qualifications()))
+                .strip();
     }
 
     private static String simulatedVerdict(AssessmentResult result) {

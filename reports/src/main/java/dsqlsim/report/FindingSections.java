@@ -112,7 +112,8 @@ final class FindingSections {
         return Story.capitalized(harm(risk.objective(), risk.effect())) + ". "
                 + (risk.remedy() == null
                         ? "No single change removed it."
-                        : risk.remedy() + ": " + harm(risk.objective(), risk.remedied()) + " in one run.")
+                        : risk.remedy() + ": " + AssessmentWords.effect(risk.remedied())
+                                + " in one run. Its cost was not estimated.")
                 + " State an objective to have it judged.";
     }
 

@@ -174,9 +174,15 @@ final class FirstPage {
                             .add(FailureTitles.ofObjective(each.disruption())));
         }
         List<String> sentences = new ArrayList<>();
-        subjects.forEach((limits, failures) ->
-                sentences.add("In " + String.join(" and in ", failures) + ", the unchanged system " + limits + "."));
+        subjects.forEach((limits, failures) -> sentences.add("In " + String.join(" and in ", failures)
+                + ", the unchanged " + (countsApplication(result) ? "system " : "database ") + limits + "."));
         return sentences;
+    }
+
+    private static boolean countsApplication(AssessmentResult result) {
+        return result.column(result.own().name()).stream()
+                .anyMatch(
+                        each -> each.effect() != null && each.effect().detail().application() != null);
     }
 
     private static String limits(AssessmentResult result, AttainableObjective objective) {
@@ -238,9 +244,7 @@ final class FirstPage {
             blocks.add(new ReportText("The file does not state these facts, so they were assumed. "
                     + Story.capitalized(String.join("; ", facts)) + "."));
         }
-        if (column.stream()
-                .allMatch(
-                        each -> each.effect() == null || each.effect().detail().application() == null)) {
+        if (!countsApplication(result)) {
             blocks.add(
                     new ReportText(
                             "The application of the unchanged system was assumed to keep running in every failure, so its figures cover only the database."));

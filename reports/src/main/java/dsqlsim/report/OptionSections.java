@@ -4,6 +4,7 @@ import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
@@ -26,6 +27,7 @@ final class OptionSections {
     private static final double SLOWER_COMMITS = 1.25;
 
     private static final double NOTICEABLE_SECONDS = 0.002;
+    private static final double NOTICEABLE_SHARE = 0.005;
 
     private final AssessmentResult result;
     private final List<RemedyOption> options;
@@ -142,10 +144,28 @@ final class OptionSections {
         if (was != null && is != null && is > SLOWER_COMMITS * was && is > was + NOTICEABLE_SECONDS) {
             clauses.add("A commit takes " + Figures.duration(is) + " instead of " + Figures.duration(was));
         }
+        for (TransactionType before : result.own().transactions()) {
+            option.changed().system().transactions().stream()
+                    .filter(each -> each.workload().equals(before.workload())
+                            && each.name().equals(before.name()))
+                    .forEach(after -> {
+                        if (rises(before.failed(), after.failed())) {
+                            clauses.add(Figures.share(after.failed()) + " of " + after.name()
+                                    + " fail in normal operation");
+                        } else if (rises(before.aborted(), after.aborted())) {
+                            clauses.add(Figures.share(after.aborted()) + " of the attempts of " + after.name()
+                                    + " must be retried");
+                        }
+                    });
+        }
         if (placed) {
             clauses.add("Downtime now includes the application's");
         }
         return (clauses.isEmpty() ? "nothing that was measured" : String.join(". ", clauses)) + ".";
+    }
+
+    private static boolean rises(Double before, Double after) {
+        return before != null && after != null && after > 2 * before + NOTICEABLE_SHARE;
     }
 
     /** Returns true if the application, and not the database, decides a cell's downtime. */

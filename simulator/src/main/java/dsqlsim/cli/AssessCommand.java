@@ -164,11 +164,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
 
         if (workers == null && (store == null || store.finished().isEmpty())) {
-            OptionalInt handedOn = LongRun.prepare(
-                    spec,
-                    options,
-                    Assessor.estimatedSeconds(request),
-                    ", and up to three times that if a failure needs remedies");
+            OptionalInt handedOn = LongRun.prepare(spec, options, Assessor.estimatedSeconds(request), true);
             if (handedOn.isPresent()) {
                 return handedOn.getAsInt();
             }

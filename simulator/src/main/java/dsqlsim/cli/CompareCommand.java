@@ -104,7 +104,7 @@ public final class CompareCommand implements Callable<Integer> {
                         Options.STANDARD)
                 .at(full ? Depth.FULL : Depth.WORST_IN_FULL)
                 .judgedByShare();
-        OptionalInt handedOn = LongRun.prepare(spec, options, designs.estimatedSeconds(), "");
+        OptionalInt handedOn = LongRun.prepare(spec, options, designs.estimatedSeconds(), false);
         if (handedOn.isPresent()) {
             return handedOn.getAsInt();
         }

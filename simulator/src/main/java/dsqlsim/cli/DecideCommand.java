@@ -161,7 +161,7 @@ public final class DecideCommand implements Callable<Integer> {
                         Options.STANDARD.withoutChecks())
                 .at(full ? Depth.FULL : Depth.HEADLINE)
                 .judgedByShare();
-        OptionalInt handedOn = LongRun.prepare(spec, options, designs.estimatedSeconds(), "");
+        OptionalInt handedOn = LongRun.prepare(spec, options, designs.estimatedSeconds(), false);
         if (handedOn.isPresent()) {
             return handedOn.getAsInt();
         }

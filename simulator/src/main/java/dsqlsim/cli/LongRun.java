@@ -29,6 +29,9 @@ final class LongRun {
     /** From this estimate on, the optimising compiler pays for a command with many runs. */
     private static final double OPTIMISING_SECONDS = 20;
 
+    /** A search for remedies makes an assessment about this many times as long. */
+    private static final double REMEDY_FACTOR = 6;
+
     private LongRun() {}
 
     /** Has a command done by another process if that pays, and answers its exit status. */
@@ -38,25 +41,31 @@ final class LongRun {
 
     /**
      * Prepares a command whose work is estimated in CPU seconds. It has another process do long work, and returns its exit status. Otherwise
-     * it prints the expected time if that exceeds a minute.
+     * it prints the expected time if that can exceed a minute.
      *
-     * @param more a clause that names work which the estimate leaves out; may be empty
+     * @param searchesRemedies true if a miss adds a search for remedies, which the estimate leaves out
      */
-    static OptionalInt prepare(CommandSpec spec, ScenarioOptions options, double cpuSeconds, String more)
+    static OptionalInt prepare(CommandSpec spec, ScenarioOptions options, double cpuSeconds, boolean searchesRemedies)
             throws InterruptedException {
+        double factor = searchesRemedies ? REMEDY_FACTOR : 1;
         OptionalInt status = handOn(
-                (more.isEmpty() ? cpuSeconds : 2 * cpuSeconds) >= OPTIMISING_SECONDS,
+                factor * cpuSeconds >= OPTIMISING_SECONDS,
                 spec.commandLine().getParseResult().originalArgs());
         double seconds =
                 cpuSeconds / Math.min(options.threads(), Runtime.getRuntime().availableProcessors());
-        if (status.isEmpty() && !options.quiet() && (more.isEmpty() ? seconds : 2 * seconds) > 60) {
+        if (status.isEmpty() && !options.quiet() && factor * seconds > 60) {
             Output.error(
                     spec.commandLine().getErr(),
-                    "Expected time: about "
-                            + (seconds < 3_600 ? (long) Math.ceil(seconds / 60) + " min" : Figures.duration(seconds))
-                            + more + ".");
+                    "Expected time: about " + rounded(seconds)
+                            + (searchesRemedies
+                                    ? ", or " + rounded(factor * seconds) + " if objectives are missed."
+                                    : "."));
         }
         return status;
+    }
+
+    private static String rounded(double seconds) {
+        return seconds < 3_600 ? (long) Math.ceil(seconds / 60) + " min" : Figures.duration(seconds);
     }
 
     private static OptionalInt handOn(boolean isLong, List<String> arguments) throws InterruptedException {

@@ -137,7 +137,7 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
             study.inFull();
         }
         OptionalInt handedOn = workers == null
-                ? LongRun.prepare(spec, options, study.estimatedSeconds(fits), "")
+                ? LongRun.prepare(spec, options, study.estimatedSeconds(fits), false)
                 : OptionalInt.empty();
         if (handedOn.isPresent()) {
             return handedOn.getAsInt();

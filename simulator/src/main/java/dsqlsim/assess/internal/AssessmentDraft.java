@@ -220,6 +220,15 @@ final class AssessmentDraft {
         Set<String> caveats = new LinkedHashSet<>();
         changes.stream().map(SystemChange::caveat).filter(Objects::nonNull).forEach(caveats::add);
         Refit.omissions(before, after).ifPresent(caveats::add);
+        List<String> added = new ArrayList<>(after.regions());
+        if (after.witness() != null) {
+            added.add(after.witness());
+        }
+        added.removeIf(each -> before.regions().contains(each) || each.equals(before.witness()));
+        if (!added.isEmpty()) {
+            caveats.add("Check that your data may be stored in " + String.join(" and ", added)
+                    + ". New regions were chosen by latency alone.");
+        }
         return List.copyOf(caveats);
     }
 

@@ -43,6 +43,7 @@ final class Trials {
     private final Map<String, TargetTrial> missed;
 
     Trials(Function<CellRun, CellMeasurement> runner, Tasks tasks, Runnable onRun) {
+        // Looked up, never iterated.
         this(runner, tasks, onRun, new HashMap<>(), null);
     }
 
