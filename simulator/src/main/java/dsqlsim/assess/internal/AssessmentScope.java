@@ -98,9 +98,18 @@ final class AssessmentScope {
                     + String.join(", ", unjudged) + ".");
         }
         if (own.architecture().selfOperated()) {
-            sentences.add(
-                    "The recovery from a blocked endpoint. The model's operator replaces only a failed machine, so that failure is not judged.");
+            sentences.add("The recovery from a blocked endpoint"
+                    + (StandardFailures.ignoresIsolation(own) ? " or an isolated region" : "")
+                    + ". The model's operator replaces only a failed machine, so that failure is not judged.");
         }
+        boolean failsBack = own.failures().stream()
+                .flatMap(row -> row.targets().stream())
+                .anyMatch(each -> each.style() == RunStyle.FAILBACK);
+        if (!failsBack && own.regions().size() > 1) {
+            sentences.add("The move back to a lost region after it has returned.");
+        }
+        sentences.add("A failover that hangs or reverts, a control plane outage, and a cold cache after a failover.");
+        sentences.add("Lasting overload, and schema changes that rewrite a table.");
         sentences.add("Hard limits, such as a full disk, exhausted transaction ids or a service quota.");
         sentences.add("Expired or rotated credentials and certificates.");
         sentences.add("The application's own code and capacity, and the other services that it uses.");

@@ -17,6 +17,8 @@ import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Writes the targets of the failures with which most real incidents begin. Their sizes are the parameters {@code assess.*}. */
 final class EverydayFailures {
@@ -63,17 +65,22 @@ final class EverydayFailures {
         List<FailureTarget> targets = new ArrayList<>();
         YamlMap crash = writer.fault(RESTART, "crash", writerNode()).put("for", settings.text("assess.restart-after"));
         targets.add(writer.unattended(writerName() + " restarted", RunStyle.AUTOMATIC, crash));
-        boolean canFailOver = system.is(Family.AURORA)
-                ? settings.number("aurora.readers") > 0
-                : system.is(Family.SELF_MANAGED)
-                        && settings.text("self-managed.failover").equals("automatic")
-                        && !settings.text("self-managed.standby").equals("none");
-        if (canFailOver) {
+        if (canFailOver(system)) {
             YamlMap failover = writer.fault(RESTART, "failover", Map.of("to", home))
                     .put("disruption", Disruption.INFRASTRUCTURE.label());
             targets.add(writer.unattended("planned failover", RunStyle.AUTOMATIC, failover));
         }
         return targets;
+    }
+
+    /** Returns true if an order can move the writer to a standby in its region. */
+    static boolean canFailOver(SystemFile system) {
+        Settings settings = system.settings();
+        return system.is(Family.AURORA)
+                ? settings.number("aurora.readers") > 0
+                : system.is(Family.SELF_MANAGED)
+                        && settings.text("self-managed.failover").equals("automatic")
+                        && !settings.text("self-managed.standby").equals("none");
     }
 
     /** The first zone holds the writer of the other architectures, so only DSQL has a second target. */
@@ -91,15 +98,13 @@ final class EverydayFailures {
                 name + " slow", RunStyle.AUTOMATIC, fault.put("disruption", Disruption.INFRASTRUCTURE.label()));
     }
 
-    /** Returns the loss and return of the first region with clients or the writer. There is none if the service cannot leave that region. */
+    /** Returns the loss and return of the first region with the writer, an application or clients. There is none if the service cannot leave that region. */
     List<FailureTarget> failbacks() {
         List<WorkloadSpec> workloads = system.scenario().workloads();
         String region = system.is(Family.AURORA)
                 ? home
-                : system.servingRegions().stream()
-                        .filter(each -> workloads.stream()
-                                .anyMatch(load -> load.region().equals(each)))
-                        .findFirst()
+                : firstRegionOf(WorkloadSpec::hosted)
+                        .or(() -> firstRegionOf(each -> true))
                         .orElse(home);
         List<ApplicationSpec> moved = workloads.stream()
                 .filter(each -> each.hosted() && each.region().equals(region))
@@ -118,9 +123,12 @@ final class EverydayFailures {
                             settings.distribution("aurora.instance-creation").quantile(0.99) / 1e9)
                     * TargetWriter.SECOND;
         }
-        recovered = Math.max(recovered, DelayedEffects.reactionNanos(system.scenario()));
+        long databaseBack = Math.max(recovered, DelayedEffects.reactionNanos(system.scenario()));
+        recovered = databaseBack;
         for (ApplicationSpec each : moved) {
-            recovered = Math.max(recovered, switchNanos(each));
+            // A deep probe holds an automatic switch back until the database has recovered.
+            boolean waits = each.deepProbe() && each.switchKind() != SwitchKind.OPERATOR;
+            recovered = Math.max(recovered, (waits ? databaseBack : 0) + switchNanos(each));
         }
         long lasts = recovered + settings.nanos("assess.failback-after");
         long back = writer.atNanos + lasts + MOVE_BACK_NANOS;
@@ -142,6 +150,13 @@ final class EverydayFailures {
                 writer.parsed(fault),
                 List.of(fault),
                 operations));
+    }
+
+    private Optional<String> firstRegionOf(Predicate<WorkloadSpec> wanted) {
+        return system.servingRegions().stream()
+                .filter(region -> system.scenario().workloads().stream()
+                        .anyMatch(each -> wanted.test(each) && each.region().equals(region)))
+                .findFirst();
     }
 
     /** Returns the usual time until all users have moved, in whole seconds. */

@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Outage;
+import dsqlsim.fault.Partition;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
 
@@ -49,8 +50,16 @@ record FailureTarget(
 
     /** Returns true if the failure takes all power from a region. */
     boolean loses(String region) {
-        return fault.action() instanceof Outage outage
-                && outage.targets().stream()
-                        .anyMatch(each -> each.isPlace() && each.zone() == null && region.equals(each.region()));
+        return fault.action() instanceof Outage && covers(region);
+    }
+
+    /** Returns true if the failure keeps users from an application in a region. */
+    boolean displaces(String region) {
+        return loses(region) || (fault.action() instanceof Partition cut && cut.other() == null && covers(region));
+    }
+
+    private boolean covers(String region) {
+        return fault.action().targets().stream()
+                .anyMatch(each -> each.isPlace() && each.zone() == null && region.equals(each.region()));
     }
 }

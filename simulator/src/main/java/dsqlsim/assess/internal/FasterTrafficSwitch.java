@@ -3,6 +3,7 @@ package dsqlsim.assess.internal;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Moves users to the standby application sooner. */
@@ -23,21 +24,38 @@ final class FasterTrafficSwitch implements Remedy {
                     speedUpChecks(file, system);
                     shorten(file, system, "routing.dns-ttl");
                 });
-        SystemChange accelerator = SystemChange.ofFile(
-                "Switch users automatically, by an accelerator with fast health checks (application.switch)",
+        List<SystemChange> steps = new ArrayList<>(List.of(checks, accelerator(false)));
+        if (symptom.displaced().stream().anyMatch(each -> each.application().deepProbe())) {
+            steps.add(accelerator(true));
+        }
+        return steps;
+    }
+
+    /** With a shallow probe, the switch and the scale-up overlap the recovery of the database. */
+    private static SystemChange accelerator(boolean shallow) {
+        SystemChange change = SystemChange.ofFile(
+                "Switch users automatically, by an accelerator with fast health checks"
+                        + (shallow
+                                ? " that do not test the database (application.switch, application.probe)"
+                                : " (application.switch)"),
                 ChangeEffort.CONFIGURATION,
                 (file, system) -> {
                     speedUpChecks(file, system);
                     for (YamlMap workload : SystemFile.maps(file, "workload")) {
-                        if (workload.get("application") instanceof YamlMap application && application.has("standby")) {
+                        if (workload.get("application") instanceof YamlMap application && hasStandby(application)) {
                             application.put("switch", "accelerator").remove("decision-time");
+                            if (shallow) {
+                                application.put("probe", "shallow");
+                            }
                         }
                     }
                 });
-        return List.of(
-                checks,
-                accelerator.withCaveat(
-                        "A short disturbance can then move all users. The accelerator's cost is not included."));
+        return change.withCaveat(
+                "A short disturbance can then move all users. The accelerator's cost is not included.");
+    }
+
+    private static boolean hasStandby(YamlMap application) {
+        return application.has("standby") && !"none".equals(application.text("standby"));
     }
 
     static void speedUpChecks(YamlMap file, SystemFile system) {

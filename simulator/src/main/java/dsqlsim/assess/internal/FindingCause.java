@@ -164,7 +164,7 @@ record FindingCause(String kind, String title) {
         if (worst.part() == ObjectivePart.PLACEMENT) {
             return title + ". The database meets the objective ("
                     + trial.target().label()
-                    + "), but an application in that region would fail with it. Where does yours run? State 'application' for each workload: its standby, or 'external' if it runs elsewhere.";
+                    + "), but an application fails with its region. Where does yours run? State 'application' for each workload: its standby, or 'external' if it runs elsewhere.";
         }
         sentences.add("Worst case: " + trial.target().label() + ".");
         if (trial.share().met() > 0) {

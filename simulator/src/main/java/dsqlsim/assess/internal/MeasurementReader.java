@@ -8,6 +8,7 @@ import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.failure.internal.LongestOutage;
+import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
@@ -105,10 +106,20 @@ final class MeasurementReader {
             degradation = rto > back ? degradation : null;
             parts = Map.of();
             // The run's objective includes the surge. An outage that began late must not use that time.
-            if (rtoVerdict == Verdict.MET
-                    && rto > objective.rto() - scenario.faults().get(0).forNanos() / 1e9) {
-                rtoVerdict = Verdict.MISSED;
-                sample = new RunSample(Verdict.MISSED, 1, CauseKind.QUEUE, false, false, null);
+            if (rtoVerdict == Verdict.MET) {
+                double used = ShareTest.used(
+                        rto,
+                        Math.max(0, objective.rto() - scenario.faults().get(0).forNanos() / 1e9));
+                rtoVerdict = used > 1 ? Verdict.MISSED : Verdict.MET;
+                sample = used > 1
+                        ? new RunSample(Verdict.MISSED, used, CauseKind.QUEUE, false, false, null)
+                        : new RunSample(
+                                sample.verdict(),
+                                Math.max(used, sample.used()),
+                                sample.cause(),
+                                sample.decisive(),
+                                sample.typesVerified(),
+                                sample.unknown());
             }
         }
         FailureEffect effect = new FailureEffect(

@@ -7,25 +7,29 @@ import java.util.List;
 
 /** Lets a schema change stop waiting for its table lock, so that no queue forms behind it. */
 final class MigrationLockTimeout implements Remedy {
-    private static final String TIMEOUT = "200ms";
+    /** A queued request waits for up to the timeout, so a tight latency objective needs the shorter one. */
+    private static final List<String> TIMEOUTS = List.of("200ms", "20ms");
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        if (!symptom.spentOn(RecoveryPhase.TABLE_LOCK)) {
-            return List.of();
-        }
+        return symptom.spentOn(RecoveryPhase.TABLE_LOCK)
+                ? TIMEOUTS.stream().map(MigrationLockTimeout::limitedTo).toList()
+                : List.of();
+    }
+
+    private static SystemChange limitedTo(String timeout) {
         SystemChange change = SystemChange.ofFile(
-                "Give schema changes a lock timeout, and retry them (" + EverydayFailures.LOCK_TIMEOUT + ": " + TIMEOUT
+                "Give schema changes a lock timeout, and retry them (" + EverydayFailures.LOCK_TIMEOUT + ": " + timeout
                         + ")",
                 ChangeEffort.PROCESS,
                 (file, system) -> {
-                    file.map("settings").put(EverydayFailures.LOCK_TIMEOUT, TIMEOUT);
+                    file.map("settings").put(EverydayFailures.LOCK_TIMEOUT, timeout);
                     for (YamlMap fault : SystemFile.maps(file, "faults")) {
                         if (fault.has("schema-change")) {
-                            SystemFile.section(fault, "schema-change").put("lock-timeout", TIMEOUT);
+                            SystemFile.section(fault, "schema-change").put("lock-timeout", timeout);
                         }
                     }
                 });
-        return List.of(change.withCaveat("A schema change then waits until no long transaction uses its table."));
+        return change.withCaveat("A schema change then waits until no long transaction uses its table.");
     }
 }

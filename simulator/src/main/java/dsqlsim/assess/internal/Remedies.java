@@ -35,6 +35,7 @@ final class Remedies {
             new FasterHealthCheck(),
             new LargerInstance(),
             new WorkingAlarm(),
+            new SlowWriterAlarm(),
             new BlueGreenUpgrade(),
             new FasterOperator(),
             new FasterRepointing(),

@@ -6,6 +6,7 @@ import dsqlsim.failure.internal.FileFault;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
+import dsqlsim.fault.Partition;
 import dsqlsim.run.ShortRun;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -96,13 +97,30 @@ final class StandardFailures {
         List<FailureTarget> effective = new ArrayList<>();
         faults.forEach((label, fault) -> {
             Fault parsed = writer.parsed(fault);
-            FailureTarget target = writer.target(label, fault, parsed);
+            FailureTarget target = writer.target(label, fault, seenAs(parsed));
             all.add(target);
             if (!ShortRun.cannotAffect(parsed, system.scenario(), system.architecture())) {
                 effective.add(target);
             }
         });
-        add(name, disruption, effective, all.get(0));
+        boolean unanswerable = all.get(0).fault().action() instanceof Partition && ignoresIsolation(system);
+        add(name, disruption, unanswerable ? List.of() : effective, all.get(0));
+    }
+
+    /** Returns true if only an operator could end an isolation. The operator of a self-managed database replaces only a failed machine. */
+    static boolean ignoresIsolation(SystemFile system) {
+        return system.architecture().selfOperated()
+                && system.scenario().workloads().stream()
+                        .anyMatch(each -> each.hosted() && each.application().standby() != null);
+    }
+
+    /** A hosted application cannot use an isolated region, so an operator acts as after the loss of that region. */
+    private Fault seenAs(Fault fault) {
+        boolean hosted = system.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
+        return hosted && fault.action() instanceof Partition cut
+                ? writer.parsed(writer.fault(
+                        fault.id(), "region-outage", cut.side().get(0).region()))
+                : fault;
     }
 
     private String writerRole() {
@@ -138,21 +156,37 @@ final class StandardFailures {
         return targets;
     }
 
-    /** The first zone of a region holds its leader or writer, and the second holds the first reader or standby. Others hold less. */
+    /**
+     * The first zone of a region holds its leader or writer, and the second holds the first reader or standby. Other zones hold less,
+     * unless an application runs only there.
+     */
     private void addZones() {
-        Map<String, YamlMap> faults = new LinkedHashMap<>();
-        for (String region : system.servingRegions()) {
+        List<String> zones = new ArrayList<>();
+        for (String region : occupiedRegions()) {
             boolean hasStandby = region.equals(home) && (system.is(Family.AURORA) || system.is(Family.SELF_MANAGED));
-            places.zoneNames(region).stream()
-                    .limit(hasStandby ? 2 : 1)
-                    .forEach(zone -> faults.put(zone + " lost", writer.fault("zone", "zone-outage", zone)));
+            places.zoneNames(region).stream().limit(hasStandby ? 2 : 1).forEach(zones::add);
         }
+        system.scenario().workloads().stream()
+                .filter(FasterLoadBalancer::isInOneZone)
+                .forEach(each -> zones.add(each.zone()));
+        Map<String, YamlMap> faults = new LinkedHashMap<>();
+        zones.forEach(zone -> faults.put(zone + " lost", writer.fault("zone", "zone-outage", zone)));
         addPlaces("zone", Disruption.ZONE, faults);
+    }
+
+    /** Returns the regions in which the database serves or an application runs. */
+    private List<String> occupiedRegions() {
+        Stream<String> hosting = system.scenario().workloads().stream()
+                .filter(WorkloadSpec::hosted)
+                .map(WorkloadSpec::region);
+        return Stream.concat(system.servingRegions().stream(), hosting)
+                .distinct()
+                .toList();
     }
 
     private void addPartitions() {
         Map<String, YamlMap> faults = new LinkedHashMap<>();
-        for (String region : system.servingRegions()) {
+        for (String region : occupiedRegions()) {
             faults.put(
                     region + " isolated", writer.fault("partition", "partition", Map.of("isolate", List.of(region))));
         }
@@ -160,7 +194,7 @@ final class StandardFailures {
     }
 
     private void addRegions() {
-        List<String> regions = new ArrayList<>(system.servingRegions());
+        List<String> regions = new ArrayList<>(occupiedRegions());
         if (system.witness() != null) {
             regions.add(system.witness());
         }

@@ -114,10 +114,10 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
         return trial.row().name() + "/" + part;
     }
 
-    /** Returns the hosted workloads whose region is lost. */
+    /** Returns the hosted workloads whose region is lost or isolated. */
     List<WorkloadSpec> displaced() {
         return system().scenario().workloads().stream()
-                .filter(each -> each.hosted() && trial.target().loses(each.region()))
+                .filter(each -> each.hosted() && trial.target().displaces(each.region()))
                 .toList();
     }
 

@@ -39,11 +39,18 @@ record SystemTarget(SystemFile system, FailureRow row, FailureTarget target) {
         return settings.isEmpty() ? Optional.of(this) : edited(file -> settings.forEach(file.map("settings")::put));
     }
 
-    /** Returns true if an RTO judges the loss of a region whose clients run on, because the file does not say where they run. */
+    /**
+     * Returns true if an RTO judges the loss of a region whose clients run on, because the file does not say where they run.
+     * A region without the database has no target, so the loss of the first region stands for it.
+     */
     boolean losesUnplacedClients() {
         return Double.isFinite(row.rtoSeconds())
                 && system.scenario().workloads().stream()
-                        .anyMatch(each -> each.application() == null && target.loses(each.region()));
+                        .filter(each -> each.application() == null)
+                        .map(each -> system.servingRegions().contains(each.region())
+                                ? each.region()
+                                : system.regions().get(0))
+                        .anyMatch(target::loses);
     }
 
     /** Returns a name that is the same for this target on a changed system. */

@@ -1,0 +1,130 @@
+package dsqlsim.assess.internal;
+
+import static dsqlsim.assess.internal.Assessments.FEW_RUNS;
+import static dsqlsim.assess.internal.Assessments.firstTarget;
+import static dsqlsim.assess.internal.Assessments.row;
+import static dsqlsim.assess.internal.Assessments.trials;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Verdict;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The targets that depend on the place of the application, and the remedies of the rows slow and migration. */
+class ServiceRowsTest {
+    private static final String ONE_REGION = "{architecture: aurora-multi-az, regions: [us-east-1]}";
+    private static final String TWO_REGIONS = "{architecture: aurora-multi-az, regions: [us-east-1, us-east-2]}";
+    private static final String GLOBAL = "{architecture: aurora-global, regions: [us-east-1, us-east-2]}";
+
+    private static SystemFile system(String topology, String workload, String objectives, String settings) {
+        String text = """
+                dsqlsim: 1
+                duration: 30s
+                topology: %s
+                workload: [{name: web, arrivals: 5/s, transactions: {reads: 1, writes: 1}, %s}]
+                objectives: {%s}
+                settings: {%s}
+                """;
+        return Assessments.system(text.formatted(topology, workload, objectives, settings), FEW_RUNS);
+    }
+
+    private static List<String> labels(SystemFile system, String failure) {
+        return row(system, failure).targets().stream().map(FailureTarget::label).toList();
+    }
+
+    private static Symptom symptom(SystemFile system, String failure) {
+        return Symptom.of(firstTarget(system, failure)).get(0);
+    }
+
+    /** Returns the verdict of the symptom's target after the strongest step of a remedy. */
+    private static Verdict verdictWith(Remedy remedy, Symptom symptom) {
+        List<SystemChange> steps = remedy.propose(symptom);
+        SystemFile changed =
+                steps.get(steps.size() - 1).edit().apply(symptom.system()).orElseThrow();
+        return new Retest(trials(), changed)
+                .of(symptom)
+                .orElseThrow()
+                .measured()
+                .verdict();
+    }
+
+    @Test
+    void anApplicationInOnlyTheThirdZoneMissesTheZoneObjective() {
+        SystemFile system = system(ONE_REGION, "zone: us-east-1c, application: {standby: none}", "zone: {rto: 2m}", "");
+
+        TargetTrial worst = TargetTrial.worst(trials().row(system, row(system, "zone")));
+
+        assertThat(worst.target().label()).isEqualTo("us-east-1c lost");
+        assertThat(FindingCause.of(Symptom.of(worst).get(0)).kind()).isEqualTo("single-zone");
+    }
+
+    @Test
+    void aRegionWithAnApplicationAndNoDatabaseIsATarget() {
+        SystemFile system = system(TWO_REGIONS, "region: us-east-2, application: {standby: none}", "", "");
+
+        assertThat(labels(system, "zone")).contains("us-east-2a lost");
+        assertThat(labels(system, "partition")).contains("us-east-2 isolated");
+        assertThat(labels(system, "region")).contains("us-east-2 lost");
+        assertThat(AssessmentScope.notTested(system)).anyMatch(each -> each.contains("move back"));
+    }
+
+    @Test
+    void clientsInARegionWithoutTheDatabaseNeedAPlaceToo() {
+        SystemFile system = system(TWO_REGIONS, "region: us-east-2", "region: {rto: 4h}", "backup.copy-to: us-east-2");
+
+        assertThat(firstTarget(system, "region").measured().isUnplaced()).isTrue();
+    }
+
+    @Test
+    void aShallowProbeLetsTheStandbyStartBeforeTheDatabaseIsBack() {
+        String pilotLight = "timeout: 2s, application: {standby: us-east-2, capacity: 0%, scale-up: 3m}";
+        Symptom symptom = symptom(system(GLOBAL, pilotLight, "region: {rto: 250s}", ""), "region");
+
+        assertThat(verdictWith(new FasterTrafficSwitch(), symptom)).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void anIsolatedApplicationNeedsAStandby() {
+        Symptom symptom = symptom(system(GLOBAL, "application: {standby: none}", "region: {rto: 5m}", ""), "partition");
+
+        assertThat(FindingCause.of(symptom).kind()).isEqualTo("no-standby");
+        assertThat(verdictWith(new ApplicationStandby(), symptom)).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void anIsolationThatNoOperatorAnswersIsListedAsNotTested() {
+        String topology = "{architecture: self-managed, regions: [us-east-1, us-east-2]}";
+        SystemFile system = system(topology, "application: {standby: us-east-2}", "region: {rto: 8h}", "");
+
+        assertThat(row(system, "partition").isJudged()).isFalse();
+        assertThat(row(system, "region").isJudged()).isTrue();
+        assertThat(AssessmentScope.notTested(system)).anyMatch(each -> each.contains("isolated region"));
+    }
+
+    @Test
+    void theRegionOfAFailbackReturnsAfterTheStandbyHasScaledUp() {
+        String pilotLight = "application: {standby: us-east-2, capacity: 0%, scale-up: 2m}";
+
+        TargetTrial trial = firstTarget(system(GLOBAL, pilotLight, "", ""), "failback");
+
+        assertThat(trial.measured().effect().rto())
+                .isLessThan(trial.target().fault().forNanos() / 1e9);
+    }
+
+    @Test
+    void aFailoverReplacesASlowWriter() {
+        String busy = "engine.capacity: 2, engine.statement-time: 40ms";
+        Symptom symptom = symptom(system(ONE_REGION, "timeout: 3s", "infrastructure: {rto: 10m}", busy), "slow");
+
+        assertThat(verdictWith(new SlowWriterAlarm(), symptom)).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void aLockTimeoutMeetsATightLatencyObjective() {
+        SystemFile system = system(
+                ONE_REGION, "timeout: 100ms, retry: none", "application: {rto: 5s}", "measure.served-within: 50ms");
+
+        assertThat(verdictWith(new MigrationLockTimeout(), symptom(system, "migration")))
+                .isEqualTo(Verdict.MET);
+    }
+}
