@@ -1,6 +1,8 @@
 package dsqlsim.report;
 
+import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
 import gg.jte.generated.precompiled.JteassessmentGenerated;
@@ -75,6 +77,27 @@ public final class AssessmentReport {
     /** Returns the verdict and the findings in brief, for a terminal that has already shown the cells. */
     public static ComposedReport summary(AssessmentResult result) {
         return new AssessmentSections(result).summary();
+    }
+
+    /** Returns the document's title of an option, such as {@code Option 2: lowest cost}. */
+    public static String title(AssessmentResult result, RemedyOption option) {
+        return new OptionSections(result).title(option);
+    }
+
+    /** Returns the document's title of a cell's failure. {@code result} is null while the assessment runs. */
+    public static String title(AssessmentResult result, MatrixCell cell) {
+        return result == null ? FailureTitles.of(cell.failure()) : FailureTitles.of(result, cell.failure());
+    }
+
+    /** Returns what the document's first page states about an option, by the titles of its rows. */
+    public static Map<String, ReportText> facts(AssessmentResult result, RemedyOption option) {
+        return new OptionSections(result).facts(option);
+    }
+
+    /** Returns a cell's figures and assumed facts, without its target, runs and range. */
+    public static String brief(MatrixCell cell) {
+        return AssessmentWords.effect(cell.effect())
+                + (cell.assumed().isEmpty() ? "" : ". " + AssessmentWords.assumed(cell));
     }
 
     /** Returns one cell as a line for a terminal. */

@@ -136,6 +136,11 @@ public record AssessmentResult(
 
     /** Returns this result with the drills of its own architecture. A measured miss fails its cell, and a measured pass changes none. */
     public AssessmentResult withDrills(List<CellDrill> others) {
+        return withDrills(others, "");
+    }
+
+    /** Returns the same, with the options that name the measurements appended to {@link #reproduce}. */
+    public AssessmentResult withDrills(List<CellDrill> others, String options) {
         List<String> missed = others.stream()
                 .filter(CellDrill::missed)
                 .map(CellDrill::failure)
@@ -164,7 +169,7 @@ public record AssessmentResult(
                 assumptions,
                 notTested,
                 runs,
-                reproduce,
+                reproduce + options,
                 qualifications,
                 others,
                 advice,

@@ -4,6 +4,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import java.util.List;
+import org.apache.commons.math3.util.FastMath;
 
 /** Draws the downtime of each failure with its range and its objective, on a logarithmic axis. */
 final class DowntimePicture {
@@ -89,9 +90,9 @@ final class DowntimePicture {
                 downtime + (EffectDetail.UNPLACED.equals(effect.unknown()) ? " (database)" : "") + loss);
     }
 
-    /** The position is rounded to a tenth, because logarithms can differ in their last digit between machines. */
+    /** Returns the position of a time on the logarithmic axis, rounded to a tenth. */
     private static double x(double seconds) {
-        double share = Math.log(Math.max(1, Math.min(seconds, LONGEST_SECONDS))) / Math.log(LONGEST_SECONDS);
+        double share = FastMath.log(Math.max(1, Math.min(seconds, LONGEST_SECONDS))) / FastMath.log(LONGEST_SECONDS);
         return LEFT + Math.rint(10 * share * (RIGHT - LEFT)) / 10;
     }
 }

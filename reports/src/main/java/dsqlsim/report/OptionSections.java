@@ -43,7 +43,7 @@ final class OptionSections {
                         : List.of(new RemedyOption(List.of(), only.changes(), List.of(), List.of(), only));
     }
 
-    private String title(RemedyOption option) {
+    String title(RemedyOption option) {
         List<String> merits = option.merits().stream()
                 .map(each -> each.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .toList();
@@ -56,24 +56,29 @@ final class OptionSections {
         if (options.isEmpty()) {
             return new Section("options", "", List.of());
         }
-        Map<String, Function<RemedyOption, ReportText>> rows = new LinkedHashMap<>();
-        rows.put("Changes", each -> new ReportText(String.join(". ", each.summary()) + "."));
-        rows.put("Objectives", this::verdict);
-        rows.put("Database cost", each -> new ReportText(cost(each)));
-        rows.put("Gets worse", each -> new ReportText(Story.capitalized(worse(each))));
-        if (options.stream().anyMatch(each -> !each.caveats().isEmpty())) {
-            rows.put(
-                    "Also consider",
-                    each -> new ReportText(each.caveats().isEmpty() ? Figures.NONE : String.join(" ", each.caveats())));
-        }
-        TableOf<String> table = new TableOf<>(List.copyOf(rows.keySet()))
+        TableOf<String> table = new TableOf<>(List.copyOf(facts(options.get(0)).keySet()))
                 .column(CellKind.NAME, "", each -> new ReportText(Tone.STRONG, each));
         options.forEach(option ->
-                table.column(CellKind.NAME, title(option), row -> rows.get(row).apply(option)));
+                table.column(CellKind.NAME, title(option), row -> facts(option).get(row)));
         String reason = result.advice() == null ? "" : result.advice().reason();
         ReportText advice = new ReportText(Tone.STRONG, "Recommended: option 1.").then(Tone.PLAIN, reason);
         return new Section(
                 "options", "What to change", List.of(table.table("Options").sideBySide(), advice));
+    }
+
+    /** Returns an option's column of the overview, by the titles of the rows. */
+    Map<String, ReportText> facts(RemedyOption option) {
+        Map<String, ReportText> rows = new LinkedHashMap<>();
+        rows.put("Changes", new ReportText(String.join(". ", option.summary()) + "."));
+        rows.put("Objectives", verdict(option));
+        rows.put("Database cost", new ReportText(cost(option)));
+        rows.put("Gets worse", new ReportText(Story.capitalized(worse(option))));
+        if (options.stream().anyMatch(each -> !each.caveats().isEmpty())) {
+            rows.put(
+                    "Also consider",
+                    new ReportText(option.caveats().isEmpty() ? Figures.NONE : String.join(" ", option.caveats())));
+        }
+        return rows;
     }
 
     private ReportText verdict(RemedyOption option) {

@@ -9,6 +9,7 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.ResultJson.UnreadableResultException;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.ModelId;
+import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.InvalidScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,6 +75,6 @@ final class MeasuredOptions {
                 FileOutput.write(target, each.getValue().getBytes(StandardCharsets.UTF_8));
             }
         }
-        return drills.result();
+        return files.result().withDrills(drills.result().drills(), Reproduction.repeated("--measured", arguments));
     }
 }

@@ -1,8 +1,6 @@
-// Displays an assessment: its matrix as the cells arrive, and then the verdict and the document.
+// Displays an assessment: its matrix as the cells arrive, and then the verdict, the options and the document.
 import {$, make, unbroken} from './dom.js';
 import {framed, scrolled, showBadge} from './results.js';
-
-const REMEDIED = 'with the recommended changes';
 
 export class Assessment {
   #link;
@@ -22,7 +20,7 @@ export class Assessment {
   begin() {
     this.#columns.clear();
     $('assessment').hidden = false;
-    for (const id of ['document', 'assessment-verdict', 'assessment-cells', 'remedied', 'assessment-more']) $(id).hidden = true;
+    for (const id of ['document', 'assessment-verdict', 'assessment-cells', 'advice', 'assessment-more']) $(id).hidden = true;
     $('assessment-note').textContent = 'Each failure appears here when its runs have finished.';
   }
 
@@ -39,23 +37,21 @@ export class Assessment {
   }
 
   /** Shows a finished assessment. `alternative` is the name of its second architecture, or empty. */
-  show({name, status, answer, cells, remedied, alternatives, report}, alternative) {
+  show({name, status, answer, cells, options, reason, alternatives, report}, alternative) {
+    for (const id of ['assessment', 'assessment-verdict', 'document']) $(id).hidden = false;
     const own = cells[0]?.architecture;
     this.#columns.clear();
     for (const each of cells.filter(one => one.architecture === own)) this.add(each);
-    for (const each of remedied?.cells ?? []) this.add(each, REMEDIED);
+    options.forEach((option, i) => option.cells.forEach(each => this.add(each, `Option ${i + 1}`)));
     for (const each of cells.filter(one => one.architecture !== own)) this.add(each);
 
-    for (const id of ['assessment', 'assessment-verdict', 'document']) $(id).hidden = false;
     $('assessment-note').textContent = '';
     showBadge($('assessment-badge'), status);
     $('assessment-answer').replaceChildren(...unbroken(answer));
-    $('remedied').hidden = !remedied;
-    if (remedied) {
-      $('remedies').replaceChildren(...remedied.changes.map(each => make('li', each)));
-      this.#link('remedied', remedied.scenario).then(address => $('open-remedied').href = address);
-      offer($('save-remedied'), 'remedied.yaml', remedied.scenario, 'application/yaml');
-    }
+    $('advice').hidden = !options.length;
+    $('advice-reason').textContent = reason;
+    for (const each of $('options').querySelectorAll('a[download]')) URL.revokeObjectURL(each.href);
+    $('options').replaceChildren(...options.map(each => this.#option(each)));
     $('assessment-more').hidden = !alternatives.length;
     $('alternative').replaceChildren(new Option('none', ''), ...alternatives.map(each => new Option(each)));
     $('alternative').value = alternative;
@@ -63,30 +59,56 @@ export class Assessment {
     offer($('save-document'), name + '-assessment.html', report, 'text/html');
   }
 
+  #option({title, facts, edits, file, scenario}) {
+    const list = make('dl');
+    for (const {name, phrases} of facts) {
+      const value = make('dd');
+      for (const {text, tone} of phrases) {
+        value.append(...['good', 'bad', 'unsure'].includes(tone) ? [make('span', text, 'tag ' + tone), ' '] : unbroken(text));
+      }
+      list.append(make('dt', name), value);
+    }
+    const details = make('details');
+    details.append(make('summary', 'Edits to the file'), make('ul'));
+    details.lastChild.append(...edits.map(each => make('li', each)));
+    const open = Object.assign(make('a', 'Open the corrected scenario'), {target: '_blank'});
+    this.#link(file.replace(/\.yaml$/, ''), scenario).then(address => open.href = address);
+    const save = make('a', 'Download ' + file);
+    offer(save, file, scenario, 'application/yaml');
+    const links = make('p', '', 'go');
+    links.append(open, save);
+    const option = make('article');
+    option.append(make('h4', title), list, details, links);
+    return option;
+  }
+
   #showMatrix() {
     const table = make('table', '', 'stacks');
     const head = table.createTHead().insertRow();
     for (const each of ['Failure', ...this.#columns.keys()]) head.append(Object.assign(make('th', each), {scope: 'col'}));
     const body = table.createTBody();
-    for (const failure of new Set([...this.#columns.values()].flat().map(each => each.failure))) {
+    const all = [...this.#columns.values()].flat();
+    for (const failure of new Set(all.map(each => each.failure))) {
       const row = body.insertRow();
-      row.append(Object.assign(make('th', failure), {scope: 'row'}));
+      row.dataset.failure = failure;
+      row.append(Object.assign(make('th', all.find(each => each.failure === failure).title), {scope: 'row'}));
       for (const [title, cells] of this.#columns) {
         const cell = cells.find(each => each.failure === failure);
         const field = row.insertCell();
         field.dataset.column = title;
-        if (cell) field.append(cell.link ??= this.#cellLink(cell));
+        if (cell) field.append(cell.link ??= this.#cellLink(cell, field.cellIndex === 1));
+        else if (!$('document').hidden) field.append(make('span', 'does not apply', 'hint'));
       }
     }
     $('matrix').replaceChildren(scrolled(table, 'Failures by architecture'));
     $('assessment-cells').hidden = false;
   }
 
-  /** The run opens in another tab, so that the assessment stays. */
-  #cellLink({failure, status, tone, effect, scenario}) {
+  /** The run opens in another tab, so that the assessment stays. Only the first column is `detailed`, as in the document. */
+  #cellLink({failure, status, tone, effect, brief, scenario}, detailed) {
     const link = make('a', '', tone);
     if (status) link.append(make('span', status, 'tag'), ' ');
-    link.append(...unbroken(effect));
+    link.append(...unbroken(detailed ? effect : brief));
     link.target = '_blank';
     this.#link(failure + '-cell', scenario).then(address => link.href = address);
     return link;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.AssessmentDrills;
 import dsqlsim.assess.internal.AssessmentFiles;
+import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
@@ -14,6 +15,7 @@ import dsqlsim.report.CellDrill.DrillOutcome;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.DrillFacts.CommitAudit;
 import dsqlsim.report.FaultResult.RecoveryRange;
+import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.StatedObjective;
@@ -30,6 +32,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 
 /** The drills of an assessment with one passing row, whose RTO objective is 60 s. */
 class AssessmentDrillsTest {
@@ -83,18 +89,21 @@ class AssessmentDrillsTest {
         return new AssessmentFiles(result, Map.of(cell.scenario(), text));
     }
 
-    /** A simulation with another lease stands for the real system. */
     private static AssessmentResult measured(String lease, boolean onSchedule, CommitAudit audit, String... more)
+            throws InvalidScenario {
+        return AssessmentDrills.of(assessed(PATRONI), Map.of("instance", drilled(lease, onSchedule, audit, more)))
+                .result();
+    }
+
+    /** A simulation with another lease stands for the real system. */
+    private static RunResult drilled(String lease, boolean onSchedule, CommitAudit audit, String... more)
             throws InvalidScenario {
         List<String> overrides = new ArrayList<>(List.of(more));
         overrides.add("self-managed.failover-after=" + lease);
         Scenario real = ScenarioReader.read("real.yaml", PATRONI, overrides);
         RunResult run = Experiment.run(real, real.topology().design(), 1, Options.STANDARD);
         DrillFacts measurement = new DrillFacts(onSchedule, 0, false, 1, audit);
-        RunResult drilled =
-                run.toBuilder().run(run.run().measuredBy(measurement, "")).build();
-        return AssessmentDrills.of(assessed(PATRONI), Map.of("instance", drilled))
-                .result();
+        return run.toBuilder().run(run.run().measuredBy(measurement, "")).build();
     }
 
     @Test
@@ -142,6 +151,39 @@ class AssessmentDrillsTest {
         assertThat(early.outside()).isFalse();
         assertThat(AssessmentReport.markdown(measured("10m", true, null, strict)))
                 .contains("missed its objectives in the real drill", "measured no recovery, RPO unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            self-managed       | crash: {role: database}, for: 20s  | start it again after 20
+            aurora-multi-az    | crash: {role: writer}, for: 20s    | aws:rds:reboot-db-instances
+            self-managed       | slow: {role: database, factor: x9} | Throttle
+            aurora-multi-az    | slow: {role: writer, factor: x9}   | No drill exists
+            aurora-multi-az    | region-outage: us-east-1, for: 90s | until the service has moved back
+            dsql-single-region | load: {factor: x3}, for: 30s       | 3 times its usual rate for 30
+            aurora-multi-az    | schema-change: {}, for: 30s        | stays open for 30
+            dsql-single-region | schema-change: {}                  | Run ALTER TABLE
+            """)
+    void everydayFailuresHaveAMethod(String architecture, String fault, String phrase) throws InvalidScenario {
+        AssessmentFiles drills = AssessmentDrills.of(assessed(CELL.formatted(architecture, fault)), Map.of());
+        assertThat(drills.result().drills().get(0).method()).contains(phrase);
+    }
+
+    @Test
+    void theCommandToRepeatNamesTheMeasurements(@TempDir Path folder) throws Exception {
+        Scenario scenario = ScenarioReader.read("shop.yaml", PATRONI, List.of());
+        Path file = Files.writeString(folder.resolve("a drill.json"), ResultJson.text(drilled("30s", true, NO_LOSS)));
+        MeasuredCommand command = new MeasuredCommand();
+        new CommandLine(command).parseArgs("--measured", "instance=" + file);
+        command.measured.read(new AssessmentRequest(
+                scenario, 1, List.of(), AssessmentRequest.AS_WRITTEN, AssessmentRequest.AS_WRITTEN));
+        assertThat(command.measured.addDrills(assessed(PATRONI), null).reproduce())
+                .isEqualTo("dsqlsim assess shop.yaml --measured 'instance=" + file + "'");
+    }
+
+    private static final class MeasuredCommand {
+        @Mixin
+        final MeasuredOptions measured = new MeasuredOptions();
     }
 
     @Test

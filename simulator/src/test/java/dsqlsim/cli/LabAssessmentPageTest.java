@@ -20,16 +20,16 @@ import org.openqa.selenium.chrome.ChromeDriver;
 /** The way from a scenario file to an assessment, and from its cells to runs, in a real browser. */
 @Tag("external")
 class LabAssessmentPageTest {
-    /** The clients have one endpoint, so the loss of its region misses the objective. */
+    /** The file does not place its application, so a lost region has no verdict. That needs no search of other architectures. */
     private static final String SCENARIO = """
             dsqlsim: 1
             duration: 60s
-            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1, partitions: 1}
             workload:
-              - {name: api, arrivals: 2/s, timeout: 2s, transactions: {reads: 1, writes: 1}}
+              - {name: api, arrivals: 2/s, timeout: 2s, transactions: {reads: 1, writes: 1}, routing: {failover: [us-east-2]}}
             settings: {measure.pass-share: 75%}
             objectives:
-              region: {rto: 60s, rpo: 0s}
+              region: {rto: 10m, rpo: 0s}
             """;
 
     @TempDir
@@ -62,24 +62,34 @@ class LabAssessmentPageTest {
             element("assess").click();
             until("$('cancel').hidden && (!$('document').hidden || $('state').textContent !== 'Done.')");
             assertThat(element("state").getText()).isEqualTo("Done.");
-            assertThat(element("assessment-badge").getText()).isEqualTo("FAIL");
-            assertThat(element("remedies").getText()).contains("routing.failover");
+            assertThat(element("assessment-badge").getText()).isEqualTo("UNKNOWN");
+            assertThat(element("matrix").getText())
+                    .contains("Server restarts", "Server slow", "Traffic surge", "Schema change");
+            assertThat(cell("region", 1).getText()).startsWith("UNKNOWN");
+            assertThat(cell("region", 2).getText()).startsWith("PASS");
+            WebElement option = driver.findElement(By.cssSelector("#options article"));
+            assertThat(option.getText()).contains("Option 1", "PASS", "Database cost", "Gets worse");
+            String changes = option.findElement(By.tagName("dd")).getText();
+            WebElement download = option.findElement(By.cssSelector("a[download]"));
+            assertThat(download.getDomAttribute("download")).isEqualTo("remedied.yaml");
+            String corrected = option.findElement(By.partialLinkText("Open")).getDomProperty("href");
             driver.switchTo().frame(driver.findElement(By.cssSelector("#document iframe")));
             until("$('matrix')");
-            assertThat(driver.findElement(By.tagName("h1")).getText()).contains("misses its objectives");
+            assertThat(element("options").getText()).contains(changes);
             driver.switchTo().defaultContent();
 
-            String missed = cell("region", 1);
-            String remedied = cell("region", 2);
-            assertThat(badgeOf(missed)).isEqualTo("FAIL");
-            assertThat(badgeOf(remedied)).isEqualTo("PASS");
+            assertThat(badgeOf(cell("region", 2).getDomProperty("href"))).isEqualTo("PASS");
+            driver.get("about:blank");
+            driver.get(corrected);
+            until("$('scenario').value");
+            assertThat(element("scenario").getDomProperty("value")).contains("application:", "region: {rto: 10m");
         }
     }
 
-    /** Returns the address of a cell. Columns count from 1. */
-    private String cell(String failure, int column) {
-        return driver.findElement(By.xpath("//div[@id='matrix']//tr[th='" + failure + "']/td[" + column + "]/a"))
-                .getDomProperty("href");
+    /** Returns the link in a cell. Columns count from 1. */
+    private WebElement cell(String failure, int column) {
+        return driver.findElement(
+                By.xpath("//div[@id='matrix']//tr[@data-failure='" + failure + "']/td[" + column + "]/a"));
     }
 
     private String badgeOf(String address) {

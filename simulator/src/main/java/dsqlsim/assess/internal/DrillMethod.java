@@ -3,7 +3,10 @@ package dsqlsim.assess.internal;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.Load;
+import dsqlsim.fault.SchemaChange;
 import dsqlsim.fault.Target;
+import dsqlsim.report.Figures;
 import dsqlsim.report.ResultJson;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
@@ -33,13 +36,31 @@ record DrillMethod(String text, String template) {
             return manual(
                     "Restore a backup into a new cluster, and time it by hand. A drill cannot tell wrong data from right.");
         }
+        if (fault.action() instanceof Load surge) {
+            return manual("Raise the load to " + Figures.digits(surge.factor()) + " times its usual rate"
+                    + (fault.lasts() ? "" : " for " + length(fault)) + ", with a load generator beside the drill.");
+        }
+        if (fault.action() instanceof SchemaChange) {
+            return manual(
+                    fault.lasts() || fault.forNanos() == 0
+                            ? "Run ALTER TABLE on the drill's table."
+                            : "Read the drill's table in a transaction that stays open for " + length(fault)
+                                    + ". Meanwhile, run ALTER TABLE on it in a second session.");
+        }
         Family family = scenario.topology().design().family();
         String home = scenario.topology().places().regionName(0);
-        return switch (family) {
-            case DSQL -> dsql(fault, home);
-            case AURORA -> aurora(fault, home);
-            default -> ownMachines(fault);
-        };
+        if (family == Family.DSQL) {
+            return dsql(fault, home);
+        }
+        DrillMethod method = family == Family.AURORA ? aurora(fault, home) : ownMachines(fault);
+        return fault.kind().equals("region-outage") && !fault.lasts()
+                ? method.and("The region returns after " + length(fault)
+                        + ". Keep the drill running until the service has moved back.")
+                : method;
+    }
+
+    private static String length(Fault fault) {
+        return Figures.duration(fault.forNanos() / 1e9);
     }
 
     private static DrillMethod manual(String text) {
@@ -74,8 +95,9 @@ record DrillMethod(String text, String template) {
         List<Target> targets = fault.action().targets();
         Target target = targets.isEmpty() ? null : targets.get(0);
         if (fault.kind().equals("crash") && target != null && "writer".equals(target.role())) {
-            return fis(new FisStep("aws:rds:reboot-db-instances", Map.of(), "DBInstances", "aws:rds:db", "the writer"))
-                    .and("The writer returns, so this can be quicker than its loss.");
+            DrillMethod reboot = fis(
+                    new FisStep("aws:rds:reboot-db-instances", Map.of(), "DBInstances", "aws:rds:db", "the writer"));
+            return fault.lasts() ? reboot.and("The writer returns, so this can be quicker than its loss.") : reboot;
         }
         if (fault.kind().equals("failover") && target != null && home.equals(target.region())) {
             return fis(failover(home));
@@ -95,6 +117,8 @@ record DrillMethod(String text, String template) {
                         "Block the clients' route to the region, and follow your runbook. A real outage can also stop the control plane.";
                     case "connection-failure" ->
                         "Block the clients' route to the endpoint, and close their connections.";
+                    case "slow" ->
+                        "No drill exists: only AWS can slow an Aurora instance. Delaying the clients' packets tests their timeouts.";
                     case "upgrade", "blue-green", "switchover" -> "Run the same operation on a copy of the cluster.";
                     default -> "No drill is known for this fault.";
                 });
@@ -113,7 +137,8 @@ record DrillMethod(String text, String template) {
                     case "crash" ->
                         fault.lasts()
                                 ? "Kill the database and its agent on that machine."
-                                : "Kill the database process.";
+                                : "Kill the database process, and start it again after " + length(fault) + ".";
+                    case "slow" -> "Throttle the machine's CPU and disk, as with the cgroup limits cpu.max and io.max.";
                     case "pause" -> "Stop the machine's processes with SIGSTOP.";
                     case "partition", "connection-failure" -> "Drop the packets on those links with a firewall rule.";
                     case "rolling-restart" -> "Restart the database on one machine after the other.";

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -35,7 +35,7 @@ final class RemedyCombination {
     private final List<SystemChange> chosen = new ArrayList<>();
 
     /** By the text of a change: the milder steps of its remedy. */
-    private final Map<String, List<SystemChange>> milder = new ConcurrentSkipListMap<>();
+    private final Map<String, List<SystemChange>> milder = new ConcurrentHashMap<>();
 
     /**
      * The end of a search.

@@ -14,8 +14,10 @@ import dsqlsim.world.Geography;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lists the rows of the matrix for one system: the standard failures, and then each fault of its file. */
@@ -176,12 +178,9 @@ final class StandardFailures {
 
     /** Returns the regions in which the database serves or an application runs. */
     private List<String> occupiedRegions() {
-        Stream<String> hosting = system.scenario().workloads().stream()
-                .filter(WorkloadSpec::hosted)
-                .map(WorkloadSpec::region);
-        return Stream.concat(system.servingRegions().stream(), hosting)
-                .distinct()
-                .toList();
+        Set<String> regions = new LinkedHashSet<>(system.servingRegions());
+        system.scenario().workloads().stream().filter(WorkloadSpec::hosted).forEach(each -> regions.add(each.region()));
+        return List.copyOf(regions);
     }
 
     private void addPartitions() {

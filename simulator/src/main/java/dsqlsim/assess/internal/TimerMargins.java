@@ -17,9 +17,12 @@ import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Chooses the unpublished durations on which the passing targets depend most, and finds their margins. */
 final class TimerMargins {
@@ -98,16 +101,16 @@ final class TimerMargins {
         if (system.is(Family.DSQL) && trial.measured().evidence().leaderChanged()) {
             ids.add("adjudicator.lease");
         }
-        return ids.stream()
+        // A set, because TeaVM's distinct() keeps duplicates after flatMap().
+        Set<Assumption> timers = ids.stream()
                 .filter(id -> isOfDatabase(id, system))
                 .flatMap(id -> Ledger.find(Variation.coupled(id).get(0)).stream())
                 .filter(each -> each.kind() == Kind.DURATION || each.kind() == Kind.DISTRIBUTION)
                 .filter(each -> each.confidence() != Assumption.Confidence.DOCUMENTED)
                 .filter(each ->
                         !system.settings().text(each.id()).equals("never") && seconds(system.settings(), each.id()) > 0)
-                .distinct()
-                .limit(MAX_PARAMETERS)
-                .toList();
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return timers.stream().limit(MAX_PARAMETERS).toList();
     }
 
     /** The timers of clients, monitors and operators are the user's own, so they are not unpublished. */

@@ -9,10 +9,12 @@ import dsqlsim.assess.internal.CellRun;
 import dsqlsim.compare.Fit;
 import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;
+import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.Gist;
 import dsqlsim.report.PassStatus;
 import dsqlsim.run.Tasks;
@@ -28,7 +30,7 @@ import java.util.function.DoubleConsumer;
 
 /**
  * One assessment for the web UI. While it runs, it sends the events {@code {stage}} and {@code {cell}} as JSON. A cell is
- * {@code {failure, architecture, status, tone, effect, scenario}}, where {@code scenario} is a text that runs as it is.
+ * {@code {failure, title, architecture, status, tone, effect, brief, scenario}}, where {@code scenario} is a text that runs as it is.
  */
 public final class LabAssessment implements AssessmentListener {
     private final AssessmentRequest request;
@@ -98,12 +100,14 @@ public final class LabAssessment implements AssessmentListener {
 
     @Override
     public void cell(MatrixCell cell, String scenario) {
-        events.accept(new JsonObject().with("cell", json(cell, scenario)).toString());
+        events.accept(new JsonObject().with("cell", json(null, cell, scenario)).toString());
     }
 
     /**
-     * Returns {@code {name, status: {label, tone}, answer, cells, remedied: {changes, cells, scenario}, alternatives, report}}.
-     * {@code remedied} is left out if no change is recommended. The report is the page that {@code assess --html} writes.
+     * Returns {@code {name, status: {label, tone}, answer, cells, options, reason, remedied, alternatives, report}}.
+     * An option is {@code {title, facts, edits, file, changes, cells, scenario}}, and the first one is recommended.
+     * {@code remedied} repeats its last three fields, and is left out without options. The report is the page that
+     * {@code assess --html} writes.
      */
     public String answer(AssessmentFiles files) {
         AssessmentResult result = files.result();
@@ -111,16 +115,15 @@ public final class LabAssessment implements AssessmentListener {
         JsonObject answer = new JsonObject()
                 .with("name", result.scenario().name())
                 .with("answer", Gist.of(result))
-                .with("cells", json(result.cells(), files));
+                .with("cells", cells(result.cells(), files));
         answer.object("status")
                 .with("label", status.label())
                 .with("tone", status.tone().style());
-        RecommendedChanges remedied = result.recommendation();
-        if (remedied != null) {
-            answer.object("remedied")
-                    .with("changes", new JsonArray(remedied.changes()))
-                    .with("cells", json(remedied.cells(), files))
-                    .with("scenario", files.scenarios().get(remedied.scenario()));
+        JsonArray options = new JsonArray();
+        result.advice().options().forEach(each -> options.add(option(each, files)));
+        answer.with("options", options).with("reason", result.advice().reason());
+        if (result.recommendation() != null) {
+            answer.with("remedied", changed(result.recommendation(), files));
         }
         List<String> alternatives = alternatives(request.scenario()).stream()
                 .map(Architecture::name)
@@ -130,20 +133,50 @@ public final class LabAssessment implements AssessmentListener {
                 .toString();
     }
 
-    private static JsonArray json(List<MatrixCell> cells, AssessmentFiles files) {
+    /** A fact is {@code {name, phrases: [{text, tone}]}}. */
+    private static JsonObject option(RemedyOption option, AssessmentFiles files) {
+        JsonArray facts = new JsonArray();
+        AssessmentReport.facts(files.result(), option).forEach((name, text) -> {
+            JsonArray phrases = new JsonArray();
+            for (Phrase each : text.phrases()) {
+                phrases.add(new JsonObject()
+                        .with("text", each.text())
+                        .with("tone", each.tone().style()));
+            }
+            facts.add(new JsonObject().with("name", name).with("phrases", phrases));
+        });
+        String path = option.changed().scenario();
+        return changed(option.changed(), files)
+                .with("title", AssessmentReport.title(files.result(), option))
+                .with("facts", facts)
+                .with("edits", new JsonArray(option.edits()))
+                .with("file", path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    private static JsonObject changed(RecommendedChanges changed, AssessmentFiles files) {
+        return new JsonObject()
+                .with("changes", new JsonArray(changed.changes()))
+                .with("cells", cells(changed.cells(), files))
+                .with("scenario", files.scenarios().get(changed.scenario()));
+    }
+
+    private static JsonArray cells(List<MatrixCell> cells, AssessmentFiles files) {
         JsonArray all = new JsonArray();
-        cells.forEach(each -> all.add(json(each, files.scenarios().get(each.scenario()))));
+        cells.forEach(
+                each -> all.add(json(files.result(), each, files.scenarios().get(each.scenario()))));
         return all;
     }
 
-    private static JsonObject json(MatrixCell cell, String scenario) {
+    private static JsonObject json(AssessmentResult result, MatrixCell cell, String scenario) {
         PassStatus status = PassStatus.of(cell.verdict());
         return new JsonObject()
                 .with("failure", cell.failure())
+                .with("title", AssessmentReport.title(result, cell))
                 .with("architecture", cell.architecture())
                 .with("status", cell.verdict() == null ? "" : status.label())
                 .with("tone", status.tone().style())
                 .with("effect", Gist.of(cell))
+                .with("brief", AssessmentReport.brief(cell))
                 .with("scenario", scenario);
     }
 }

@@ -156,22 +156,28 @@ class SimulatorInBrowserTest {
     @Test
     void designsAreComparedTheSame() throws InvalidScenario, InterruptedException {
         String text = Library.bundled("hot-key");
-        List<String> overrides = List.of("duration=25s", "workload.0.arrivals=" + Campaign.size(40, 200) + "/s");
+        List<String> overrides = List.of(
+                "duration=25s", "workload.0.arrivals=" + Campaign.size(10, 200) + "/s", "measure.pass-share=75%");
         same(
                 "compare",
                 Map.of("path", "a.yaml", "text", text, "overrides", overrides),
                 LabEngine.compare("a.yaml", text, overrides, Tasks.IN_TURN, share -> {}));
     }
 
-    /** The clients have one endpoint, so the assessment also searches for remedies and margins. */
+    /**
+     * The file does not place its application, so the assessment also searches for a remedy and for margins. In a full campaign
+     * it misses a regional objective, so every architecture is tried.
+     */
     @Test
     void assessmentsAreTheSame() throws InvalidScenario {
-        String text = """
+        String system = Campaign.isFull()
+                ? "objectives: {region: {rto: 60s, rpo: 0s}}\n"
+                : "topology: {architecture: aurora-multi-az, regions: [us-east-1]}\nobjectives: {zone: {rto: 10m}}\n";
+        String text = system + """
                 dsqlsim: 1
                 duration: 60s
                 workload: [{name: api, arrivals: 2/s, timeout: 2s, transactions: {reads: 1, writes: 1}}]
                 settings: {measure.pass-share: 75%}
-                objectives: {region: {rto: 60s, rpo: 0s}}
                 """;
         same(
                 "assess",
