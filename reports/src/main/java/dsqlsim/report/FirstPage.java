@@ -234,12 +234,16 @@ final class FirstPage {
     private Section assumed() {
         List<ReportBlock> blocks = new ArrayList<>();
         RecommendedChanges recommended = result.recommendation();
-        Set<String> facts = new LinkedHashSet<>();
+        Map<String, Set<String>> values = new LinkedHashMap<>();
         Stream.concat(
                         result.own().facts().stream(),
                         recommended == null ? Stream.empty() : recommended.system().facts().stream())
                 .filter(each -> !each.stated())
-                .forEach(each -> facts.add(plain(each.name() + ": " + each.value())));
+                .forEach(each -> values.computeIfAbsent(each.name(), key -> new LinkedHashSet<>())
+                        .add(each.value()));
+        List<String> facts = new ArrayList<>();
+        values.forEach((name, each) ->
+                facts.add(plain(name + ": " + String.join(" or ", each) + (each.size() > 1 ? ", by failure" : ""))));
         if (!facts.isEmpty()) {
             blocks.add(new ReportText("The file does not state these facts, so they were assumed. "
                     + Story.capitalized(String.join("; ", facts)) + "."));
