@@ -69,6 +69,11 @@ final class AssessmentPictures {
                 bar(unserved, start + i * width, width, TOP, y);
             }
         }
+        double ended = LEFT + (end(curve) - from) * perSecond;
+        boolean staysDown = effect.detail().permanent() && effect.back() == null;
+        if (staysDown && ended < RIGHT) {
+            bar(unserved, ended, RIGHT - ended, TOP, BOTTOM);
+        }
         double failure = LEFT - from * perSecond;
         Svg svg = new Svg()
                 .text("title", "start", LEFT, 14, title)
@@ -80,8 +85,7 @@ final class AssessmentPictures {
                 .text("axis", "end", LEFT - 4, BOTTOM, "0")
                 .text("axis", "middle", failure, CURVE_HEIGHT - 4, "failure")
                 .text("axis", "end", RIGHT, CURVE_HEIGHT - 4, "+" + AssessmentWords.time(Math.rint(to)));
-        double ended = LEFT + (end(curve) - from) * perSecond;
-        if (RIGHT - ended > ENDED_LABEL_WIDTH) {
+        if (!staysDown && RIGHT - ended > ENDED_LABEL_WIDTH) {
             svg.text("axis", "start", ended + 5, (TOP + BOTTOM) / 2 + 4, "end of the run");
         }
         return svg.picture("curve", CURVE_WIDTH, CURVE_HEIGHT, title + ": " + AssessmentWords.effect(effect));

@@ -220,6 +220,11 @@ final class AssessmentDraft {
         Set<String> caveats = new LinkedHashSet<>();
         changes.stream().map(SystemChange::caveat).filter(Objects::nonNull).forEach(caveats::add);
         Refit.omissions(before, after).ifPresent(caveats::add);
+        if (!before.architecture().equals(after.architecture())
+                && (after.settings().overridden("backup.data-size")
+                        || after.settings().overridden("self-managed.data-size"))) {
+            caveats.add("The costs include storage only for the rows that the file lists.");
+        }
         List<String> added = new ArrayList<>(after.regions());
         if (after.witness() != null) {
             added.add(after.witness());

@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.Figures;
@@ -37,6 +38,9 @@ final class OptionSearch {
     private static final double NOTICEABLE_COST = 100;
 
     private static final double COST_RATIO = 2;
+
+    /** A rewrite of the application is recommended for its cost only if it saves this many dollars a month. */
+    private static final double REWRITE_SAVING = 5_000;
 
     private static final Comparator<OptionCandidate> LEAST_CHANGE = Comparator.comparing(
                     (OptionCandidate each) -> SystemChange.effort(each.set.changes()))
@@ -211,8 +215,11 @@ final class OptionSearch {
         OptionCandidate least = winner(winners, OptionMerit.LEAST_CHANGE);
         OptionCandidate cheapest = winner(winners, OptionMerit.LOWEST_COST);
         Double now = trials.normal(system).cost();
-        boolean expensive =
-                now != null && least.cost > now + NOTICEABLE_COST && least.cost > COST_RATIO * cheapest.cost;
+        boolean expensive = now != null
+                && least.cost > now + NOTICEABLE_COST
+                && least.cost > COST_RATIO * cheapest.cost
+                && (SystemChange.effort(cheapest.set.changes()) != ChangeEffort.REWRITE
+                        || least.cost > cheapest.cost + REWRITE_SAVING);
         OptionCandidate recommended = expensive ? cheapest : least;
         Map<OptionCandidate, List<OptionMerit>> ordered =
                 new LinkedHashMap<>(Map.of(recommended, winners.get(recommended)));

@@ -167,6 +167,18 @@ final class Refit {
                     file.map("settings").put(to, original.settings().text(from));
                 }
             }
+            // The two defaults of the data size differ widely, and an option must restore the same data.
+            if (!original.settings().overridden("self-managed.data-size")
+                    && original.settings().text("backup.data-size").equals("auto")) {
+                file.map("settings")
+                        .put(
+                                toOwn ? "self-managed.data-size" : "backup.data-size",
+                                toOwn
+                                        ? Ledger.find("self-managed.data-size")
+                                                .orElseThrow()
+                                                .low()
+                                        : original.settings().text("self-managed.data-size"));
+            }
             if (toOwn && (original.is(Family.AURORA) || original.settings().on("backup.point-in-time"))) {
                 file.map("settings").put("self-managed.log-every", "1m");
             }
