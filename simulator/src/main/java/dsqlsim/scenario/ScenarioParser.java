@@ -99,7 +99,7 @@ final class ScenarioParser {
         String home = stated.places().fullRegionNames().get(0);
         topologyParser.checkCopyRegions(
                 !overrides.getOrDefault("backup.copy-to", "none").equals("none")
-                        || workloads.stream().anyMatch(each -> each != null && !home.equals(each.region())),
+                        || workloads.stream().anyMatch(each -> each != null && each.runsOutside(home)),
                 topologyField);
         Cursor faultsField = yaml.optional("faults", "The faults to inject.");
         // A refused value has a substitute, from which no size can be estimated.

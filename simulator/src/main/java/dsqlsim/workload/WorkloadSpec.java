@@ -234,6 +234,11 @@ public record WorkloadSpec(
         return application != null && !application.external();
     }
 
+    /** Returns true if the clients or their standby run in a region other than this one. */
+    public boolean runsOutside(String home) {
+        return !home.equals(region) || (hosted() && application.standby() != null);
+    }
+
     /** The same with another application, which may be null. */
     public WorkloadSpec withApplication(ApplicationSpec other) {
         return placed(region, zone, routing, other);

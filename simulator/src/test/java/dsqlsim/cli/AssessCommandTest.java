@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dsqlsim.report.ResultJson;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class AssessCommandTest {
+    private static final String MARKUP = "<script>alert(1)</script> | *why*";
+
     /** One machine without a standby. Its question is markup, which must stay text. */
     private static final String MACHINE = """
         dsqlsim: 1
@@ -30,7 +33,7 @@ class AssessCommandTest {
         duration: 1m
         topology: {architecture: self-managed, regions: [us-east-1]}
         workload:
-          - {name: api, arrivals: 2/s, transactions: {writes: 1}, timeout: 2s}
+          - {name: api, arrivals: 2/s, transactions: {writes: 1}, timeout: 2s, application: external}
         settings: {self-managed.provision: 1m, self-managed.validate: 0s, self-managed.data-size: 1GB,
                    compare.decision-time: 1m, self-managed.repoint: 10s, self-managed.restore-bandwidth: 100MB,
                    self-managed.restart-time: 10s, measure.pass-share: 75%}
@@ -78,22 +81,27 @@ class AssessCommandTest {
         Path several = folder.resolve("several");
         assertThat(assess("--out", one.toString(), "--threads", "1")).as(errors).isEqualTo(1);
         String first = printed;
-        assertThat(assess("--out", several.toString(), "--threads", "3")).isEqualTo(1);
-        assertThat(printed.replace("several", "one")).isEqualTo(first);
         Map<String, String> expected = files(one);
-        assertThat(files(several)).isEqualTo(expected);
+        if (Campaign.isFull()) {
+            assertThat(assess("--out", folder.resolve("fresh").toString(), "--threads", "3"))
+                    .isEqualTo(1);
+            assertThat(files(folder.resolve("fresh"))).isEqualTo(expected);
+        }
 
+        // An interrupted folder has its plan, half of the runs, and one run that was cut off.
+        Files.createDirectories(several.resolve("runs"));
         int number = 0;
         for (String each : expected.keySet()) {
             boolean run = each.matches("runs.[0-9a-f]{8}\\.json");
             if (run && number++ == 0) {
                 Files.writeString(several.resolve(each), "{\"run\": ");
-            } else if (run ? number % 2 == 0 : !each.equals("plan.json")) {
-                Files.delete(several.resolve(each));
+            } else if (run ? number % 2 == 1 : each.equals("plan.json")) {
+                Files.copy(one.resolve(each), several.resolve(each));
             }
         }
-        assertThat(assess("--out", several.toString())).isEqualTo(1);
+        assertThat(assess("--out", several.toString(), "--threads", "3")).isEqualTo(1);
         assertThat(errors).contains("resuming");
+        assertThat(printed.replace(several.toString(), one.toString())).isEqualTo(first);
         assertThat(files(several)).isEqualTo(expected);
 
         assertThat(assess("--out", one.toString())).isEqualTo(1);
@@ -112,7 +120,7 @@ class AssessCommandTest {
     @Test
     void everyFormatHasTheFindingAndKeepsTextAsText() throws Exception {
         Path out = folder.resolve("out");
-        assertThat(assess("--out", out.toString(), "--architectures", "multi-az"))
+        assertThat(assess("--out", out.toString(), "--architectures", "multi-az", "--owner", MARKUP))
                 .as(errors)
                 .isEqualTo(1);
         Map<String, String> files = files(out);
@@ -124,7 +132,7 @@ class AssessCommandTest {
                 .isEmpty();
         assertThat(json.findValuesAsText("scenario"))
                 .filteredOn(each -> !each.isEmpty())
-                .hasSizeGreaterThan(14)
+                .hasSizeGreaterThan(22)
                 .allMatch(each -> Files.exists(out.resolve(each)));
 
         String title = "The data is only as recent as the last backup";
@@ -134,7 +142,7 @@ class AssessCommandTest {
         var junit = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(out.resolve("junit.xml").toFile());
-        assertThat(junit.getElementsByTagName("testcase").getLength()).isEqualTo(14);
+        assertThat(junit.getElementsByTagName("testcase").getLength()).isEqualTo(22);
         assertThat(junit.getElementsByTagName("failure").getLength()).isEqualTo(1);
         assertThat(junit.getElementsByTagName("failure").item(0).getTextContent())
                 .contains(title);

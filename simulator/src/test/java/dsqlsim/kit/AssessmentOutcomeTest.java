@@ -11,7 +11,7 @@ class AssessmentOutcomeTest {
         duration: 1m
         topology: {architecture: self-managed, regions: [us-east-1]}
         workload:
-          - {name: api, arrivals: 2/s, transactions: {writes: 1}, timeout: 2s}
+          - {name: api, arrivals: 2/s, transactions: {writes: 1}, timeout: 2s, application: external}
         settings: {self-managed.provision: 1m, self-managed.validate: 0s, self-managed.data-size: 1GB,
                    compare.decision-time: 1m, self-managed.repoint: 10s, self-managed.restore-bandwidth: 100MB,
                    self-managed.restart-time: 10s, measure.pass-share: 75%}

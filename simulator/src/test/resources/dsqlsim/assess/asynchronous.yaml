@@ -5,6 +5,7 @@ topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
 workload:
   - name: api
     arrivals: 5/s
+    application: external
     timeout: 2s
     routing: {failover: [us-east-2]}
     transactions: {reads: 1, writes: 1}

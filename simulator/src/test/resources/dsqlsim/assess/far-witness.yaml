@@ -5,6 +5,7 @@ topology: {architecture: dsql-multi-region, regions: [eu-west-1, eu-west-2], wit
 workload:
   - name: api
     arrivals: 40/s
+    application: external
     timeout: 2s
     connections: {pool: 2}
     routing: {failover: [eu-west-2]}

@@ -5,6 +5,7 @@ topology: {architecture: aurora-multi-az, regions: [us-east-1]}
 workload:
   - name: api
     arrivals: 5/s
+    application: external
     timeout: 2s
     transactions: {reads: 1, writes: 1}
 objectives:

@@ -5,6 +5,7 @@ topology: {architecture: aurora-multi-az, regions: [us-east-1]}
 workload:
   - name: api
     arrivals: 10/s
+    application: external
     client: hikaricp
     transactions: {reads: 1, writes: 1}
 settings:

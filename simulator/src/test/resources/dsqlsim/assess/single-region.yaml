@@ -5,6 +5,7 @@ topology: {architecture: dsql-single-region, regions: [eu-west-1]}
 workload:
   - name: api
     arrivals: 10/s
+    application: external
     timeout: 2s
     transactions: {reads: 1, writes: 1}
 objectives:

@@ -143,8 +143,7 @@ final class Refit {
                 && !architecture.span().several()
                 && regions.size() > 1
                 && system.settings().text("backup.copy-to").equals("none")
-                && system.scenario().workloads().stream()
-                        .allMatch(each -> each.region().equals(regions.get(0)));
+                && system.scenario().workloads().stream().noneMatch(each -> each.runsOutside(regions.get(0)));
         if (onlyHome) {
             topology.put("regions", regions.subList(0, 1));
             List.of("monitoring", "operations", "cache", "network").forEach(file::remove);

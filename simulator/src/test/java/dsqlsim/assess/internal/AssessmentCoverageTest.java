@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
-import dsqlsim.report.AssessmentResult;
+import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An assessment tests every part of a file, or names the part that it leaves out. */
@@ -66,15 +67,23 @@ class AssessmentCoverageTest {
 
     @Test
     void aSlowChangeOfAddressIsFixedWithoutAMigration() {
-        AssessmentResult result = Assessments.assess(
-                        Assessments.resource("one-server")
-                                .replace("10m", "3m")
-                                .replace(
-                                        "settings: {",
-                                        "settings: {self-managed.standby: async, self-managed.failover: automatic, self-managed.proxy: off, "))
-                .result();
+        SystemFile system = Assessments.system(
+                Assessments.resource("one-server"),
+                Assessments.FEW_RUNS,
+                "objectives.zone.rto=3m",
+                "self-managed.standby=async",
+                "self-managed.failover=automatic",
+                "self-managed.proxy=off");
+        Trials trials = Assessments.trials();
+        List<SymptomGroup> findings = Assessments.findings(trials, system);
+        ChangeSet remedy = Assessments.lightChanges(trials, system, findings);
 
-        assertThat(result.findings().get(0).kind()).isEqualTo("repoint");
-        assertThat(result.recommendation().changes()).singleElement().asString().contains("self-managed.repoint");
+        assertThat(findings.get(0).cause().kind()).isEqualTo("repoint");
+        assertThat(remedy.remaining()).isEmpty();
+        assertThat(remedy.changes())
+                .extracting(SystemChange::text)
+                .singleElement()
+                .asString()
+                .contains("self-managed.repoint");
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
@@ -69,6 +70,20 @@ final class Assessments {
     static TargetTrial firstTarget(SystemFile system, String failure) {
         FailureRow row = row(system, failure);
         return trials().target(system, row, row.targets().get(0));
+    }
+
+    /** Returns the findings of a system, the most harmful first, without the ranges, margins and options of an assessment. */
+    static List<SymptomGroup> findings(Trials trials, SystemFile system) {
+        return SymptomGroup.of(system.judgedFailures().stream()
+                .flatMap(row -> trials.row(system, row).stream())
+                .toList());
+    }
+
+    /** Returns the changes that the search finds for some findings, if the architecture stays. */
+    static ChangeSet lightChanges(Trials trials, SystemFile system, List<SymptomGroup> findings) {
+        List<Symptom> symptoms =
+                findings.stream().flatMap(each -> each.symptoms().stream()).toList();
+        return new RemedyCombination(trials, system, symptoms, List.of()).search(key -> true);
     }
 
     /** Returns the verdict of a full run, as the command {@code run} gives it. */

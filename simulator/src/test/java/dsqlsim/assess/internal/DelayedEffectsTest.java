@@ -18,6 +18,7 @@ class DelayedEffectsTest {
             workload:
               - name: api
                 arrivals: 2/s
+                application: external
                 timeout: 2s
                 connections: {pool: 3, max-age: 4m}
                 routing: {failover: [us-west-2]}

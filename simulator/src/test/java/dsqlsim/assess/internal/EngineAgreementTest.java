@@ -38,7 +38,7 @@ class EngineAgreementTest {
             warmup: 5s
             topology: {architecture: %s, regions: [us-east-1, us-east-2]}
             workload:
-              - {region: %s, arrivals: %d/s, transactions: {reads: 1, writes: 1}, timeout: 2s%s}
+              - {region: %s, arrivals: %d/s, transactions: {reads: 1, writes: 1}, timeout: 2s, application: external%s}
             settings: {%s}
             objectives: {region: {rto: %s, rpo: %s}}
             faults: [{at: 15s, region-outage: us-east-1}]
@@ -135,7 +135,7 @@ class EngineAgreementTest {
                 dsqlsim: 1
                 duration: 30s
                 topology: {architecture: self-managed, regions: [us-east-1]}
-                workload: [{arrivals: 2/s, transactions: {reads: 2, writes: 1}, timeout: 5s}]
+                workload: [{arrivals: 2/s, transactions: {reads: 2, writes: 1}, timeout: 5s, application: external}]
                 settings: {self-managed.standby: async, self-managed.failover: manual%s}
                 objectives: {zone: {rto: 10m, rpo: 1m}}
                 """.formatted(setting);

@@ -60,7 +60,7 @@ class ImportedFactsTest {
         assertThat(List.of(ArchitectureMoves.of(trial.system()).get("dsql-single-region")))
                 .singleElement()
                 .satisfies(change -> {
-                    assertThat(change.text()).endsWith("after replacing the SQL that DSQL refuses");
+                    assertThat(change.words()).endsWith("after replacing the SQL that DSQL refuses");
                     assertThat(change.caveat()).contains("NOTIFY is not supported");
                 });
     }

@@ -2,14 +2,15 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Systems of every kind, each with a known fault and a known remedy. */
 @Tag("slow")
@@ -28,17 +29,36 @@ class KnownFaultsTest {
             new Known("far-witness", "saturation", List.of("connections.pool")),
             new Known("single-region", "restore-point", List.of("point-in-time: on", "second region")));
 
+    /** A normal build leaves out the search over other architectures, which {@link OptionSearchTest} covers. */
     @TestFactory
-    Stream<DynamicTest> theCauseIsNamedAndTheRemediedFilePasses() {
+    Stream<DynamicTest> theCauseIsNamedAndLightChangesPass() {
         return SYSTEMS.stream()
-                .limit(Campaign.size(2, SYSTEMS.size()))
-                .map(each -> DynamicTest.dynamicTest(each.system, () -> check(each)));
+                .limit(2)
+                .map(each -> DynamicTest.dynamicTest(each.system, () -> checkLightChanges(each)));
+    }
+
+    @TestFactory
+    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    Stream<DynamicTest> theCauseIsNamedAndTheRemediedFilePasses() {
+        return SYSTEMS.stream().map(each -> DynamicTest.dynamicTest(each.system, () -> check(each)));
+    }
+
+    private static void checkLightChanges(Known known) {
+        // A pool keeps read-only connections in only some failovers, so one run cannot show that fault.
+        String share = known.system.equals("read-only-pool") ? "measure.pass-share=90%" : Assessments.FEW_RUNS;
+        SystemFile system = Assessments.system(Assessments.resource(known.system), share);
+        Trials trials = Assessments.trials();
+        List<SymptomGroup> findings = Assessments.findings(trials, system);
+        ChangeSet remedy = Assessments.lightChanges(trials, system, findings);
+
+        assertThat(findings.get(0).cause().kind()).isEqualTo(known.kind);
+        assertThat(remedy.changes()).extracting(SystemChange::text).hasSameSizeAs(known.changes);
+        assertThat(RemedyTrial.text(remedy.changes())).contains(known.changes);
+        assertThat(Assessments.findings(trials, remedy.system())).isEmpty();
     }
 
     private static void check(Known known) {
-        // A pool keeps read-only connections in only some failovers, so one run cannot show that fault.
-        String share = "measure.pass-share="
-                + (Campaign.isFull() ? "95%" : known.system.equals("read-only-pool") ? "90%" : "75%");
+        String share = "measure.pass-share=95%";
         AssessmentFiles files = Assessments.assess(Assessments.resource(known.system), share);
         AssessmentResult result = files.result();
         assertThat(result.findings().get(0).kind()).isEqualTo(known.kind);

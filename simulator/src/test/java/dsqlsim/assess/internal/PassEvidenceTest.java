@@ -21,7 +21,7 @@ class PassEvidenceTest {
             seed: %d
             duration: 30s
             topology: {architecture: aurora-multi-az, regions: [eu-north-1]}
-            workload: [{arrivals: 3/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]
+            workload: [{arrivals: 3/s, transactions: {reads: 1, writes: 1}, timeout: 2s, application: external}]
             objectives: {zone: {rto: %sms}, application: {rto: 1h}}
             """;
 
@@ -31,9 +31,10 @@ class PassEvidenceTest {
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
             tables: {product: {key: [1..20000]}, voucher: {key: [1..1]}}
             workload:
-              - {name: browse, arrivals: %d/s, timeout: 2s, routing: {failover: [us-east-2]}, transactions: {steps: [{read: "product(random(1, 20000))"}]}}
+              - {name: browse, arrivals: %d/s, timeout: 2s, application: external, routing: {failover: [us-east-2]}, transactions: {steps: [{read: "product(random(1, 20000))"}]}}
               - name: pay
                 arrivals: %s
+                application: external
                 timeout: 2s
                 retry: {attempts: 3, base: 100ms, cap: 1s}
                 routing: {failover: [us-east-2]}

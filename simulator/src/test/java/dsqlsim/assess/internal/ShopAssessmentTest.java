@@ -10,22 +10,22 @@ import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Library;
-import dsqlsim.testing.Campaign;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
-/** The bundled shop has one hot row, which fails only when a region is lost. */
+/** The bundled shop has one hot row, which fails only when a region is lost. {@link ShopHotRowTest} is the check of a normal build. */
 @Tag("slow")
 @Tag("campaign")
+@EnabledIf("dsqlsim.testing.Campaign#isFull")
 class ShopAssessmentTest {
     private static AssessmentFiles files;
     private static AssessmentResult result;
 
     @BeforeAll
     static void assess() {
-        files = Assessments.assess(
-                Library.bundled("shop"), Campaign.isFull() ? "measure.pass-share=95%" : Assessments.FEW_RUNS);
+        files = Assessments.assess(Library.bundled("shop"), "measure.pass-share=95%");
         result = files.result();
     }
 
@@ -33,7 +33,8 @@ class ShopAssessmentTest {
     void theFirstPageNamesTheHotRowAndARemedyThatPasses() {
         String html = AssessmentReport.html(result);
         String firstPage = html.substring(html.indexOf("<body>"), html.indexOf("<section id=\"findings\""));
-        assertThat(firstPage).contains("promotion(1)", "over 32 rows", "every judged failure passes", "gapless");
+        assertThat(firstPage).contains("promotion(1)", "over 32 rows", "Recommended: option 1", "gapless");
+        assertThat(result.recommendation().verdict()).isEqualTo(Verdict.MET);
         assertThat(result.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(result.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.kind()).isEqualTo("contention");

@@ -50,15 +50,20 @@ class SystemFileTest {
                 .extracting(FailureRow::name)
                 .containsExactly(
                         "instance",
+                        "restart",
+                        "slow",
                         "zone",
                         "partition",
                         "region",
+                        "failback",
                         "endpoint",
+                        "surge",
+                        "migration",
                         "mistake",
                         "maintenance",
                         "region-in-file");
-        for (int row : List.of(3, 7)) {
-            FailureTarget target = system.failures().get(row).targets().get(0);
+        for (String row : List.of("region", "region-in-file")) {
+            FailureTarget target = Assessments.row(system, row).targets().get(0);
             assertThat(target.lastEventNanos() - target.atNanos()).isEqualTo(20 * 60_000_000_000L);
         }
     }
