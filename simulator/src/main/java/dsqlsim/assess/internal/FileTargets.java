@@ -8,6 +8,7 @@ import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.RollingRestart;
+import dsqlsim.fault.SchemaChange;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.yaml.internal.YamlMap;
@@ -51,6 +52,9 @@ final class FileTargets {
                     * scenario.topology().places().placeNames().size();
         } else if (fault.lasts() && own.canWorsen()) {
             last += Math.min(scenario.durationNanos() - fault.atNanos(), MAX_WATCHED_NANOS);
+        }
+        if (fault.action() instanceof SchemaChange change && change.locking() != null) {
+            last += Math.min(change.locking().holdNanos(), MAX_WATCHED_NANOS);
         }
         for (int index : own.responses()) {
             faults.add(written.get(index)

@@ -120,6 +120,17 @@ class ServiceRowsTest {
     }
 
     @Test
+    void aTableRewriteOfTheFileIsWatchedUntilItReleasesItsLock() {
+        String text = system(ONE_REGION, "timeout: 2s", "application: {rto: 30s}", "")
+                        .text() + "faults: [{id: rewrite, at: 15s, schema-change: {holds: 90s}}]";
+
+        Symptom symptom = symptom(Assessments.system(text), "rewrite");
+
+        assertThat(symptom.effect().rto()).isBetween(89.0, 93.0);
+        assertThat(FindingCause.of(symptom).kind()).isEqualTo("table-lock");
+    }
+
+    @Test
     void aLockTimeoutMeetsATightLatencyObjective() {
         SystemFile system = system(
                 ONE_REGION, "timeout: 100ms, retry: none", "application: {rto: 5s}", "measure.served-within: 50ms");
