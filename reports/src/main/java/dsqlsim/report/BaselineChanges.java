@@ -6,6 +6,7 @@ import dsqlsim.report.internal.ArchitectureNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The differences between an assessment and an earlier one of the same system.
@@ -30,8 +31,14 @@ public record BaselineChanges(
         if (!earlier.own().name().equals(later.own().name())) {
             others.add("The database was " + ArchitectureNames.of(earlier.own().name()) + ".");
         }
-        if (!earlier.objectives().equals(later.objectives())) {
-            others.add("The objectives have changed.");
+        Stream.concat(later.objectives().stream(), earlier.objectives().stream())
+                .map(StatedObjective::disruption)
+                .distinct()
+                .filter(each -> !AssessmentWords.stated(earlier, each).equals(AssessmentWords.stated(later, each)))
+                .forEach(each -> others.add("For " + FailureTitles.ofObjective(each) + ", the file allows "
+                        + allowed(later, each) + "; it allowed " + allowed(earlier, each) + "."));
+        if (earlier.seed() != later.seed()) {
+            others.add("The earlier assessment used another seed, so figures also differ by chance.");
         }
         if (!earlier.model().equals(later.model())) {
             others.add("The earlier assessment used another model (dsqlsim " + earlier.version()
@@ -39,28 +46,41 @@ public record BaselineChanges(
         }
         List<MatrixCell> before = earlier.column(earlier.own().name());
         List<MatrixCell> after = later.column(later.own().name());
+        boolean sameSeed = earlier.seed() == later.seed() && earlier.model().equals(later.model());
         for (MatrixCell was : before) {
-            Optional<MatrixCell> is = CellChange.same(was, after);
-            String row = FailureTitles.of(was.failure()) + ": ";
-            if (is.isEmpty()) {
+            Optional<MatrixCell> found = CellChange.same(was, after);
+            String row = FailureTitles.of(earlier, was.failure()) + ": ";
+            if (found.isEmpty()) {
                 (was.verdict() == Verdict.MET ? regressions : others).add(row + "no longer tested.");
                 continue;
             }
-            Verdict now = is.get().verdict();
-            if (was.verdict() != now) {
-                boolean worse = is.get().effect() != null && (was.verdict() == Verdict.MET || now == Verdict.MISSED);
-                (worse ? regressions : others)
-                        .add(row + AssessmentWords.status(is.get()) + ", was " + AssessmentWords.status(was) + ".");
+            MatrixCell is = found.get();
+            List<String> worse = new ArrayList<>(CellChange.worse(was, is, sameSeed));
+            List<String> better = new ArrayList<>(CellChange.better(was, is, sameSeed));
+            if (was.verdict() != is.verdict()) {
+                (losesVerdict(was, is) ? worse : better)
+                        .add(0, AssessmentWords.status(is) + ", was " + AssessmentWords.status(was));
             }
-            CellChange.worse(was, is.get()).forEach(each -> regressions.add(row + each + "."));
-            CellChange.better(was, is.get()).forEach(each -> others.add(row + each + "."));
+            if (!worse.isEmpty()) {
+                regressions.add(row + String.join("; ", worse) + ".");
+            }
+            if (!better.isEmpty()) {
+                others.add(row + String.join("; ", better) + ".");
+            }
         }
+        List<String> added = new ArrayList<>();
         for (MatrixCell is : after) {
             if (CellChange.same(is, before).isEmpty()) {
-                boolean fails = is.verdict() != null && is.verdict() != Verdict.MET;
-                (fails ? regressions : others)
-                        .add(FailureTitles.of(is.failure()) + ": new, " + AssessmentWords.status(is) + ".");
+                String title = FailureTitles.of(later, is.failure());
+                if (is.verdict() != null && is.verdict() != Verdict.MET) {
+                    regressions.add(title + ": new, " + AssessmentWords.status(is) + ".");
+                } else {
+                    added.add(title + " (" + AssessmentWords.status(is) + ")");
+                }
             }
+        }
+        if (!added.isEmpty()) {
+            others.add("Newly tested: " + String.join(", ", added) + ".");
         }
         Double cost = earlier.own().cost();
         if (cost != null
@@ -70,5 +90,26 @@ public record BaselineChanges(
                     + Figures.value(cost, "USD") + ".");
         }
         return new BaselineChanges(earlier.version(), regressions, others);
+    }
+
+    /** Returns true if a changed verdict is a regression. A pass also counts as lost if its objective was removed. */
+    private static boolean losesVerdict(MatrixCell was, MatrixCell is) {
+        return is.effect() != null
+                && (was.verdict() == Verdict.MET
+                        || is.verdict() == Verdict.MISSED
+                        || (is.verdict() == Verdict.UNKNOWN && was.verdict() == null));
+    }
+
+    /** Returns an objective in words: {@code 60 s of downtime and no data loss}. */
+    private static String allowed(AssessmentResult result, String disruption) {
+        Optional<StatedObjective> stated = AssessmentWords.stated(result, disruption);
+        return limit(stated.map(StatedObjective::rto), "downtime") + " and "
+                + limit(stated.map(StatedObjective::rpo), "data loss");
+    }
+
+    private static String limit(Optional<Double> seconds, String subject) {
+        return seconds.map(each -> each == 0 ? "no " : AssessmentWords.time(each) + " of ")
+                        .orElse("any ")
+                + subject;
     }
 }

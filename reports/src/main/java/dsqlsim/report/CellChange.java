@@ -17,6 +17,9 @@ final class CellChange {
     private static final double DOWNTIME_SECONDS = 10;
     private static final double LOSS_SECONDS = 2;
 
+    /** The worst of so few runs says little about the next seed, which can give three times as much. */
+    private static final int FEW_RUNS = 3;
+
     private CellChange() {}
 
     /** Returns the cell of the same failure in a column. */
@@ -26,37 +29,67 @@ final class CellChange {
                 .findFirst();
     }
 
-    /** Returns a clause for each figure that grew. */
+    /** Returns a clause for each figure that grew between two cells of one assessment. */
     static List<String> worse(MatrixCell before, MatrixCell after) {
-        return changes(before, after, true);
+        return worse(before, after, true);
     }
 
-    static List<String> better(MatrixCell before, MatrixCell after) {
-        return changes(before, after, false);
+    /** Returns a clause for each figure that grew. {@code sameSeed} is true if both cells come from one seed and one model. */
+    static List<String> worse(MatrixCell before, MatrixCell after, boolean sameSeed) {
+        return changes(before, after, before, after, sameSeed);
     }
 
-    private static List<String> changes(MatrixCell before, MatrixCell after, boolean rises) {
-        List<String> clauses = new ArrayList<>();
-        double was = downtime(before);
-        double is = downtime(after);
-        if (rises
-                ? exceeds(is, was, Math.max(DOWNTIME_SECONDS, spread(before)))
-                : exceeds(was, is, Math.max(DOWNTIME_SECONDS, spread(after)))) {
-            clauses.add(DOWNTIME + text(is, "without an end") + " instead of " + text(was, "without an end"));
-        }
-        was = atRisk(before);
-        is = atRisk(after);
-        // Any loss differs from none, because it depends on the kind of replication.
-        double least = Math.min(was, is) == 0 ? 0 : LOSS_SECONDS;
-        if (rises ? exceeds(is, was, least) : exceeds(was, is, least)) {
-            clauses.add("data at risk " + text(is, "all") + " instead of " + text(was, "all"));
+    static List<String> better(MatrixCell before, MatrixCell after, boolean sameSeed) {
+        List<String> clauses = changes(before, after, after, before, sameSeed);
+        // A run that ended during its outage does not show that a longer outage is an improvement.
+        if (Double.isInfinite(downtime(before))
+                && !before.effect().detail().permanent()
+                && before.effect().observed() < downtime(after)) {
+            clauses.removeIf(each -> each.startsWith(DOWNTIME));
         }
         return clauses;
     }
 
-    /** A row without an objective has a single run, which says little about the next. */
-    private static double spread(MatrixCell cell) {
-        return cell.runs() == 1 && Double.isFinite(downtime(cell)) ? 2 * downtime(cell) : 0;
+    /** Describes the figures in which {@code high} exceeds {@code low}. These are {@code before} and {@code after}, in either order. */
+    private static List<String> changes(
+            MatrixCell before, MatrixCell after, MatrixCell low, MatrixCell high, boolean sameSeed) {
+        // With common random numbers, a difference comes from the systems and not from chance.
+        boolean paired = sameSeed && low.architecture().equals(high.architecture()) && low.runs() == high.runs();
+        double spread = paired || low.runs() > FEW_RUNS || !Double.isFinite(downtime(low)) ? 0 : 2 * downtime(low);
+        List<String> clauses = new ArrayList<>();
+        if (exceeds(downtime(high), downtime(low), Math.max(DOWNTIME_SECONDS, spread))) {
+            clauses.add(DOWNTIME + downtimeText(after) + " instead of " + downtimeText(before));
+        } else if (isDown(high) && !isDown(low) && Double.isInfinite(downtime(low))) {
+            clauses.add(DOWNTIME + (isDown(after) ? "total instead of partial" : "partial instead of total"));
+        }
+        // Any loss differs from none, because it depends on the kind of replication. After a mistake, the loss includes
+        // the downtime, and varies with it.
+        double least = atRisk(low) == 0 ? 0 : Math.max(LOSS_SECONDS, Math.min(spread, 2 * atRisk(low)));
+        if (exceeds(atRisk(high), atRisk(low), least)) {
+            clauses.add(lossText(after) + " at risk instead of " + text(atRisk(before), "all"));
+        }
+        return clauses;
+    }
+
+    private static boolean isDown(MatrixCell cell) {
+        return Double.isInfinite(downtime(cell)) && cell.effect().back() == null;
+    }
+
+    /** An outage that outlasted its run has no end only if nothing was left that could end it. */
+    private static String downtimeText(MatrixCell cell) {
+        FailureEffect effect = cell.effect();
+        return text(
+                downtime(cell),
+                effect == null || effect.detail().permanent()
+                        ? "without an end"
+                        : "unknown (over " + AssessmentWords.time(effect.observed()) + ")");
+    }
+
+    private static String lossText(MatrixCell cell) {
+        double seconds = atRisk(cell);
+        return seconds == 0
+                ? "no data"
+                : Double.isFinite(seconds) ? AssessmentWords.time(seconds) + " of data" : "all data";
     }
 
     private static boolean exceeds(double larger, double smaller, double least) {

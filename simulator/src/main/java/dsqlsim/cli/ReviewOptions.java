@@ -17,7 +17,7 @@ final class ReviewOptions {
             names = "--baseline",
             paramLabel = "RESULT",
             description =
-                    "Say what changed since an earlier assessment: its JSON file or its folder. A regression gives exit status 1. The new result may replace RESULT.")
+                    "Say what changed since an earlier assessment: its JSON file or its folder. A regression gives exit status 1. --json may replace that file.")
     private Path file;
 
     @Option(names = "--owner", paramLabel = "TEXT", description = "The owner of the system, for the title block.")
@@ -42,6 +42,10 @@ final class ReviewOptions {
         } catch (UnreadableResultException e) {
             throw InputFiles.problem("--baseline " + path, e.getMessage());
         }
+        if (!isComplete(baseline)) {
+            throw InputFiles.problem(
+                    "--baseline " + path, "not an assessment: its scenario, version, model or rows are missing");
+        }
         if (!baseline.scenario().name().equals(scenario.name())) {
             throw InputFiles.problem(
                     "--baseline " + path,
@@ -50,9 +54,28 @@ final class ReviewOptions {
         }
     }
 
+    /** The reader requires these keys, but accepts null as their value. */
+    private static boolean isComplete(AssessmentResult earlier) {
+        return earlier.scenario() != null
+                && earlier.scenario().name() != null
+                && earlier.version() != null
+                && earlier.model() != null
+                && earlier.objectives().stream().allMatch(each -> each.disruption() != null)
+                && earlier.cells().stream().allMatch(each -> each.failure() != null && each.architecture() != null)
+                && !earlier.column(earlier.own().name()).isEmpty();
+    }
+
+    /** Returns the text without control characters other than line breaks; null if nothing is left, as from an unset shell variable. */
+    private static String entry(String text) {
+        String kept =
+                text == null ? "" : text.replaceAll("[\\p{Cc}&&[^\\n]]", " ").strip();
+        return kept.isEmpty() ? null : kept;
+    }
+
     AssessmentResult addTo(AssessmentResult result) {
+        AssessmentCover cover = new AssessmentCover(entry(owner), entry(date));
         return result.forReview(
-                owner == null && date == null ? null : new AssessmentCover(owner, date),
+                cover.owner() == null && cover.date() == null ? null : cover,
                 baseline == null ? null : BaselineChanges.between(baseline, result));
     }
 }

@@ -41,8 +41,13 @@ final class AttainableObjectives {
     private static Optional<AttainableObjective> search(Trials trials, List<Symptom> symptoms) {
         FailureRow row = symptoms.get(0).trial().row();
         Map<ObjectivePart, Double> limits = new TreeMap<>();
+        Map<String, Symptom> oneByRow = new LinkedHashMap<>();
+        symptoms.forEach(each -> oneByRow.putIfAbsent(each.trial().row().name(), each));
         List<Symptom> missing = symptoms;
         for (int round = 0; round < MAX_TRIES; round++) {
+            if (missing.stream().anyMatch(AttainableObjectives::isUnmeasured)) {
+                return Optional.empty();
+            }
             for (Symptom each : missing) {
                 double limit = Math.max(each.losesData() ? row.rpoSeconds() : row.rtoSeconds(), HEADROOM * each.harm());
                 limits.merge(
@@ -54,11 +59,13 @@ final class AttainableObjectives {
                                 .orElse(Double.POSITIVE_INFINITY),
                         Math::max);
             }
-            if (limits.values().stream().allMatch(each -> each.isInfinite())) {
-                return Optional.of(found(row, limits));
+            AttainableObjective found = found(row, limits);
+            if (found.rto() == null && found.rpo() == null) {
+                return Optional.of(found);
             }
             missing = new ArrayList<>();
-            for (Symptom each : symptoms) {
+            // A miss ends the runs of its whole row early, so every target and both limits are still unverified.
+            for (Symptom each : oneByRow.values()) {
                 Optional<SystemTarget> relaxed = each.trial()
                         .place()
                         .edited(file -> write(
@@ -68,19 +75,21 @@ final class AttainableObjectives {
                 if (relaxed.isEmpty()) {
                     return Optional.empty();
                 }
-                Symptom.of(trials.target(
-                                relaxed.get().system(),
-                                relaxed.get().row(),
-                                relaxed.get().target()))
-                        .stream()
+                trials.row(relaxed.get().system(), relaxed.get().row()).stream()
+                        .flatMap(trial -> Symptom.of(trial).stream())
                         .filter(other -> other.part() != ObjectivePart.PLACEMENT)
                         .forEach(missing::add);
             }
             if (missing.isEmpty()) {
-                return Optional.of(found(row, limits));
+                return Optional.of(found);
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns true if the run could not measure the downtime. That does not show that no limit is met. */
+    private static boolean isUnmeasured(Symptom symptom) {
+        return !symptom.losesData() && UnjudgedRisks.isUnmeasured(symptom.effect());
     }
 
     private static void write(YamlMap objective, Map<ObjectivePart, Double> limits) {

@@ -27,24 +27,28 @@ final class FileEdits {
             Set<String> keys = new LinkedHashSet<>(is.keys());
             keys.addAll(was.keys());
             keys.forEach(key -> compare(prefix + key, was.get(key), is.get(key), edits));
-        } else if (before instanceof YamlList was
-                && after instanceof YamlList is
-                && was.elements().size() == is.elements().size()
-                && is.elements().stream().allMatch(YamlMap.class::isInstance)) {
-            for (int i = 0; i < is.elements().size(); i++) {
-                String name = is.maps().get(i).text("name");
-                compare(
-                        prefix + (name == null ? Integer.toString(i) : name),
-                        was.elements().get(i),
-                        is.elements().get(i),
-                        edits);
-            }
+        } else if (before instanceof YamlList was && after instanceof YamlList is && isNamed(was) && isNamed(is)) {
+            compare(path, byName(was), byName(is), edits);
         } else if (!line(before).equals(line(after))) {
-            edits.add(path
-                    + (after == null
-                            ? ": removed"
-                            : ": " + line(after) + (before == null ? "" : " (was " + line(before) + ")")));
+            edits.add(path + ": " + (after == null ? "removed" : line(after))
+                    + (before == null ? "" : " (was " + line(before) + ")"));
         }
+    }
+
+    private static boolean isNamed(YamlList list) {
+        return list.elements().stream().allMatch(YamlMap.class::isInstance)
+                && byName(list).keys().size() == list.elements().size();
+    }
+
+    /** Returns the mappings of a list by their name, their id or else their index, so that an added one does not shift the others. */
+    private static YamlMap byName(YamlList list) {
+        YamlMap named = new YamlMap();
+        List<YamlMap> maps = list.maps();
+        for (int i = 0; i < maps.size(); i++) {
+            String name = maps.get(i).text(maps.get(i).has("name") ? "name" : "id");
+            named.put(name == null ? Integer.toString(i) : name, maps.get(i));
+        }
+        return named;
     }
 
     private static String line(YamlNode node) {

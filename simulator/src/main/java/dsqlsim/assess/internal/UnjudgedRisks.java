@@ -34,10 +34,12 @@ final class UnjudgedRisks {
     }
 
     private static boolean isLarge(CellMeasurement measured, ObjectivePart part) {
-        FailureEffect effect = measured.effect();
-        boolean unmeasured =
-                effect != null && effect.rto() == null && effect.back() != null && effect.degradation() == null;
-        return measured.harm(part) >= LARGE_SECONDS && (part == ObjectivePart.RPO || !unmeasured);
+        return measured.harm(part) >= LARGE_SECONDS && (part == ObjectivePart.RPO || !isUnmeasured(measured.effect()));
+    }
+
+    /** Returns true if service returned, but the run could not tell how long the outage was. */
+    static boolean isUnmeasured(FailureEffect effect) {
+        return effect != null && effect.rto() == null && effect.back() != null && effect.degradation() == null;
     }
 
     private static UnjudgedRisk risk(Trials screening, SymptomGroup group) {
