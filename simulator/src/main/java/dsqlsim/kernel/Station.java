@@ -2,6 +2,7 @@ package dsqlsim.kernel;
 
 import java.math.BigInteger;
 import java.util.Arrays;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * A queue in front of servers, first come first served. When a job is admitted its departure is already known, so it costs one event
@@ -23,12 +24,25 @@ public final class Station {
     /** A scale model has this much more work than the real load, so that it saturates first. */
     private static final double SCALED_SURCHARGE = 1.05;
 
+    /** The period over which a scale model averages the utilization. */
+    private static final double AVERAGED_NANOS = 2e9;
+
+    /** Above this utilization, the backlog of the charged work takes over from the steady-state wait. */
+    private static final double MAX_STEADY_UTILIZATION = 0.95;
+
     private final int servers;
 
     /** The time at which the servers will have done the real work behind all {@linkplain #charge charged} jobs. */
     private long chargedUntil;
 
     private long slackNanos;
+
+    /** Decaying sums of the real work, of its squares, and of the simulated work, as of {@link #lastChargedAt}. */
+    private double realWork;
+
+    private double realWorkSquared;
+    private double simulatedWork;
+    private long lastChargedAt;
 
     /** When each server that has been used yet will be free. */
     private final LongHeap freeAt = new LongHeap();
@@ -75,7 +89,31 @@ public final class Station {
             slackNanos = Math.max(slackNanos, (long) Math.min(SLACK_JOBS * work, MAX_SLACK_NANOS));
             chargedUntil =
                     (long) Math.min(Math.max(now, chargedUntil) + work, (double) now + Distribution.MAX_NANOS / 2.0);
+            double decay = Math.max(0, 1 - (now - lastChargedAt) / AVERAGED_NANOS);
+            lastChargedAt = now;
+            realWork = decay * realWork + (double) serviceNanos * jobs;
+            realWorkSquared = decay * realWorkSquared + (double) serviceNanos * serviceNanos * jobs;
+            simulatedWork = decay * simulatedWork + serviceNanos;
         }
+    }
+
+    /**
+     * Returns a random wait for the real jobs that a scale model leaves out. They queue by chance below saturation too, which adds to
+     * latency and to the time for which locks and connections are held. The wait is exponential, with Sakasegawa's estimate for M/G/c.
+     *
+     * @param uniform a random number from 0 up to, but not including, 1
+     */
+    public long omittedWaitNanos(double uniform) {
+        double utilization = Math.min(MAX_STEADY_UTILIZATION, realWork / AVERAGED_NANOS / servers);
+        if (simulatedWork >= realWork) {
+            return 0;
+        }
+        double waiting = FastMath.pow(utilization, Math.sqrt(2.0 * (servers + 1)) - 1);
+        if (1 - uniform >= waiting) {
+            return 0;
+        }
+        double mean = realWorkSquared / (2 * realWork) / (servers * (1 - utilization));
+        return (long) Math.min(MAX_SLACK_NANOS, mean * FastMath.log(waiting / (1 - uniform)));
     }
 
     /** How long a job admitted now would wait before its service begins, in nanoseconds. */

@@ -199,7 +199,12 @@ public abstract class Node {
         long begins = world.now() + servers.backlog(world.now());
         long done = doneAt(servers, nanos);
         servers.charge(world.now(), done - begins, world.weight(attempt));
-        return done;
+        long waits = servers.omittedWaitNanos(
+                Randomness.uniform(Randomness.key(Randomness.key(randomKey, attempt), world.now())));
+        if (waits > 0) {
+            world.observer().queued(role, waits, world.now());
+        }
+        return done + waits;
     }
 
     /** How long work takes that begins at a time: at one pace until the next fault heals, and what is left at the next. */

@@ -25,6 +25,9 @@ final class LoadSearch {
     /** A rare type keeps this many transactions per second, or all that it has. */
     private static final double MIN_TYPE_RATE = 0.2;
 
+    /** A type also keeps this many transactions within the shortest RTO, so that an outage of that length meets some. */
+    private static final double MIN_PER_RTO = 10;
+
     /** A workload keeps this many transactions per second or clients, so that its outages can be measured. */
     private static final double MIN_WORKLOAD_RATE = 10;
 
@@ -54,6 +57,7 @@ final class LoadSearch {
     private final List<WorkloadSpec> workloads;
     private final boolean optimistic;
     private final double tolerated;
+    private final double minTypeRate;
     private final RowContention real;
 
     LoadSearch(Scenario scenario) {
@@ -61,9 +65,14 @@ final class LoadSearch {
         workloads = scenario.workloads();
         optimistic = scenario.topology().design().family() == Family.DSQL;
         double served = scenario.settings().number("measure.served-share");
+        double rtoSeconds = Double.POSITIVE_INFINITY;
         for (Scenario.Objective each : scenario.objectives()) {
             served = Math.max(served, each.servedShare());
+            if (each.rtoNanos() >= 0) {
+                rtoSeconds = Math.min(rtoSeconds, Math.max(1, each.rtoNanos() / 1e9));
+            }
         }
+        minTypeRate = Math.max(MIN_TYPE_RATE, MIN_PER_RTO / rtoSeconds);
         tolerated = 1 - served;
         real = contention(workloads);
     }
@@ -149,10 +158,13 @@ final class LoadSearch {
     private SmallerLoad thinned(int weight, Set<String> exact, int minPool, boolean keepsPoolUse) {
         List<WorkloadScale> scales = new ArrayList<>();
         Map<String, Integer> folds = new TreeMap<>();
-        double[] rowsWritten = new double[2];
+        // The simulated and the real rows of each stream. Only last-writer-wins has a stream from each region.
+        Map<String, double[]> streams = new TreeMap<>();
+        boolean perRegion = scenario.topology().design().family() == Family.ACTIVE_ACTIVE;
         for (WorkloadSpec workload : workloads) {
             List<TypeScale> types =
                     types(workload, Math.min(weight, mostWeight(workload, keepsPoolUse ? minPool : 0)), exact);
+            double[] rowsWritten = streams.computeIfAbsent(perRegion ? workload.region() : "", each -> new double[2]);
             for (int t = 0; t < types.size(); t++) {
                 TypeScale type = types.get(t);
                 double rows = type.rate() * real.types.get(scales.size()).get(t).meanRowsWritten;
@@ -167,7 +179,10 @@ final class LoadSearch {
         return new SmallerLoad(
                 new LoadScale(scales, 0, keepsPoolUse, false),
                 folds,
-                rowsWritten[1] == 0 ? 1 : rowsWritten[0] / rowsWritten[1]);
+                streams.values().stream()
+                        .mapToDouble(each -> each[1] == 0 ? 1 : each[0] / each[1])
+                        .min()
+                        .orElse(1));
     }
 
     private static int mostWeight(WorkloadSpec workload, int minPool) {
@@ -192,7 +207,7 @@ final class LoadSearch {
         for (TransactionSpec each : workload.transactions()) {
             double rate = LoadEstimate.rate(workload, each);
             boolean kept = shared ? anyKept : keepsRate(workload, each, exact);
-            int own = shared ? weight : (int) Math.max(1, Math.min(weight, rate / MIN_TYPE_RATE));
+            int own = shared ? weight : (int) Math.max(1, Math.min(weight, rate / minTypeRate));
             types.add(new TypeScale(kept ? 1 : own, rate, each.writes() > 0));
         }
         return types;

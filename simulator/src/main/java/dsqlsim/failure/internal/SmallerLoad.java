@@ -23,9 +23,11 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
  * that each row keeps its rate. Pools and limits shrink with the load, and timers stay.
  *
  * @param folds by table: the real rows that one simulated row stands for; tables that are not folded are left out
- * @param rowsWritten the simulated share of all written rows
+ * @param rowsWritten the simulated share of the written rows, in the replication stream with the lowest share
  */
 public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double rowsWritten) implements Serializable {
     /** The load as it is. */
@@ -63,24 +65,44 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
             return scenario;
         }
         List<WorkloadSpec> workloads = workloads(scenario.workloads());
-        double connections = (double) connections(workloads) / connections(scenario.workloads());
+        double connections = 1
+                / scale.workloads().stream()
+                        .mapToDouble(WorkloadScale::connections)
+                        .max()
+                        .orElseThrow();
         Settings settings = scenario.settings().scaled(scale);
         double room = room(scale.loadsServers());
         for (String id : CONNECTION_LIMITS) {
-            // A limit that holds all real pools must hold all smaller ones.
-            double least = settings.number(id) >= connections(scenario.workloads()) ? connections(workloads) : 1;
-            settings = limited(settings, id, real -> Long.toString((long) Math.max(least, connections * real)));
+            settings = limited(settings, id, real -> Long.toString(connectionLimit(scenario.workloads(), real)));
         }
         for (String id : BANDWIDTHS) {
             settings = limited(settings, id, real -> Math.max(1, (long) (room * rowsWritten * real)) + "B");
         }
+        settings = limited(settings, "self-managed.max-lag", real -> (long) (TIGHT * rowsWritten * real) + "B");
         settings = limited(settings, "router.connect-rate", real -> rate(connections * real));
         settings = limited(settings, "aurora.green-apply-rate", real -> rate(room * rowsWritten * real));
         return scenario.toBuilder().workloads(workloads).settings(settings).build();
     }
 
-    private static long connections(List<WorkloadSpec> workloads) {
-        return workloads.stream().mapToLong(each -> each.connections().pool()).sum();
+    /**
+     * Returns a limit that the copy reaches whenever the real pools reach the real limit. The most thinned pools fill it first, because an
+     * idle pool that keeps its size must not leave room for the others. A limit that holds all real pools holds all smaller ones.
+     */
+    private long connectionLimit(List<WorkloadSpec> real, double limit) {
+        List<Integer> mostThinnedFirst = IntStream.range(0, real.size())
+                .boxed()
+                .sorted(Comparator.comparingDouble(
+                        each -> -scale.workloads().get(each).connections()))
+                .toList();
+        double left = limit;
+        double smaller = 0;
+        for (int each : mostThinnedFirst) {
+            double taken = Math.min(left, real.get(each).connections().pool());
+            smaller += taken / scale.workloads().get(each).connections();
+            left -= taken;
+        }
+        smaller += left / scale.workloads().get(mostThinnedFirst.get(0)).connections();
+        return Math.max(1, (long) (smaller + 1e-6));
     }
 
     private static Settings limited(Settings settings, String id, DoubleFunction<String> smaller) {

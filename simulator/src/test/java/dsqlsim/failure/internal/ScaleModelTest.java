@@ -1,0 +1,139 @@
+package dsqlsim.failure.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.Shortening;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ScaleModelTest {
+    private static Scenario read(String text) throws InvalidScenario {
+        return ScenarioReader.read("system.yaml", "dsqlsim: 1\nname: system\n" + text, List.of());
+    }
+
+    private static RunResult run(Scenario scenario, RunFidelity form) {
+        return Experiment.run(
+                ScaleModel.of(scenario).apply(scenario, form),
+                scenario.topology().design(),
+                1,
+                Options.STANDARD.withoutChecks());
+    }
+
+    @Test
+    void sparseHeartbeatsKeepLatencyAndAborts() throws InvalidScenario {
+        Scenario scenario = read("""
+                duration: 30s
+                warmup: 2s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                tables: {counter: {key: [1..4]}}
+                workload:
+                  - name: web
+                    region: us-east-2
+                    arrivals: 40/s
+                    retry: none
+                    transactions:
+                      - {name: read, steps: [{read: "counter(random(1, 4))"}]}
+                      - {name: write, steps: [{update: "counter(random(1, 4))"}]}
+                """);
+        RunResult full = run(scenario, RunFidelity.FULL);
+        RunResult sparse = run(scenario, RunFidelity.SCALED);
+        WorkloadResult real = full.workloads().get(0);
+        WorkloadResult model = sparse.workloads().get(0);
+
+        assertThat(sparse.run().events()).isLessThan(full.run().events() / 2);
+        assertThat(real.abortRate()).isGreaterThan(0.03);
+        assertThat(model.abortRate()).isCloseTo(real.abortRate(), withinPercentage(5));
+        assertThat(real.latency()).isNotEmpty().allSatisfy((kind, latency) -> {
+            assertThat(model.latency().get(kind).p50()).as(kind).isCloseTo(latency.p50(), withinPercentage(5));
+            assertThat(model.latency().get(kind).p99()).as(kind).isCloseTo(latency.p99(), withinPercentage(15));
+        });
+    }
+
+    @Test
+    void costsReferToTheRealLoad() throws InvalidScenario {
+        Scenario scenario = read("""
+                duration: 10s
+                warmup: 1s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                tables: {item: {key: [1..1000000]}}
+                workload:
+                  - name: web
+                    arrivals: 800/s
+                    retry: none
+                    connections: {pool: 200}
+                    transactions: [{name: write, steps: [{update: "item(random(1, 1000000))"}]}]
+                faults: [{at: 5s, for: 2s, conflict: {share: 50%}}]
+                """);
+        RunResult full = run(scenario, RunFidelity.FULL);
+        RunResult scaled = run(scenario, RunFidelity.SCALED);
+
+        assertThat(ScaleModel.of(scenario).factor(RunFidelity.SCALED)).isEqualTo(4);
+        assertThat(scaled.cost().total()).isCloseTo(full.cost().total(), withinPercentage(10));
+    }
+
+    @Test
+    void lostCommitsReferToTheRealLoad() throws InvalidScenario {
+        Scenario scenario = read("""
+                duration: 12s
+                warmup: 1s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                tables: {event: {}}
+                workload:
+                  - name: web
+                    arrivals: 800/s
+                    connections: {pool: 200}
+                    transactions: [{name: log, steps: [{insert: event}]}]
+                settings: {aurora-global.lag: 2s, aurora-global.failover-time: 1s}
+                faults:
+                  - {at: 6s, region-outage: us-east-1}
+                  - {at: 7s, failover: {to: us-east-2, decision-time: 0s}}
+                """);
+
+        assertThat(run(scenario, RunFidelity.SCALED).faults().get(0).rpo().lost())
+                .isCloseTo(2 * 800L, withinPercentage(15));
+    }
+
+    /** The standby misses about 15 MiB of the real log, so its agent must not promote it. */
+    @Test
+    void theLagLimitOfAStandbyShrinksWithTheLoad() throws InvalidScenario {
+        Scenario scenario = read("""
+                duration: 120s
+                warmup: 2s
+                topology: {architecture: self-managed, regions: [us-east-1]}
+                tables: {event: {}}
+                workload:
+                  - name: web
+                    arrivals: 1000/s
+                    timeout: 2s
+                    connections: {pool: 200}
+                    transactions: [{name: log, steps: [{insert: event}]}]
+                settings: {self-managed.standby: async, self-managed.failover: automatic, self-managed.max-lag: 5MiB}
+                faults:
+                  - {at: 5s, for: 20s, zone-outage: us-east-1b}
+                  - {at: 24s, zone-outage: us-east-1a}
+                objectives: {zone: {rto: 70s}}
+                """);
+        Scenario tolerant = scenario.toBuilder()
+                .settings(scenario.settings().with("self-managed.max-lag", "50MiB"))
+                .build();
+
+        assertThat(lightVerdict(scenario)).isEqualTo(Verdict.MISSED);
+        assertThat(lightVerdict(tolerant)).isEqualTo(Verdict.MET);
+    }
+
+    private static Verdict lightVerdict(Scenario scenario) {
+        return new FailureRun(scenario, 1, Options.STANDARD.withoutChecks())
+                .on(ScaleModel.of(scenario), RunFidelity.LIGHT)
+                .simulate(Shortening.WAITS)
+                .verdict();
+    }
+}
