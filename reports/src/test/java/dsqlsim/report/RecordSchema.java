@@ -45,6 +45,12 @@ final class RecordSchema {
             "FailureEffect.unknown",
             "TestedRemedy.stillFails",
             "TestedRemedy.effect",
+            "TransactionToll.failed",
+            "TransactionToll.lost",
+            "AssessmentCover.owner",
+            "AssessmentCover.date",
+            "UnjudgedRisk.remedy",
+            "UnjudgedRisk.remedied",
             "FirstEvent.a",
             "FirstEvent.b");
 

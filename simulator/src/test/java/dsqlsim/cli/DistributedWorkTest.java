@@ -77,6 +77,8 @@ class DistributedWorkTest {
                 "--runs",
                 "10",
                 "--set",
+                "workload.orders.arrivals=3/s",
+                "--set",
                 "measure.pass-share=75%");
     }
 

@@ -3,6 +3,7 @@ package dsqlsim.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dsqlsim.architecture.Architectures;
 import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonSummary;
@@ -127,7 +128,11 @@ class JudgedCasesTest {
                 GLOBAL + """
                 faults: [{at: 15s, drop-table: main}, {at: 20s, restore: {decision-time: 1s}}]
                 objectives: {application: {rto: 3h, rpo: 1h}}
-                """, "backup.restore-time=5s", "backup.point-in-time-lag=1s", "measure.pass-share=75%");
+                """,
+                "backup.restore-time=5s",
+                "backup.point-in-time=off",
+                "backup.point-in-time-lag=1s",
+                "measure.pass-share=75%");
 
         Comparison comparison =
                 Tiny.designs(scenario, 1, "aurora-global", "dsql-multi-region").run(1, null);
@@ -140,6 +145,16 @@ class JudgedCasesTest {
                 .singleElement()
                 .asString()
                 .contains("dsql-multi-region", "24 h 5 min", "next backup");
+    }
+
+    @Test
+    void anotherArchitectureKeepsPointInTimeRecoveryAndSaysSo() throws Exception {
+        Scenario scenario = Tiny.read(GLOBAL + "faults: [{at: 15s, drop-table: main}]");
+
+        Fit fit = Fit.of(scenario, Architectures.find("dsql-multi-region").orElseThrow());
+
+        assertThat(fit.scenario().settings().on("backup.point-in-time")).isTrue();
+        assertThat(fit.changes()).anyMatch(each -> each.contains("point-in-time recovery"));
     }
 
     @Test
