@@ -165,8 +165,8 @@ class SimulatorInBrowserTest {
     }
 
     /**
-     * The file does not place its application, so the assessment also searches for a remedy and for margins. In a full campaign
-     * it misses a regional objective, so every architecture is tried.
+     * A system that passes has every row, its margins and the document. In a full campaign the system misses a regional
+     * objective, so remedies and every architecture are tried too.
      */
     @Test
     void assessmentsAreTheSame() throws InvalidScenario {
