@@ -75,6 +75,7 @@ final class AssessmentSections {
         sections.add(DrillSections.measured(result));
         sections.add(new Section("margins", "Margins", "", margins));
         sections.add(facts(false));
+        FirstPage.normalFailures(result).ifPresent(each -> sections.add(new Section("normal", "", List.of(each))));
         sections.add(new Section("rule", "", List.of(new ReportText(Tone.SOFT, FirstPage.rule(result)))));
         if (result.architectures().stream().anyMatch(each -> each.annualDowntime() != null)) {
             sections.add(new Section(

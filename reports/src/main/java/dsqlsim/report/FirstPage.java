@@ -7,6 +7,7 @@ import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.Picture;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 final class FirstPage {
     /** The page has room for this many findings, risks and changes each. */
     private static final int TOP = 3;
+
+    /** The share of failed transactions from which normal operation gets a warning. */
+    private static final double OFTEN = 0.01;
 
     private final AssessmentResult result;
     private final List<MatrixCell> column;
@@ -231,6 +235,19 @@ final class FirstPage {
         return ((result.advice() == null ? "" : result.advice().rule()) + " " + share).strip();
     }
 
+    /** Returns a warning if a transaction type often fails without any fault, because no verdict counts that. */
+    static Optional<ReportText> normalFailures(AssessmentResult result) {
+        return result.own().transactions().stream()
+                .filter(each -> each.failed() != null && each.failed() > OFTEN)
+                .max(Comparator.comparing(TransactionType::failed))
+                .map(
+                        each -> new ReportText(Tone.UNSURE, "CHECK")
+                                .then(
+                                        Tone.PLAIN,
+                                        Figures.share(each.failed()) + " of " + each.name()
+                                                + " fail even in normal operation. The verdicts count only what a failure adds to that."));
+    }
+
     private Section assumed() {
         List<ReportBlock> blocks = new ArrayList<>();
         RecommendedChanges recommended = result.recommendation();
@@ -253,6 +270,7 @@ final class FirstPage {
                     new ReportText(
                             "The application of the unchanged system was assumed to keep running in every failure, so its figures cover only the database."));
         }
+        normalFailures(result).ifPresent(blocks::add);
         Map<String, Set<String>> needs = new LinkedHashMap<>();
         for (MatrixCell cell : recommended == null ? column : recommended.cells()) {
             cell.assumed()
