@@ -128,7 +128,8 @@ class LabPageTest {
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         button("Estimate RTO range").click();
         until("document.getElementById('sure').textContent.includes(' ranges from ')");
-        driver.executeScript("document.getElementById('scenario').value += 'settings: {measure.pass-share: 75%}'");
+        driver.executeScript("const editor = document.getElementById('scenario');"
+                + " editor.value = editor.value.replaceAll('20/s', '5/s') + 'settings: {measure.pass-share: 75%}'");
         button("Compare architectures").click();
         until("!document.getElementById('designs').hidden");
         assertThat(driver.findElement(By.id("designs-table")).getText()).contains("dsql-multi-region", "aurora-global");
