@@ -112,8 +112,8 @@ final class FindingSections {
         return Story.capitalized(harm(risk.objective(), risk.effect())) + ". "
                 + (risk.remedy() == null
                         ? "No single change removed it."
-                        : risk.remedy() + ": " + AssessmentWords.effect(risk.remedied())
-                                + " in one run. Its cost was not estimated.")
+                        : risk.remedy() + ". One run with that change gave: " + AssessmentWords.effect(risk.remedied())
+                                + ". Its cost was not estimated.")
                 + " State an objective to have it judged.";
     }
 
