@@ -50,9 +50,36 @@ class ScenarioSuiteTest {
     private static final Path DIGESTS = Path.of("src/test/resources/result-digests.txt");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
 
+    /** Scenarios with more than two million events. Only a full campaign runs them. */
+    private static final Set<String> LONG = Set.of(
+            "az-application-slowdown",
+            "az-power-interruption",
+            "clock-sync-loss",
+            "connection-storm",
+            "cross-az-traffic-slowdown",
+            "cross-region-connectivity",
+            "dr-recipe-as-written",
+            "dr-recipe-mended",
+            "dropped-table",
+            "gray-zone",
+            "hot-key",
+            "journal-replica-slow",
+            "maintenance-compared",
+            "peer-link-cut",
+            "query-processor-crash",
+            "region-isolation",
+            "region-outage-compared",
+            "retry-storm",
+            "rolling-maintenance",
+            "staged-region-event",
+            "storage-replica-loss",
+            "three-peers",
+            "witness-then-region");
+
     @TestFactory
     Stream<DynamicTest> everyScenarioHolds() {
         return Library.NAMES.stream()
+                .filter(name -> UPDATE || Campaign.isFull() || !LONG.contains(name))
                 .map(name -> DynamicTest.dynamicTest(name, () -> {
                     Scenario scenario = Library.load("../scenarios/" + name + ".yaml", List.of());
                     holds(name, scenario, Campaign.SCENARIO_SAMPLE.contains(name) || Campaign.isFull());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.testing.FullOnly;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,6 +124,7 @@ class AdditionsTest {
     }
 
     @Test
+    @FullOnly
     void aDesignOfThreeMessagesKeepsItsPromises() throws Exception {
         String one = "topology.architecture=one-server";
         said("dsqlsim.cli.Main", "run", "additions.yaml", "--set", one, "--json", "one.json");
@@ -136,6 +138,7 @@ class AdditionsTest {
     }
 
     @Test
+    @FullOnly
     void aComparisonHasARowOfTheMetric() throws Exception {
         String said = said(
                 "dsqlsim.cli.Main",

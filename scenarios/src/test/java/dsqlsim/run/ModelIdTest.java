@@ -10,6 +10,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The model identifier changes whenever simulated behaviour or a measured figure changes. */
 @Tag("slow")
+@Tag("campaign")
 class ModelIdTest {
     private static final Path SOURCE = Path.of("../simulator/src/main/java/dsqlsim/run/ModelId.java");
     private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");
@@ -39,6 +42,7 @@ class ModelIdTest {
      * bundled and generated scenarios.
      */
     @Test
+    @EnabledIf("isWanted")
     void theDigestMatchesTheReferenceRuns() throws IOException, InvalidScenario {
         StringBuilder evidence = new StringBuilder(String.join("\n", Files.readAllLines(FINGERPRINTS)));
         List<Scenario> scenarios = new ArrayList<>();
@@ -79,5 +83,10 @@ class ModelIdTest {
             changed.set(i, parameters.get(i) + "0");
             assertThat(ModelId.of(ModelId.REFERENCE_RUNS, changed)).isNotEqualTo(ModelId.current());
         }
+    }
+
+    /** The reference runs are slow. The identifier must be current at a release, so a full campaign checks it. */
+    static boolean isWanted() {
+        return Campaign.isFull() || Boolean.getBoolean("dsqlsim.update");
     }
 }

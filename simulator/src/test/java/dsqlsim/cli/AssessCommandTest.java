@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("campaign")
 class AssessCommandTest {
     private static final String MARKUP = "<script>alert(1)</script> | *why*";
 

@@ -10,6 +10,7 @@ import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.ResultJson;
 import dsqlsim.run.ModelId;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -284,7 +284,7 @@ class CompatibilityTest {
 
     @Test
     @Tag("campaign")
-    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    @FullOnly
     void aNewAssessmentKeepsEveryKeyAndTheReleasedRemedyPasses() throws IOException {
         assertThat(latest.run("assess assess.yaml --architectures self-managed --risk --json now-assessment.json")
                         .status())

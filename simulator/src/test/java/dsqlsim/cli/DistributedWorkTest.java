@@ -3,6 +3,8 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.run.Workers;
+import dsqlsim.run.Workers.RemoteTask;
+import dsqlsim.testing.FullOnly;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -103,6 +105,7 @@ class DistributedWorkTest {
     }
 
     @Test
+    @FullOnly
     void anExploration() throws IOException {
         assertSame(2, "explore", "--runs", "21");
         assertSame(1, "explore", "FILE", "--runs", "3");
@@ -110,6 +113,7 @@ class DistributedWorkTest {
 
     /** What is found first stops it, though later tasks are still under way. */
     @Test
+    @FullOnly
     void anExplorationThatFindsSomething() throws IOException {
         assertSame(1, "explore", "--bug", "no-conflict-check", "--runs", "200", "--no-shrink");
     }

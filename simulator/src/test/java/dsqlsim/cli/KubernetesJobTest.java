@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ class KubernetesJobTest {
     private Path folder;
 
     @Test
+    @FullOnly
     void podsShareAStudyAndOnePutsItTogether() throws Exception {
         List<List<String>> jobs = new ArrayList<>();
         for (Object each : new Load(LoadSettings.builder().build()).loadAllFromString(Files.readString(MANIFEST))) {

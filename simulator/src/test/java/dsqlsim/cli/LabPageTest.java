@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Browser;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -87,6 +88,7 @@ class LabPageTest {
 
     /** What is told of a run is also there before a question is chosen, under the plain names. */
     @Test
+    @FullOnly
     void oneBeginsOnTheFirstPageToo() throws IOException {
         open("");
         until("document.querySelector('#groups a') && document.getElementById('scenario').value");
@@ -109,6 +111,7 @@ class LabPageTest {
     }
 
     @Test
+    @FullOnly
     void aRunIsCancelledAndRunAgain() {
         open("#region-isolation");
         until("!document.getElementById('cancel').hidden");
@@ -123,6 +126,7 @@ class LabPageTest {
     }
 
     @Test
+    @FullOnly
     void designsAreComparedAndRangesTold() throws IOException {
         open("#own");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");

@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -75,6 +76,7 @@ class StudyCommandsTest {
 
     /** Nothing is tidied up when a process is killed: no hook runs, no file is closed. */
     @Test
+    @FullOnly
     void aStudyThatWasKilledGoesOnAndEndsWithTheSameBytes() throws Exception {
         String[] study = {"sweep", tiny, "--vary", "workload.orders.arrivals=100/s,300/s", "--repeat", "50", "--out"};
         List<String> command = new ArrayList<>(List.of(

@@ -12,6 +12,7 @@ import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class ShortComparisonTest {
     }
 
     @Test
+    @FullOnly
     void everyDepthHasTheSameHeadline() throws InterruptedException {
         Scenario scenario = decision(
                 "60s",

@@ -14,13 +14,13 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 @Tag("slow")
 class ExplorationTest {
@@ -124,7 +124,7 @@ class ExplorationTest {
 
     @Test
     @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this test")
+    @FullOnly
     void whatIsFoundIsShrunkAndStillShowsIt() throws Exception {
         Totals totals = explore(request(50, Budget.ANY, PlantedBug.RETRY_APPLIED_TWICE, true, 2));
         Finding finding = totals.findings().get(0);

@@ -12,6 +12,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import dsqlsim.txn.Observer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,36 +102,21 @@ class MechanismTest {
         "connection-in-a-cut-off-zone, 700",
         "control-plane-and-the-other-journal-away, 2300",
         "control-plane-away, 1150",
-        "control-plane-dies-refusing, 930",
-        "dark-longer-than-retention, 840",
-        "dead-leader-voids, 175",
         "ended-by-keepalive, 270",
-        "evicted-region-is-needed, 1100",
         "evicted-then-witness-disk, 1100",
         "hosts-without-a-crossbar, 240",
         "leader-heard-by-a-learner, 290",
         "leader-without-a-way-to-the-witness, 570",
         "learner-for-ever, 890",
         "loss-is-healed, 2370",
-        "needed-but-dead, 680",
-        "old-adopt-wipes, 110",
-        "one-disk-during-return, 540",
         "paused-control-plane-evicts-the-healthy, 570",
         "quorum-of-all, 470",
-        "random-disks-within-the-budget, 1180",
-        "readmitted-without-storage, 225",
-        "relearn-crash, 580",
-        "slow-confirm, 570",
         "slow-disk-heals, 295",
         "slow-disk-heals-everywhere, 240",
-        "slow-witness, 2330",
         "slower-than-time, 500",
-        "stale-readmission, 530",
-        "stale-wins, 430",
         "storage-restarts, 1480",
         "two-slowdowns, 240",
         "vote-never-decided, 980",
-        "voter-voided, 210",
         "votes-by-where-leaders-should-be, 280",
         "witness-journal-during-return, 430",
         "witness-replaced, 290",
@@ -145,24 +130,39 @@ class MechanismTest {
         assertThat(result.workloads().get(0).transactions().succeeded()).isGreaterThan(least);
     }
 
-    /** The scenarios of the same kind that have the most transactions. */
+    /** The scenarios of the same kind that take the most time. */
     @ParameterizedTest
     @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this test")
+    @FullOnly
     @CsvSource({
         "clients-cut-off-wait-for-ever, 12000",
         "connections-nobody-has, 22000",
+        "control-plane-dies-refusing, 930",
+        "dark-longer-than-retention, 840",
+        "dead-leader-voids, 175",
         "deaf-control-plane, 5600",
+        "evicted-region-is-needed, 1100",
         "lost-and-sent-again, 4400",
+        "needed-but-dead, 680",
+        "old-adopt-wipes, 110",
+        "one-disk-during-return, 540",
         "one-way-cut-without-control-plane, 3150",
         "one-zone-of-two-regions-cut-off, 2900",
         "orphans-hold-locks, 8500",
+        "random-disks-within-the-budget, 1180",
+        "readmitted-without-storage, 225",
         "region-without-storage, 3950",
+        "relearn-crash, 580",
         "second-session-never-opens, 2800",
         "sessions-leak, 4000",
+        "slow-confirm, 570",
         "slow-link-and-votes, 2900",
+        "slow-witness, 2330",
         "snapshot-waits-for-a-journal, 3500",
+        "stale-readmission, 530",
+        "stale-wins, 430",
         "storage-away-then-the-other-region-lost, 32000",
+        "voter-voided, 210",
         "zone-stays-dark, 2800",
     })
     void everybodyIsServedAgainInALongRun(String name, long least) throws Exception {
@@ -177,8 +177,6 @@ class MechanismTest {
         "slowness-heals, 3500",
         "slow-witness-during-return, 250",
         "journal-misses-a-readmission, 550",
-        "needed-without-a-snapshot, 800",
-        "needed-for-one-shard, 650",
         "candidates-of-old-members, 1100",
         "last-acknowledgement-lost, 800"
     })
@@ -187,6 +185,13 @@ class MechanismTest {
         assertThat(result.safety()).noneMatch(each -> each.verdict() == SafetyVerdict.VIOLATED);
         assertThat(Iterables.getLast(result.workloads()).transactions().succeeded())
                 .isGreaterThan(least);
+    }
+
+    @ParameterizedTest
+    @FullOnly
+    @CsvSource({"needed-without-a-snapshot, 800", "needed-for-one-shard, 650"})
+    void theRestGoesOnInALongRun(String name, long least) throws Exception {
+        theRestGoesOn(name, least);
     }
 
     @Test
@@ -217,6 +222,7 @@ class MechanismTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"log-on-its-way", "survivor-reads-again"})
+    @FullOnly
     void aRegionIsNotVotedInBeforeItHasCaughtUp(String name) throws Exception {
         assertThat(run(read(name, List.of())).events())
                 .noneMatch(each -> each.type().equals("readmitted"));

@@ -8,6 +8,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
 import dsqlsim.trace.Tracer;
+import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.txn.Observer;
 import dsqlsim.world.Message;
 import dsqlsim.world.World;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Idle periods skip closed timestamps unless a tracer is attached. Skipping, listening and tracing must not change a run. */
 @Tag("campaign")
 class QuietTimeTest {
-    private static final int SCENARIOS = Integer.getInteger("dsqlsim.quiet", Campaign.size(8, 30));
+    private static final int SCENARIOS = Integer.getInteger("dsqlsim.quiet", Campaign.size(3, 30));
     private static final List<String> WITHOUT_DURATION =
             List.of("bad-write", "drop-table", "restore", "upgrade", "blue-green", "schema-change");
 

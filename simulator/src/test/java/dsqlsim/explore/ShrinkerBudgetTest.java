@@ -3,9 +3,9 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Shrinking a liveness violation stays within its budget of events. */
 @Tag("slow")
@@ -40,8 +40,7 @@ class ShrinkerBudgetTest {
     }
 
     @Test
-    @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this test")
+    @FullOnly
     void aMuchMoreExpensiveCandidateIsRejected() throws InvalidScenario {
         String text = LOST_QUORUM.formatted("590s", "560s");
         Violation violation = Checked.run(text, Budget.SURVIVABLE).violations().get(0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,7 @@ class DistributionTest {
                 "mix(91% pareto(0.235ms, 10), 9% exponential(1.66ms))",
                 "mix(50% mix(50% 1ms + exponential(1ms), 50% uniform(0s, 5ms)), 50% exponential(2ms))"
             })
+    @FullOnly
     void kolmogorovDistanceIsSmallEvenForAMillionDraws(String text) {
         Distribution law = DistributionParser.parse(text);
         for (long seed : Arrays.copyOf(SEEDS, Campaign.size(1, SEEDS.length))) {

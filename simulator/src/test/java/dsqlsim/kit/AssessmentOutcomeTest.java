@@ -3,6 +3,7 @@ package dsqlsim.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.Test;
 
 class AssessmentOutcomeTest {
@@ -20,6 +21,7 @@ class AssessmentOutcomeTest {
         """);
 
     @Test
+    @FullOnly
     void aFailedAssertionNamesTheCauseAndTheRemedy() {
         AssessmentOutcome outcome = MACHINE.assess();
         assertThatThrownBy(outcome::meetsObjectives).hasMessageContainingAll("last backup", "Remedy: ");
@@ -30,5 +32,20 @@ class AssessmentOutcomeTest {
         AssessmentOutcome remedied = outcome.remedied().orElseThrow().assess();
         assertThat(remedied.meetsObjectives().survives("zone").hasSafeMargins().remedied())
                 .isEmpty();
+    }
+
+    @Test
+    void aSystemThatMeetsItsObjectivesHasNoRemedy() {
+        AssessmentOutcome outcome = Dsqlsim.yaml("""
+            dsqlsim: 1
+            duration: 1m
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            workload: [{name: api, arrivals: 2/s, transactions: {writes: 1}, timeout: 2s, application: external}]
+            settings: {measure.pass-share: 75%}
+            objectives: {zone: {rto: 10m}}
+            """).assess();
+
+        assertThat(outcome.meetsObjectives().survives("zone").remedied()).isEmpty();
+        assertThatThrownBy(() -> outcome.survives("region")).hasMessageContaining("no objective applies");
     }
 }

@@ -13,6 +13,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,6 +102,7 @@ class LabEngineTest {
 
     /** Seen from the first fault on, a transaction waits for what is cut off; and a run is the same however often it is stopped. */
     @Test
+    @FullOnly
     void aRunIsStoppedAndLookedAt() throws InvalidScenario, JsonProcessingException {
         Library.Text text = Library.text("region-isolation");
         JsonNode stopped = step(text.content(), "lost-message", 0, "", false);

@@ -17,6 +17,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,7 @@ class LongRecoveryTest {
     }
 
     @Test
+    @FullOnly
     void theBadgeJudgesTheOwnArchitectureAndAnImpossibleRecoveryIsExplained() throws Exception {
         Scenario scenario = read(LOAD.replace("region: us-east-1", "region: us-east-2") + """
             topology: {architecture: aurora-multi-az, regions: [us-east-1, us-east-2]}

@@ -41,7 +41,7 @@ class PeerTopologyTest {
     void comparisonsAddNoWitnessToThreePeers() throws Exception {
         Fit fit = dsql(read("architecture: aurora-global, " + THREE, ""));
 
-        assertThat(fit.changes()).isEmpty();
+        assertThat(fit.changes()).singleElement().asString().contains("failover endpoints");
         assertThat(fit.scenario().topology().places().regions()).hasSize(3);
     }
 

@@ -15,6 +15,7 @@ import dsqlsim.run.Experiment;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.FullOnly;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -286,8 +286,7 @@ class StudyTest {
 
     /** What a run comes to is read back figure by figure, so that a million of them need no more memory than ten thousand. */
     @Test
-    @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this test")
+    @FullOnly
     void aMillionRunsNeedLittleMemory() throws Exception {
         Study study = new Study(Study.plan(scenario(), Map.of(), 1_000_000, 1, true));
         assertThat(study.batches()).isEqualTo(5_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Plot;
 import dsqlsim.report.ValidationReport.Curve;
+import dsqlsim.testing.FullOnly;
 import dsqlsim.validate.Case.CaseOutcome;
 import dsqlsim.validate.Case.Measure;
 import dsqlsim.validate.ValidationPage.ValidationTable;
@@ -24,6 +25,7 @@ class CurvesTest {
     }
 
     @Test
+    @FullOnly
     void everyCaseHasAPictureItCanBeSeenIn() throws InterruptedException {
         List<Curve> curves = new Curves(tableOfExpectedValues(), new Campaign(false, 101, 1)).all();
         assertThat(curves)

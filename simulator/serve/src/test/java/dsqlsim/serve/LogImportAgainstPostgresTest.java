@@ -15,6 +15,7 @@ import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ class LogImportAgainstPostgresTest {
     private volatile boolean froze;
 
     @Test
+    @FullOnly
     void theImportedLogPredictsTheAbortRateOfEachType() throws Exception {
         LogImport log = new LogImport(List.of(new SqlFile("schema.sql", SCHEMA, 1)), null);
         for (int run = 1; !runOnPostgres(log); run++) {

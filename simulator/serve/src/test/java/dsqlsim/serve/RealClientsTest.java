@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dsqlsim.testing.ExternalTool;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
@@ -227,8 +227,7 @@ class RealClientsTest {
     }
 
     @Test
-    @Tag("campaign")
-    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    @FullOnly
     void dbmateMigratesUpAndDown() throws Exception {
         Map<String, String> environment = nodePackage("dbmate");
         Path migrations = Files.createDirectory(folder.resolve("migrations"));

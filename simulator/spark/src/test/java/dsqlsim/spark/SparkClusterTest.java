@@ -2,6 +2,7 @@ package dsqlsim.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. A normal build runs one job, and {@code .ci/full} runs all. */
@@ -61,8 +61,7 @@ class SparkClusterTest {
     }
 
     @Test
-    @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this job")
+    @FullOnly
     void aStudyOutlivesAWorkerAndItsDriver() throws IOException, InterruptedException {
         Path there = folder.resolve("there");
         String[] study = {
@@ -98,8 +97,7 @@ class SparkClusterTest {
     }
 
     @Test
-    @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this job")
+    @FullOnly
     void aRiskStudyResumesAfterItsDriverIsKilled() throws IOException, InterruptedException {
         Path there = folder.resolve("risk-there");
         String[] risk = {"risk", "aurora-zone-outage", "--architectures", "aurora-multi-az", "--runs", "12", "--out"};
@@ -120,8 +118,7 @@ class SparkClusterTest {
     }
 
     @Test
-    @Tag("campaign")
-    @EnabledIf(value = "dsqlsim.testing.Campaign#isFull", disabledReason = ".ci/full runs this job")
+    @FullOnly
     void anExplorationFindsTheSameFirst() throws IOException, InterruptedException {
         String[] exploration = {"explore", "--bug", "no-conflict-check", "--runs", "100", "--no-shrink", "--out"};
         Process worker = cluster.worker("third");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.FailureNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,7 @@ class EverydayFailuresTest {
         assertThat(trial.runs()).hasSize(1);
         assertThat(trial.measured().effect()).isNotNull();
         assertThat(trial.measured().verdict()).isNull();
-        assertThat(AssessmentScope.notTested(system).get(0)).contains("No objective covers", row);
+        assertThat(AssessmentScope.notTested(system).get(0)).contains("have no objective", FailureNames.of(row));
     }
 
     @Test

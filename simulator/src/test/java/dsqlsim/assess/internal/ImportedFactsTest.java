@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 @Tag("campaign")
 class ImportedFactsTest {
@@ -25,7 +25,7 @@ class ImportedFactsTest {
             """;
 
     @Test
-    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    @FullOnly
     void aPartialScenarioDoesNotPassAndATransactionThatRanOnceIsNotJudged() {
         AssessmentResult result = Assessments.assess(SYSTEM).result();
 

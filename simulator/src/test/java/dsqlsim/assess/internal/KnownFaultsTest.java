@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Systems of every kind, each with a known fault and a known remedy. */
 @Tag("slow")
@@ -38,7 +38,7 @@ class KnownFaultsTest {
     }
 
     @TestFactory
-    @EnabledIf("dsqlsim.testing.Campaign#isFull")
+    @FullOnly
     Stream<DynamicTest> theCauseIsNamedAndTheRemediedFilePasses() {
         return SYSTEMS.stream().map(each -> DynamicTest.dynamicTest(each.system, () -> check(each)));
     }

@@ -10,15 +10,14 @@ import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Library;
+import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The bundled shop has one hot row, which fails only when a region is lost. {@link ShopHotRowTest} is the check of a normal build. */
 @Tag("slow")
-@Tag("campaign")
-@EnabledIf("dsqlsim.testing.Campaign#isFull")
+@FullOnly
 class ShopAssessmentTest {
     private static AssessmentFiles files;
     private static AssessmentResult result;

@@ -16,6 +16,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -138,6 +139,7 @@ class PostgresDrillTest {
     }
 
     @Test
+    @FullOnly
     void aCommandThatEndsAfterTheLoadVerifiesNothing() throws Exception {
         RunResult result =
                 Drills.drill(Drills.scenario(SHOP), List.of(Sandbox.url(port)), new FaultCommand(SECOND, "sleep 2"));
@@ -274,6 +276,7 @@ class PostgresDrillTest {
 
     /** The process is stopped for a second, as an overloaded machine would stop it, and then ended by a signal. */
     @Test
+    @FullOnly
     void aSignalEndsTheDrillWithAFullReportThatAdmitsAStall() throws Exception {
         Path file = Files.writeString(sandbox.folder.resolve("shop.yaml"), SHOP);
         Path out = sandbox.folder.resolve("out");

@@ -9,6 +9,7 @@ import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,6 +144,7 @@ class SimulatorInBrowserTest {
     }
 
     @Test
+    @FullOnly
     void stepsAreTheSame() throws InvalidScenario {
         Library.Text text = Library.text("region-isolation");
         Map<String, Object> body = Map.of(
@@ -154,6 +156,7 @@ class SimulatorInBrowserTest {
     }
 
     @Test
+    @FullOnly
     void designsAreComparedTheSame() throws InvalidScenario, InterruptedException {
         String text = Library.bundled("hot-key");
         List<String> overrides = List.of(
@@ -186,6 +189,7 @@ class SimulatorInBrowserTest {
     }
 
     @Test
+    @FullOnly
     void thePageRunsIt() {
         browser.driver.get("about:blank");
         browser.complaints();
