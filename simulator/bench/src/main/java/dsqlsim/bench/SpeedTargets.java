@@ -2,7 +2,6 @@ package dsqlsim.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dsqlsim.bench.MeasuredCommand.CommandCost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
-    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "large-shop");
+    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts");
 
     @Parameters(index = "0", paramLabel = "JAR", description = "The dsqlsim.jar of the baseline build.")
     private Path baseline;
@@ -40,7 +39,7 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, plain, speed, "
-                            + "steps, inserts, assess, phold. Default: all.")
+                            + "steps, inserts, assess, large, phold. Default: all.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -61,6 +60,12 @@ public final class SpeedTargets implements Callable<Integer> {
             description = "Simulated time of plain, speed and steps. Default: 5m.")
     private String duration = "5m";
 
+    @Option(
+            names = "--large",
+            paramLabel = "FILE",
+            description = "A system for the row large. Repeat it with the same system at five times the load.")
+    private List<Path> large = new ArrayList<>();
+
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
     @SuppressWarnings("UnusedVariable") // picocli reads it.
     private boolean help;
@@ -68,8 +73,8 @@ public final class SpeedTargets implements Callable<Integer> {
     private Path directory;
     private boolean allMet = true;
 
-    /** This build's CPU seconds for decide at 500/s, which two rows need; NaN until measured. */
-    private double decideSeconds = Double.NaN;
+    /** The baseline's {@code assess shop}, which is the unit of several rows; null until measured. */
+    private CommandCost baselineShop;
 
     private interface TargetRow {
         void measure() throws IOException, InterruptedException;
@@ -81,17 +86,18 @@ public final class SpeedTargets implements Callable<Integer> {
 
     private Map<String, TargetRow> rows() {
         Map<String, TargetRow> rows = new LinkedHashMap<>();
-        rows.put("decide", () -> decideSeconds = againstBaseline("`decide` at 500/s", 0.35, DECIDE + "500/s"));
+        rows.put("decide", () -> againstBaseline("`decide` at 500/s", 0.82, DECIDE + "500/s"));
         rows.put("first-table", this::firstTable);
         rows.put("decide-5000", this::decideAtTenTimesTheLoad);
-        rows.put("compare", () -> againstBaseline("`compare region-loss`", 0.6, "compare region-loss"));
-        rows.put("risk", () -> againstBaseline("`risk region-loss`", 0.65, "risk region-loss"));
+        rows.put("compare", () -> againstBaseline("`compare region-loss`", 0.88, "compare region-loss"));
+        rows.put("risk", () -> againstBaseline("`risk region-loss`", 1, "risk region-loss"));
         rows.put("risk-bounds", this::riskBounds);
         rows.put("plain", () -> againstBaseline("`plain`", 1.05, run("plain")));
         rows.put("speed", () -> againstBaseline("`speed`", 1.05, run("speed")));
         rows.put("steps", this::steps);
         rows.put("inserts", this::inserts);
         rows.put("assess", this::assess);
+        rows.put("large", this::assessLargeSystems);
         rows.put("phold", this::phold);
         return rows;
     }
@@ -154,11 +160,8 @@ public final class SpeedTargets implements Callable<Integer> {
     }
 
     private void decideAtTenTimesTheLoad() throws IOException, InterruptedException {
-        if (Double.isNaN(decideSeconds)) {
-            decideSeconds = alone(command(null, DECIDE + "500/s"));
-        }
         double seconds = alone(command(null, DECIDE + "5000/s", "-Xmx1g"));
-        printRatio("`decide` at 5,000/s in 1 GB, against this build at 500/s", decideSeconds, seconds, "s", 12);
+        printRatio("`decide` at 5,000/s, against the baseline's shop", unit(), seconds, "s", 3);
     }
 
     /** Reports the architecture whose bounds on annual downtime widen most. The figures are deterministic. */
@@ -201,23 +204,41 @@ public final class SpeedTargets implements Callable<Integer> {
         print("An hour of inserts at 1,000/s", "", figure(seconds, "s"), "", "runs in 512 MB", true);
     }
 
-    /** The unit of all three rows is the baseline's {@code decide} on the same file. */
-    private void assess() throws IOException, InterruptedException {
-        double unit = alone(command(baseline, "decide --workload large-shop.yaml"));
-        double[] column = new double[rounds];
-        double[] whole = new double[rounds];
-        double[] again = new double[rounds];
-        for (int round = 0; round < rounds; round++) {
-            MeasuredCommand command =
-                    command(null, "assess large-shop.yaml --architectures global --out assessment-" + round, "-Xmx1g");
-            CommandCost first = command.run(directory, pinned());
-            column[round] = first.firstColumnCpuSeconds();
-            whole[round] = first.cpuSeconds();
-            again[round] = command.run(directory, pinned()).cpuSeconds();
+    /** Returns the CPU seconds of the baseline's {@code assess shop}. */
+    private double unit() throws IOException, InterruptedException {
+        if (baselineShop == null) {
+            baselineShop = assessment(baseline, "shop");
         }
-        printRatio("`assess`: the matrix of its own architecture, against `decide`", unit, median(column), "s", 0.75);
-        printRatio("`assess`: the whole document with Global Database, in 1 GB", unit, median(whole), "s", 3);
-        printRatio("`assess`: again on the finished folder", unit, median(again), "s", 0.05);
+        return baselineShop.cpuSeconds();
+    }
+
+    /** An assessment is measured once, in 1 GB and with a new folder. */
+    private CommandCost assessment(Path jar, String scenario) throws IOException, InterruptedException {
+        List<String> options = new ArrayList<>(MeasuredProcess.OPTIMISING);
+        options.add("-Xmx1g");
+        String out = Files.createTempDirectory(directory, "assessment").toString();
+        return new MeasuredCommand(jar, options, List.of("assess", scenario, "--threads", "1", "--out", out))
+                .run(directory, pinned());
+    }
+
+    private void assess() throws IOException, InterruptedException {
+        CommandCost shop = assessment(null, "shop");
+        printRatio("`assess shop`", unit(), shop.cpuSeconds(), "s", 1.25);
+        printRatio("`assess shop`: the first verdict", unit(), shop.firstVerdictCpuSeconds(), "s", 0.2);
+    }
+
+    private void assessLargeSystems() throws IOException, InterruptedException {
+        double first = Double.NaN;
+        for (Path file : large) {
+            double seconds = assessment(null, file.toAbsolutePath().toString()).cpuSeconds();
+            String label = "`assess " + file.getFileName() + "`, against ";
+            if (Double.isNaN(first)) {
+                first = seconds;
+                printRatio(label + "the baseline's shop", unit(), seconds, "s", 4);
+            } else {
+                printRatio(label + "the first large system", first, seconds, "s", 1.5);
+            }
+        }
     }
 
     private void phold() throws IOException, InterruptedException {

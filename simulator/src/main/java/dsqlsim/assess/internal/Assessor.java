@@ -128,7 +128,7 @@ public final class Assessor {
         List<SymptomGroup> findings = findings(column);
         List<Symptom> symptoms = symptoms(findings);
         RemedySearch search = new RemedySearch(trials, own, symptoms);
-        List<List<RemedyTrial>> remedies = trials.each(findings, search::singles);
+        List<List<RemedyTrial>> remedies = search.singles(findings);
         OptionChoice choice = findings.isEmpty()
                 ? new OptionChoice(Map.of(), "", List.of())
                 : new OptionSearch(trials, own, symptoms)

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tests each light change alone on the findings of one system. A change runs on the finding's worst target, and then on its others. */
 final class RemedySearch {
@@ -20,11 +21,38 @@ final class RemedySearch {
         this.symptoms = symptoms;
     }
 
+    /**
+     * Returns the changes that were tried on each finding. Conflicts would decide the test of an application's standby, so a standby is
+     * tested together with the changes that remove them.
+     */
+    List<List<RemedyTrial>> singles(List<SymptomGroup> findings) {
+        List<List<RemedyTrial>> tried = new ArrayList<>(
+                trials.each(findings, each -> isPlacement(each) ? List.of() : singles(each, List.of())));
+        List<SystemChange> base = new ArrayList<>();
+        for (int i = 0; i < findings.size(); i++) {
+            if (findings.get(i).worst().isContention()) {
+                tried.get(i).stream()
+                        .filter(RemedyTrial::fixes)
+                        .findFirst()
+                        .ifPresent(each -> base.addAll(each.changes()));
+            }
+        }
+        for (int i = 0; i < findings.size(); i++) {
+            if (isPlacement(findings.get(i))) {
+                tried.set(i, singles(findings.get(i), base));
+            }
+        }
+        return tried;
+    }
+
+    private static boolean isPlacement(SymptomGroup finding) {
+        return finding.worst().part() == ObjectivePart.PLACEMENT;
+    }
+
     /** Returns the changes that were tried on a finding, the best first. Every strategy for the application is shown. */
-    List<RemedyTrial> singles(SymptomGroup finding) {
+    private List<RemedyTrial> singles(SymptomGroup finding, List<SystemChange> base) {
         List<RemedyTrial> tried = new ArrayList<>();
-        boolean all = finding.worst().part() == ObjectivePart.PLACEMENT;
-        trials.each(Remedies.of(finding.worst()), remedy -> steps(finding, remedy, all))
+        trials.each(Remedies.of(finding.worst()), remedy -> steps(finding, remedy, base))
                 .forEach(tried::addAll);
         tried.sort(RemedyTrial.BEST_FIRST);
         return tried;
@@ -32,10 +60,8 @@ final class RemedySearch {
 
     /** Does the same for an alternative architecture. It adds all changes together if none is enough, and settles the verdict of the best. */
     List<RemedyTrial> brief(SymptomGroup finding) {
-        List<RemedyTrial> tried = singles(finding);
-        if (tried.size() > 1
-                && tried.stream().noneMatch(RemedyTrial::fixes)
-                && finding.worst().part() != ObjectivePart.PLACEMENT) {
+        List<RemedyTrial> tried = singles(finding, List.of());
+        if (tried.size() > 1 && tried.stream().noneMatch(RemedyTrial::fixes) && !isPlacement(finding)) {
             test(finding, tried.stream().map(each -> each.changes().get(0)).toList(), false)
                     .ifPresent(tried::add);
             tried.sort(RemedyTrial.BEST_FIRST);
@@ -46,8 +72,9 @@ final class RemedySearch {
         return tried;
     }
 
-    /** Returns the mildest step of a remedy that fixes the finding, or else the strongest. With {@code all}, it returns each. */
-    private List<RemedyTrial> steps(SymptomGroup finding, Remedy remedy, boolean all) {
+    /** Returns the mildest step of a remedy that fixes the finding, or else the strongest. For a placement, it returns each. */
+    private List<RemedyTrial> steps(SymptomGroup finding, Remedy remedy, List<SystemChange> base) {
+        boolean all = isPlacement(finding);
         List<SystemChange> changes = finding.symptoms().stream()
                 .map(remedy::propose)
                 .filter(each -> !each.isEmpty())
@@ -55,7 +82,8 @@ final class RemedySearch {
                 .orElse(List.of());
         List<RemedyTrial> tried = new ArrayList<>();
         for (SystemChange change : changes) {
-            test(finding, List.of(change), false).ifPresent(tried::add);
+            test(finding, Stream.concat(base.stream(), Stream.of(change)).toList(), false)
+                    .ifPresent(tried::add);
             if (!all && tried.stream().anyMatch(RemedyTrial::fixes)) {
                 break;
             }

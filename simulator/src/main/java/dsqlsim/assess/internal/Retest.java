@@ -18,7 +18,8 @@ record Retest(Trials trials, SystemFile system) {
                                 each.label().equals(symptom.trial().target().label()))
                         .toList();
                 List<FailureTarget> targets = same.isEmpty() ? row.targets() : same;
-                return Optional.of(TargetTrial.worst(trials.each(targets, each -> trials.target(system, row, each))));
+                return Optional.of(
+                        TargetTrial.worst(trials.each(targets, each -> trials.candidate(system, row, each))));
             }
         }
         return Optional.empty();
@@ -62,13 +63,13 @@ record Retest(Trials trials, SystemFile system) {
             for (TargetTrial first :
                     trials.each(row.targets(), each -> trials.screened(new SystemTarget(system, row, each)))) {
                 Optional<Symptom> found = first(List.of(first), ignoredKeys)
-                        .flatMap(each -> first(List.of(trials.target(system, row, first.target())), ignoredKeys));
+                        .flatMap(each -> first(List.of(trials.candidate(system, row, first.target())), ignoredKeys));
                 if (found.isPresent()) {
                     return found;
                 }
                 others.add(first.place());
             }
         }
-        return first(trials.each(others, each -> trials.target(system, each.row(), each.target())), ignoredKeys);
+        return first(trials.each(others, each -> trials.candidate(system, each.row(), each.target())), ignoredKeys);
     }
 }

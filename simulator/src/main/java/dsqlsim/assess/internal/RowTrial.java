@@ -107,7 +107,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
             if (!trials.run(other, replication, true, RunFidelity.LIGHT)
                     .measured()
                     .passes()) {
-                return !trials.target(other.system(), other.row(), other.target())
+                return !trials.candidate(other.system(), other.row(), other.target())
                         .databasePasses();
             }
         }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Runs the targets of an assessment. It repeats a target as often as its verdict needs, and remembers every measurement. */
 final class Trials {
@@ -114,12 +115,21 @@ final class Trials {
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
     TargetTrial target(SystemFile system, FailureRow row, FailureTarget target) {
-        SystemTarget place = new SystemTarget(system, row, target);
+        return settled(new SystemTarget(system, row, target), UnaryOperator.identity());
+    }
+
+    /** Does the same for a system that is dropped if it misses. */
+    TargetTrial candidate(SystemFile system, FailureRow row, FailureTarget target) {
+        return settled(new SystemTarget(system, row, target), FidelityLadder::forSearch);
+    }
+
+    private TargetTrial settled(SystemTarget place, UnaryOperator<FidelityLadder<TargetRun>> mode) {
         if (missed != null) {
             return screened(place);
         }
-        RunFidelity lowest = row.isJudged() ? RunFidelity.LIGHT : RunFidelity.SCALED;
-        return TargetTrial.of(place, ladder(place, 0, CellMeasurement::sample).from(lowest));
+        RunFidelity lowest = place.row().isJudged() ? RunFidelity.LIGHT : RunFidelity.SCALED;
+        return TargetTrial.of(
+                place, mode.apply(ladder(place, 0, CellMeasurement::sample)).from(lowest));
     }
 
     /** Makes one run of a target. A search uses it to find a miss early. Its pass is no verdict. */
@@ -127,9 +137,9 @@ final class Trials {
         TargetTrial before = missed == null ? null : missed.get(place.key());
         int number = before == null ? 0 : before.shown().number();
         boolean queued = before != null && before.measured().sample().queued();
-        TargetRun run = run(place, number, false, queued ? RunFidelity.SCALED : RunFidelity.LIGHT);
-        // A small pool can have a queue by chance.
-        if (!run.measured().passes() && run.measured().sample().queued()) {
+        TargetRun run = run(place, number, false, RunFidelity.LIGHT);
+        // The light form has room where the system had a queue, and its small pool can have a queue by chance.
+        if (run.measured().passes() ? queued : run.measured().sample().queued()) {
             run = run(place, number, false, RunFidelity.SCALED);
         }
         RunShare share = new RunShare(

@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
  * deciding run is then repeated in the next form. If that disagrees, the whole test moves up.
  *
  * <ul>
- *   <li>The light form can only pass, and only if its worst run passes with the real utilizations too.
+ *   <li>The light form passes only if its worst run passes with the real utilizations too. It misses only by conflicts, which have their
+ *       real rate in every form.
  *   <li>The scaled form is confirmed at full size if its worst run is close to a limit, or if a queue caused a miss.
  * </ul>
  */
@@ -49,8 +50,7 @@ public final class FidelityLadder<T> {
     /** The runs of the current test by their number. A confirmation replaces the run that it repeats. */
     private final Map<Integer, T> runs = new TreeMap<>();
 
-    /** Conflicts have their real rate in every form, so such a miss in the light form counts as the first of two. */
-    private boolean lightMissedByConflicts;
+    private boolean showsMiss = true;
 
     /** Prepares a test. See {@link ShareTest#of(double, int, RunSource, Function)}. */
     public FidelityLadder(
@@ -60,6 +60,12 @@ public final class FidelityLadder<T> {
         this.minRuns = minRuns;
         this.source = source;
         this.sampleOf = sampleOf;
+    }
+
+    /** Leaves a miss by conflicts unconfirmed. Use this in a search, which does not report the figures of a miss. */
+    public FidelityLadder<T> forSearch() {
+        showsMiss = false;
+        return this;
     }
 
     /** Runs the test, beginning with a form. */
@@ -109,12 +115,7 @@ public final class FidelityLadder<T> {
         };
         return ShareTest.of(required, minRuns, remembering, run -> {
             RunSample sample = sampleOf.apply(run);
-            if (sample.passes()) {
-                return sample;
-            }
-            boolean conflicts = sample.cause() == CauseKind.CONFLICTS;
-            lightMissedByConflicts |= fidelity == RunFidelity.LIGHT && conflicts;
-            return fidelity == RunFidelity.LIGHT || (conflicts && lightMissedByConflicts)
+            return fidelity == RunFidelity.LIGHT && !sample.passes() && !isConflictMiss(sample)
                     ? sample.asDecisive()
                     : sample;
         });
@@ -125,10 +126,36 @@ public final class FidelityLadder<T> {
         if (tested.verdict() == Verdict.MET) {
             return passHolds(tested, fidelity);
         }
-        return fidelity == RunFidelity.SCALED
-                && (tested.verdict() == null
-                        || (tested.share().marginal() && !model.scalesLoad())
-                        || missHolds(tested));
+        if (fidelity == RunFidelity.LIGHT) {
+            return tested.verdict() != null && conflictsHold(tested);
+        }
+        return tested.verdict() == null || (tested.share().marginal() && !model.scalesLoad()) || missHolds(tested);
+    }
+
+    private static boolean isConflictMiss(RunSample sample) {
+        return sample.verdict() == Verdict.MISSED && sample.cause() == CauseKind.CONFLICTS;
+    }
+
+    /** Returns true if only conflicts made the light form miss, and the next form has an outage from conflicts too. */
+    private boolean conflictsHold(ShareVerdict<T> tested) {
+        int worst = -1;
+        for (int i = 0; i < tested.runs().size(); i++) {
+            if (!sample(i).passes()) {
+                if (!isConflictMiss(sample(i))) {
+                    return false;
+                }
+                worst = worst < 0 || sample(i).used() > sample(worst).used() ? i : worst;
+            }
+        }
+        if (!showsMiss) {
+            return true;
+        }
+        T light = runs.get(worst);
+        RunSample after = repeat(worst, above(RunFidelity.LIGHT));
+        if (after.verdict() != Verdict.MISSED) {
+            runs.put(worst, light); // The length of such an outage is chance, so a shorter one does not undo the miss.
+        }
+        return after.verdict() == Verdict.MISSED || after.cause() == CauseKind.CONFLICTS;
     }
 
     private boolean passHolds(ShareVerdict<T> tested, RunFidelity fidelity) {

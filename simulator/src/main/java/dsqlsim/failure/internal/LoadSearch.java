@@ -50,6 +50,8 @@ final class LoadSearch {
 
     private static final double MORE = 1.3;
 
+    private static final double ERROR_DEVIATIONS = 2.33;
+
     /** A smaller gain is not worth an approximation. */
     private static final double MIN_FACTOR = 1.5;
 
@@ -143,7 +145,7 @@ final class LoadSearch {
                 RowContention.TypeContention was = real.types.get(w).get(t);
                 RowContention.TypeContention is = copy.types.get(w).get(t);
                 double meetings = (double) (is.meetings == 0 ? was.meetings : Math.min(was.meetings, is.meetings));
-                double error = 1 + 4 / Math.sqrt(Math.max(1, meetings));
+                double error = samplingError(Math.max(1, meetings));
                 boolean less = was.meetings > 0 && is.claimsPerSecond * error < LESS * was.claimsPerSecond;
                 boolean more = was.meetings > 0 && is.claimsPerSecond > MORE * error * was.claimsPerSecond;
                 if ((less || more) && matters(w, t, Math.max(was.claimsPerSecond, is.claimsPerSecond))) {
@@ -153,6 +155,15 @@ final class LoadSearch {
             }
         }
         return changed;
+    }
+
+    /**
+     * Returns the factor by which chance can move a count. A single meeting says almost nothing about a rate, so small counts use the
+     * Wilson-Hilferty approximation of the Poisson lower bound.
+     */
+    private static double samplingError(double count) {
+        double root = 1 - 1 / (9 * count) - ERROR_DEVIATIONS / (3 * Math.sqrt(count));
+        return Math.max(1 + 4 / Math.sqrt(count), 1 / (root * root * root));
     }
 
     private SmallerLoad thinned(int weight, Set<String> exact, int minPool, boolean keepsPoolUse) {

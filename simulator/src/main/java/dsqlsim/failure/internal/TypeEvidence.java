@@ -43,6 +43,9 @@ final class TypeEvidence implements Observer {
 
     private static final double MAX_TOLERATED = 30;
 
+    /** After n requests without a failure, the share of failures is below 3/n with 95 % confidence. */
+    private static final double RULE_OF_THREE = 3;
+
     /** Requests right after a recovery still queue behind its backlog. */
     private static final long BACKLOG_SECONDS = 2;
 
@@ -64,6 +67,9 @@ final class TypeEvidence implements Observer {
         long unserved;
         long attempts;
         long aborted;
+
+        /** In a sum over seconds: the requests after the last second with an unserved one. */
+        long servedInARow;
 
         double unservedShare() {
             return requests == 0 ? 0 : (double) unserved / requests;
@@ -103,6 +109,7 @@ final class TypeEvidence implements Observer {
                     sum.unserved += each.unserved;
                     sum.attempts += each.attempts;
                     sum.aborted += each.aborted;
+                    sum.servedInARow = each.unserved > 0 ? 0 : sum.servedInARow + each.requests;
                 }
             });
             return sum;
@@ -209,6 +216,11 @@ final class TypeEvidence implements Observer {
                 double wanted = suspicious
                         ? Math.min(MAX_TOLERATED, MIN_TOLERATED + TOLERATED_PER_FAILURE * seen.unserved) / tolerated
                         : MIN_REQUESTS;
+                if (suspicious && seen.aborted == 0) {
+                    // A recovery tolerates stragglers. Failures without aborts have ended once enough requests in a row
+                    // are served.
+                    wanted = Math.min(wanted, seen.requests - seen.servedInARow + RULE_OF_THREE / tolerated);
+                }
                 double rate = seen.requests >= MIN_REQUESTS
                         ? seen.requests / watchedSeconds
                         : LoadEstimate.rate(type.workload, type.spec);
