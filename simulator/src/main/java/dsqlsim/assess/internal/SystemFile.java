@@ -14,17 +14,17 @@ import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** A system under assessment: the user's file or a changed copy, with the scenario that it describes. Instances are immutable. */
 final class SystemFile {
     private static final List<Disruption> OUTAGES =
             List.of(Disruption.INFRASTRUCTURE, Disruption.ZONE, Disruption.REGION);
-
-    /** The sections on which the scale model depends, apart from settings that no remedy or margin changes. */
-    private static final List<String> LOAD_SECTIONS = List.of("topology", "tables", "workload");
 
     private final YamlMap file;
     private final String text;
@@ -35,7 +35,11 @@ final class SystemFile {
     /** The system of which this is a copy with the same load; null if there is none. */
     private SystemFile sameLoad;
 
-    private SystemFile(YamlMap file, String path) throws InvalidScenario {
+    /** The scale models of the user's file and all its copies, by text. A search makes the same copy many times. Never iterated. */
+    private final Map<String, ScaleModel> models;
+
+    private SystemFile(YamlMap file, String path, Map<String, ScaleModel> models) throws InvalidScenario {
+        this.models = models;
         this.file = file;
         this.text = file.toString();
         this.scenario = ScenarioReader.readPoint(path, text, List.of());
@@ -54,7 +58,7 @@ final class SystemFile {
             file.put("seed", request.seed());
         }
         try {
-            return new SystemFile(file, given.source().path());
+            return new SystemFile(file, given.source().path(), new ConcurrentHashMap<>());
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a valid scenario became invalid when it was rewritten", e);
         }
@@ -81,14 +85,22 @@ final class SystemFile {
         YamlMap copy = file();
         edit.accept(copy);
         try {
-            SystemFile changed = new SystemFile(copy, scenario.source().path());
-            boolean same = LOAD_SECTIONS.stream()
-                    .allMatch(key -> String.valueOf(copy.get(key)).equals(String.valueOf(file.get(key))));
-            changed.sameLoad = same ? this : null;
+            SystemFile changed = new SystemFile(copy, scenario.source().path(), models);
+            changed.sameLoad = changed.load().equals(load()) ? this : null;
             return Optional.of(changed);
         } catch (InvalidScenario e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the parts of the file on which the scale model depends, apart from settings that no remedy or margin changes. */
+    private List<String> load() {
+        List<String> parts =
+                new ArrayList<>(List.of(String.valueOf(file.get("topology")), String.valueOf(file.get("tables"))));
+        List<YamlMap> workloads = maps(file, "workload");
+        workloads.forEach(each ->
+                parts.add(each.copy().remove("application").remove("routing").toString()));
+        return parts;
     }
 
     /** Returns a copy of the YAML tree. */
@@ -149,7 +161,7 @@ final class SystemFile {
     /** Returns the scale model. Building it takes samples, so copies with the same load share it. */
     synchronized ScaleModel model() {
         if (model == null) {
-            model = sameLoad == null ? ScaleModel.of(scenario) : sameLoad.model();
+            model = sameLoad == null ? models.computeIfAbsent(text, each -> ScaleModel.of(scenario)) : sameLoad.model();
         }
         return model;
     }
