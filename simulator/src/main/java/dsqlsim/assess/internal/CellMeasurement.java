@@ -44,7 +44,7 @@ public record CellMeasurement(
      * @param unserved the share of the worst requests that were not served during the outage
      * @param timers the model parameters whose timers ended recovery phases, the longest phase first
      * @param errors the causes of all unsuccessful attempts
-     * @param hotTable the table with the most conflicts; null without conflicts
+     * @param hotTables the tables with at least half as many conflicts as the worst one, by name
      * @param failingByConflicts true if too many requests already failed before the failure, most of them after a conflict
      * @param partlyFailed true if some requests failed after service had returned, even a tolerated share
      * @param alarmed true if a monitor raised its alarm
@@ -59,7 +59,7 @@ public record CellMeasurement(
             double unserved,
             List<String> timers,
             List<String> errors,
-            String hotTable,
+            List<String> hotTables,
             boolean failingByConflicts,
             boolean partlyFailed,
             boolean leaderChanged,

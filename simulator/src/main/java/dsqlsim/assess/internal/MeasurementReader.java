@@ -14,6 +14,7 @@ import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.Contention;
 import dsqlsim.report.Contention.TableAborts;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
@@ -240,9 +241,12 @@ final class MeasurementReader {
                 cause.unserved(),
                 downtime == null ? List.of() : List.copyOf(downtime.timers().values()),
                 List.copyOf(errors),
-                tables.isEmpty() || tables.get(0).aborts() == 0
-                        ? null
-                        : tables.get(0).table(),
+                tables.stream()
+                        .filter(each -> each.aborts() > 0
+                                && 2 * each.aborts() >= tables.get(0).aborts())
+                        .map(Contention.TableAborts::table)
+                        .sorted()
+                        .toList(),
                 fault.findings().failingLoad() != null && mostlyConflicts(result),
                 degradation != null || !fault.degraded().isEmpty(),
                 !result.failoverGaps().isEmpty(),

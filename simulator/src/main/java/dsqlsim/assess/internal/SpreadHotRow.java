@@ -7,7 +7,7 @@ import dsqlsim.yaml.internal.YamlMap;
 import dsqlsim.yaml.internal.YamlNode;
 import java.util.List;
 
-/** Splits each row of a contended table into slots. A writer takes one slot at random, and a reader reads them all. */
+/** Splits each row of the most contended tables into slots. A writer takes one slot at random, and a reader reads them all. */
 final class SpreadHotRow implements Remedy {
     private static final List<Integer> SLOTS = List.of(32, 256);
     private static final List<String> VERBS = List.of("read", "update", "lock", "insert", "delete", "references");
@@ -17,24 +17,28 @@ final class SpreadHotRow implements Remedy {
         if (!symptom.isContention()) {
             return List.of();
         }
-        String table = symptom.evidence().hotTable();
-        String subject = symptom.evidence().subject();
-        boolean zipf = symptom.system().scenario().workloads().stream()
-                .anyMatch(each -> each.usesKeys()
-                        && each.keys().table().equals(table)
-                        && each.keys().kind() == WorkloadSpec.KeysSpec.KeyLaw.ZIPF);
-        if (zipf) {
-            return List.of(); // The format cannot express slots under sampled Zipf keys.
+        List<WorkloadSpec> workloads = symptom.system().scenario().workloads();
+        // The format cannot express slots under sampled Zipf keys.
+        List<String> tables = symptom.evidence().hotTables().stream()
+                .filter(table -> workloads.stream()
+                        .noneMatch(each -> each.usesKeys()
+                                && each.keys().table().equals(table)
+                                && each.keys().kind() == WorkloadSpec.KeysSpec.KeyLaw.ZIPF))
+                .toList();
+        if (tables.isEmpty()) {
+            return List.of();
         }
+        String subject = symptom.evidence().subject();
         boolean single = subject != null
-                && symptom.system().scenario().workloads().get(0).tables().stream()
-                        .anyMatch(each -> each.name().equals(table) && each.rows() == 1);
-        String rows = single ? "the hot row " + subject : "each hot row of " + table;
+                && symptom.evidence().hotTables().size() == 1
+                && workloads.get(0).tables().stream()
+                        .anyMatch(each -> tables.contains(each.name()) && each.rows() == 1);
+        String rows = single ? "the hot row " + subject : "each hot row of " + String.join(", ", tables);
         return SLOTS.stream()
                 .map(slots -> SystemChange.ofFile(
                                 "Spread " + rows + " over " + slots + " rows",
                                 ChangeEffort.SCHEMA,
-                                (file, system) -> spread(file, system, table, slots))
+                                (file, system) -> tables.forEach(table -> spread(file, system, table, slots)))
                         .withCaveat("This changes the schema and the meaning of the data. A total is then the sum of "
                                 + slots + " rows, and a counter no longer gives gapless or ordered numbers."))
                 .toList();

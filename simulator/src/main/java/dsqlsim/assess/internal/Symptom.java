@@ -101,10 +101,10 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
         return isRegional() && !system().architecture().span().several();
     }
 
-    /** Returns true if conflicts on one table keep requests from being served. */
+    /** Returns true if conflicts keep requests from being served. */
     boolean isContention() {
         boolean unverified = !losesData() && effect().unknown() != null && effect().back() != null;
-        return evidence().hotTable() != null
+        return !evidence().hotTables().isEmpty()
                 && (spentOn(RecoveryPhase.CONTENTION)
                         || unverified && evidence().failingByConflicts());
     }

@@ -46,7 +46,7 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms) {
             return cause.title();
         }
         Set<String> tables = new TreeSet<>();
-        symptoms.forEach(each -> tables.add(String.valueOf(each.evidence().hotTable())));
+        symptoms.forEach(each -> tables.addAll(each.evidence().hotTables()));
         return "Transactions conflict on hot rows of the table" + (tables.size() > 1 ? "s " : " ")
                 + String.join(", ", tables);
     }
