@@ -68,17 +68,31 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         return new RowTrial(targets, application(trials, TargetTrial.worst(targets)), null, List.of());
     }
 
-    /** The figure of the database is missing if the application was disturbed. The run is then repeated with its control run. */
+    /**
+     * The figure of the database is missing if the application was disturbed. The run is then repeated with its control run. That figure
+     * decides no verdict, so it needs no run at full size.
+     */
     private static ServiceRecovery application(Trials trials, TargetTrial worst) {
         ServiceRecovery known = worst.measured().effect() == null
                 ? null
                 : worst.measured().effect().detail().application();
-        return known == null || known.databaseUnknown() == null
-                ? known
-                : trials.measure(worst.shown().run().withTwoFigures())
-                        .effect()
-                        .detail()
-                        .application();
+        if (known == null || known.databaseUnknown() == null) {
+            return known;
+        }
+        CellRun shown = worst.shown().run();
+        CellRun cheap = shown.fidelity() == RunFidelity.FULL && shown.model().scalesLoad()
+                ? shown.on(shown.model(), RunFidelity.SCALED, true)
+                : shown;
+        ServiceRecovery both =
+                trials.measure(cheap.withTwoFigures()).effect().detail().application();
+        return cheap.equals(shown)
+                ? both
+                : new ServiceRecovery(
+                        known.strategies(),
+                        known.service(),
+                        both.database(),
+                        both.databaseUnknown(),
+                        known.serviceUnknown());
     }
 
     private static TestedFact tested(Trials trials, TargetTrial trial, UserFact fact) {

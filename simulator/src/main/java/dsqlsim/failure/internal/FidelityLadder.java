@@ -62,7 +62,7 @@ public final class FidelityLadder<T> {
         this.sampleOf = sampleOf;
     }
 
-    /** Leaves a miss by conflicts unconfirmed. Use this in a search, which does not report the figures of a miss. */
+    /** Confirms a miss only if a queue caused it. Use this in a search, where a wrong miss costs a candidate and never gives a wrong pass. */
     public FidelityLadder<T> forSearch() {
         showsMiss = false;
         return this;
@@ -215,7 +215,7 @@ public final class FidelityLadder<T> {
         boolean close = miss.used() < (model.scalesLoad() ? CLOSE_MISS : CLOSE_AT_REAL_LOAD)
                 && miss.cause() != CauseKind.CONFLICTS
                 && !miss.decisive();
-        boolean doubtful = close || (miss.queued() && model.scalesLoad());
+        boolean doubtful = (close && showsMiss) || (miss.queued() && model.scalesLoad());
         return !doubtful || !repeat(mildest, RunFidelity.FULL).passes();
     }
 
