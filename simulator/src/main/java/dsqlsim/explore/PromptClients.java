@@ -11,18 +11,21 @@ import java.util.Map;
 
 /**
  * Separates a stalled database from clients that wait by their own settings. A control run removes those settings: a long {@code dead-after},
- * a validation that may fail on healthy connections, and a pool that opens one connection at a time. A stall that remains is a violation.
+ * a validation that may fail on healthy connections, and a pool that opens one connection at a time. It also gives a timeout to the
+ * clients of weighted DNS, whose whole pool can be connected to the lost region. A stall that remains is a violation.
  */
 final class PromptClients {
     /** The counter of runs that only the clients' settings kept unserved. */
     static final String COUNTER = "client-waits";
+
+    private static final String TIMEOUT = "2s";
 
     private PromptClients() {}
 
     /** True if a client of the scenario has such a setting, and the control run serves all clients. */
     static boolean areServed(String text, Scenario scenario, Budget budget, ControlRuns controls)
             throws InvalidScenario {
-        if (scenario.workloads().stream().noneMatch(PromptClients::mayWait)) {
+        if (scenario.workloads().stream().noneMatch(each -> mayWait(each) || mayWaitForOtherRegion(each))) {
             return false;
         }
         Draft control = Draft.of(text);
@@ -36,6 +39,9 @@ final class PromptClients {
     static void apply(Draft draft, Scenario scenario) {
         List<Map<String, Object>> workloads = draft.list("workload");
         for (int i = 0; i < scenario.workloads().size(); i++) {
+            if (mayWaitForOtherRegion(scenario.workloads().get(i))) {
+                workloads.get(i).put("timeout", TIMEOUT);
+            }
             if (mayWait(scenario.workloads().get(i))) {
                 Object connections = workloads.get(i).computeIfAbsent("connections", key -> new LinkedHashMap<>());
                 Draft.map(connections)
@@ -50,5 +56,9 @@ final class PromptClients {
         return policy.keptFull()
                 || policy.deadAfterNanos() != PoolPolicy.NETWORK
                 || policy.validationNanos() != WorkloadSpec.NONE;
+    }
+
+    private static boolean mayWaitForOtherRegion(WorkloadSpec workload) {
+        return !workload.routing().weights().isEmpty() && workload.timeoutNanos() == WorkloadSpec.NONE;
     }
 }

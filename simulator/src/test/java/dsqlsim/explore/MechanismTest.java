@@ -84,7 +84,8 @@ class MechanismTest {
                 "stale-leader-confirmed-by-one",
                 "learner-reports-the-membership",
                 "shared-locks-on-a-reader",
-                "table-lock-queue"
+                "table-lock-queue",
+                "pool-connected-to-the-lost-region"
             })
     void nothingIsWrongAndEverybodyComesBack(String name) throws Exception {
         assertThat(Checked.run(read(name, List.of()), Budget.ANY).violations()).isEmpty();

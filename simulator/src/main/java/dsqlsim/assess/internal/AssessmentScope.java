@@ -92,6 +92,7 @@ final class AssessmentScope {
         List<String> unjudged = own.failures().stream()
                 .filter(each -> each.objective() == null && each.applies())
                 .map(each -> FailureNames.of(each.name()))
+                .distinct()
                 .toList();
         if (!unjudged.isEmpty()) {
             sentences.add("These failures have no objective, so they were measured once and not judged: "
