@@ -111,7 +111,9 @@ final class Checked {
         if (stuck && CalmerTwin.comesBack(text, scenario, budget, controls)) {
             return result.knownFor("overloaded");
         }
-        return stuck && PromptClients.areServed(text, scenario, budget, controls)
+        return stuck
+                        && (PromptClients.areServed(text, scenario, budget, controls)
+                                || PromptClients.areServedAtHome(text, scenario, budget, result.violations(), controls))
                 ? result.knownFor(PromptClients.COUNTER)
                 : result;
     }

@@ -29,7 +29,9 @@ public final class ExploreReport {
             Map.entry(EventTypes.REPLICA_ADDED, "storage replicas added"),
             Map.entry("slow", "runs that recovered only in a control run three times as long"),
             Map.entry("overloaded", "runs overloaded by retries that recovered at a lower load"),
-            Map.entry(PromptClients.COUNTER, "runs in which clients waited because of their own pool settings"),
+            Map.entry(
+                    PromptClients.COUNTER,
+                    "runs in which clients waited because of their own pool settings or routing"),
             Map.entry("partial-transient", "runs with partial service that control runs did not confirm"),
             Map.entry(Checked.OVER_BUDGET, "runs ended at the event limit, so that liveness was not checked"),
             Map.entry("quorum-lost", "runs that stalled because no quorum was left (not survivable)"),

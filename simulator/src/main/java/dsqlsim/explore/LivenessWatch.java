@@ -260,7 +260,7 @@ final class LivenessWatch implements Observer {
                 .map(ServedWorkloads::nobody)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(each -> new Violation(Violation.STUCK, "no-service-meanwhile", List.of(each)));
+                .map(each -> new Violation(Violation.STUCK, Violation.NO_SERVICE_MEANWHILE, List.of(each)));
     }
 
     /** The spans in which a survivable fault left some clients unserved. {@link LastingLossTwin} must confirm them. */

@@ -11,21 +11,18 @@ import java.util.Map;
 
 /**
  * Separates a stalled database from clients that wait by their own settings. A control run removes those settings: a long {@code dead-after},
- * a validation that may fail on healthy connections, and a pool that opens one connection at a time. It also gives a timeout to the
- * clients of weighted DNS, whose whole pool can be connected to the lost region. A stall that remains is a violation.
+ * a validation that may fail on healthy connections, and a pool that opens one connection at a time. A stall that remains is a violation.
  */
 final class PromptClients {
     /** The counter of runs that only the clients' settings kept unserved. */
     static final String COUNTER = "client-waits";
-
-    private static final String TIMEOUT = "2s";
 
     private PromptClients() {}
 
     /** True if a client of the scenario has such a setting, and the control run serves all clients. */
     static boolean areServed(String text, Scenario scenario, Budget budget, ControlRuns controls)
             throws InvalidScenario {
-        if (scenario.workloads().stream().noneMatch(each -> mayWait(each) || mayWaitForOtherRegion(each))) {
+        if (scenario.workloads().stream().noneMatch(PromptClients::mayWait)) {
             return false;
         }
         Draft control = Draft.of(text);
@@ -35,13 +32,30 @@ final class PromptClients {
                 || CalmerTwin.comesBack(prompt, scenario, budget, controls);
     }
 
+    /**
+     * True if nobody was served during a fault only because the clients had gone to the lost region. Weighted DNS or a failover can send
+     * them there, and without a timeout they wait. In the control run, every client keeps the endpoint of its own region.
+     */
+    static boolean areServedAtHome(
+            String text, Scenario scenario, Budget budget, List<Violation> violations, ControlRuns controls)
+            throws InvalidScenario {
+        boolean onlyMeanwhile = violations.stream()
+                .filter(each -> each.check().equals(Violation.STUCK))
+                .allMatch(each -> each.anomaly().equals(Violation.NO_SERVICE_MEANWHILE));
+        if (!onlyMeanwhile
+                || scenario.workloads().stream()
+                        .allMatch(each -> each.routing().failover().isEmpty())) {
+            return false;
+        }
+        Draft control = Draft.of(text);
+        control.list("workload").forEach(each -> each.remove("routing"));
+        return LongerTwin.comesBack(control.text(), scenario, budget, controls);
+    }
+
     /** Overrides the settings in a draft of the scenario, including those that come from a {@code client} preset. */
     static void apply(Draft draft, Scenario scenario) {
         List<Map<String, Object>> workloads = draft.list("workload");
         for (int i = 0; i < scenario.workloads().size(); i++) {
-            if (mayWaitForOtherRegion(scenario.workloads().get(i))) {
-                workloads.get(i).put("timeout", TIMEOUT);
-            }
             if (mayWait(scenario.workloads().get(i))) {
                 Object connections = workloads.get(i).computeIfAbsent("connections", key -> new LinkedHashMap<>());
                 Draft.map(connections)
@@ -56,9 +70,5 @@ final class PromptClients {
         return policy.keptFull()
                 || policy.deadAfterNanos() != PoolPolicy.NETWORK
                 || policy.validationNanos() != WorkloadSpec.NONE;
-    }
-
-    private static boolean mayWaitForOtherRegion(WorkloadSpec workload) {
-        return !workload.routing().weights().isEmpty() && workload.timeoutNanos() == WorkloadSpec.NONE;
     }
 }

@@ -24,6 +24,9 @@ record Violation(String check, String anomaly, List<String> evidence) implements
     /** The liveness anomaly that only control runs reveal. */
     static final String PARTIAL_SERVICE = "partial-service";
 
+    /** The anomaly of a survivable fault during which no client is served. */
+    static final String NO_SERVICE_MEANWHILE = "no-service-meanwhile";
+
     Violation {
         evidence = List.copyOf(evidence);
     }

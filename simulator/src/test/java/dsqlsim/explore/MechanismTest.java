@@ -85,6 +85,7 @@ class MechanismTest {
                 "learner-reports-the-membership",
                 "shared-locks-on-a-reader",
                 "table-lock-queue",
+                "failover-to-the-lost-region",
                 "pool-connected-to-the-lost-region"
             })
     void nothingIsWrongAndEverybodyComesBack(String name) throws Exception {
