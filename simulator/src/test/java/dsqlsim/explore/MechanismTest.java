@@ -84,9 +84,7 @@ class MechanismTest {
                 "stale-leader-confirmed-by-one",
                 "learner-reports-the-membership",
                 "shared-locks-on-a-reader",
-                "table-lock-queue",
-                "failover-to-the-lost-region",
-                "pool-connected-to-the-lost-region"
+                "table-lock-queue"
             })
     void nothingIsWrongAndEverybodyComesBack(String name) throws Exception {
         assertThat(Checked.run(read(name, List.of()), Budget.ANY).violations()).isEmpty();
@@ -169,6 +167,14 @@ class MechanismTest {
     })
     void everybodyIsServedAgainInALongRun(String name, long least) throws Exception {
         everybodyIsServedAgain(name, least);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover-to-the-lost-region", "pool-connected-to-the-lost-region"})
+    void clientsThatWaitForTheLostRegionAreNoViolation(String name) throws Exception {
+        Checked.Result judged = Checked.run(read(name, List.of()).source().text(), Budget.SURVIVABLE);
+        assertThat(judged.violations()).isEmpty();
+        assertThat(judged.watch().events()).containsKey(PromptClients.COUNTER);
     }
 
     /** The same while one thing stays away, for the users of the last workload. */

@@ -16,8 +16,7 @@ import java.util.stream.IntStream;
  * deciding run is then repeated in the next form. If that disagrees, the whole test moves up.
  *
  * <ul>
- *   <li>The light form passes only if its worst run passes with the real utilizations too. It misses only by conflicts, which have their
- *       real rate in every form.
+ *   <li>The light form can only pass, and only if its worst run passes with the real utilizations too.
  *   <li>The scaled form is confirmed at full size if its worst run is close to a limit, or if a queue caused a miss.
  * </ul>
  */
@@ -50,7 +49,10 @@ public final class FidelityLadder<T> {
     /** The runs of the current test by their number. A confirmation replaces the run that it repeats. */
     private final Map<Integer, T> runs = new TreeMap<>();
 
-    private boolean showsMiss = true;
+    /** Conflicts have their real rate in every form, so such a miss in the light form counts as the first of two. */
+    private boolean lightMissedByConflicts;
+
+    private boolean confirmsCloseMiss = true;
 
     /** Prepares a test. See {@link ShareTest#of(double, int, RunSource, Function)}. */
     public FidelityLadder(
@@ -62,9 +64,9 @@ public final class FidelityLadder<T> {
         this.sampleOf = sampleOf;
     }
 
-    /** Confirms a miss only if a queue caused it. Use this in a search, where a wrong miss costs a candidate and never gives a wrong pass. */
+    /** Confirms a scaled miss only if a queue caused it. Use this in a search, where a wrong miss costs a candidate and never gives a wrong pass. */
     public FidelityLadder<T> forSearch() {
-        showsMiss = false;
+        confirmsCloseMiss = false;
         return this;
     }
 
@@ -115,7 +117,12 @@ public final class FidelityLadder<T> {
         };
         return ShareTest.of(required, minRuns, remembering, run -> {
             RunSample sample = sampleOf.apply(run);
-            return fidelity == RunFidelity.LIGHT && !sample.passes() && !isConflictMiss(sample)
+            if (sample.passes()) {
+                return sample;
+            }
+            boolean conflicts = sample.cause() == CauseKind.CONFLICTS;
+            lightMissedByConflicts |= fidelity == RunFidelity.LIGHT && conflicts;
+            return fidelity == RunFidelity.LIGHT || (conflicts && lightMissedByConflicts)
                     ? sample.asDecisive()
                     : sample;
         });
@@ -126,36 +133,10 @@ public final class FidelityLadder<T> {
         if (tested.verdict() == Verdict.MET) {
             return passHolds(tested, fidelity);
         }
-        if (fidelity == RunFidelity.LIGHT) {
-            return tested.verdict() != null && conflictsHold(tested);
-        }
-        return tested.verdict() == null || (tested.share().marginal() && !model.scalesLoad()) || missHolds(tested);
-    }
-
-    private static boolean isConflictMiss(RunSample sample) {
-        return sample.verdict() == Verdict.MISSED && sample.cause() == CauseKind.CONFLICTS;
-    }
-
-    /** Returns true if only conflicts made the light form miss, and the next form has an outage from conflicts too. */
-    private boolean conflictsHold(ShareVerdict<T> tested) {
-        int worst = -1;
-        for (int i = 0; i < tested.runs().size(); i++) {
-            if (!sample(i).passes()) {
-                if (!isConflictMiss(sample(i))) {
-                    return false;
-                }
-                worst = worst < 0 || sample(i).used() > sample(worst).used() ? i : worst;
-            }
-        }
-        if (!showsMiss) {
-            return true;
-        }
-        T light = runs.get(worst);
-        RunSample after = repeat(worst, above(RunFidelity.LIGHT));
-        if (after.verdict() != Verdict.MISSED) {
-            runs.put(worst, light); // The length of such an outage is chance, so a shorter one does not undo the miss.
-        }
-        return after.verdict() == Verdict.MISSED || after.cause() == CauseKind.CONFLICTS;
+        return fidelity == RunFidelity.SCALED
+                && (tested.verdict() == null
+                        || (tested.share().marginal() && !model.scalesLoad())
+                        || missHolds(tested));
     }
 
     private boolean passHolds(ShareVerdict<T> tested, RunFidelity fidelity) {
@@ -215,7 +196,7 @@ public final class FidelityLadder<T> {
         boolean close = miss.used() < (model.scalesLoad() ? CLOSE_MISS : CLOSE_AT_REAL_LOAD)
                 && miss.cause() != CauseKind.CONFLICTS
                 && !miss.decisive();
-        boolean doubtful = (close && showsMiss) || (miss.queued() && model.scalesLoad());
+        boolean doubtful = (close && confirmsCloseMiss) || (miss.queued() && model.scalesLoad());
         return !doubtful || !repeat(mildest, RunFidelity.FULL).passes();
     }
 

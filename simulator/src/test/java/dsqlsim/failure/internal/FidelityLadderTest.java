@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
-import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class FidelityLadderTest {
     private static final RunSample CLEAR = sample(0.1, CauseKind.OTHER);
-    private static final RunSample SHORT_CONFLICTS = sample(0.3, CauseKind.CONFLICTS);
+
     private static final RunSample LONG_CONFLICTS = sample(3, CauseKind.CONFLICTS);
 
     private static ScaleModel model;
@@ -35,39 +34,33 @@ class FidelityLadderTest {
     }
 
     @Test
-    void frequentMissesByConflictsNeedOneScaledRun() {
-        ShareVerdict<RunSample> tested = ladder(run -> run % 4 == 0 ? LONG_CONFLICTS : SHORT_CONFLICTS, SHORT_CONFLICTS)
-                .from(RunFidelity.LIGHT);
-
-        assertThat(tested.verdict()).isEqualTo(Verdict.MISSED);
-        assertThat(made).containsOnlyOnce(RunFidelity.SCALED).doesNotContain(RunFidelity.FULL);
+    void aMissByConflictsNeedsOneRunInEachSmallerForm() {
+        assertThat(ladder(run -> LONG_CONFLICTS, LONG_CONFLICTS)
+                        .from(RunFidelity.LIGHT)
+                        .verdict())
+                .isEqualTo(Verdict.MISSED);
+        assertThat(made).containsExactly(RunFidelity.LIGHT, RunFidelity.SCALED);
     }
 
     @Test
-    void aSearchNeedsNone() {
-        assertThat(ladder(run -> LONG_CONFLICTS, CLEAR)
+    void aSearchLeavesACloseMissUnconfirmed() {
+        RunSample close = sample(1.2, CauseKind.OTHER);
+        assertThat(ladder(run -> close, close)
                         .forSearch()
                         .from(RunFidelity.LIGHT)
                         .verdict())
                 .isEqualTo(Verdict.MISSED);
-        assertThat(made).containsOnly(RunFidelity.LIGHT);
+        assertThat(made).doesNotContain(RunFidelity.FULL);
+
+        assertThat(ladder(run -> close, close).from(RunFidelity.LIGHT).verdict())
+                .isEqualTo(Verdict.MISSED);
+        assertThat(made).contains(RunFidelity.FULL);
     }
 
     @Test
     void conflictsThatOnlyTheLightFormHasDoNotDecide() {
         assertThat(ladder(run -> LONG_CONFLICTS, CLEAR).from(RunFidelity.LIGHT).verdict())
                 .isEqualTo(Verdict.MET);
-    }
-
-    @Test
-    void oneMissByConflictsRaisesTheRunsOfAPass() {
-        ShareVerdict<RunSample> tested =
-                ladder(run -> run == 3 ? LONG_CONFLICTS : CLEAR, CLEAR).from(RunFidelity.LIGHT);
-
-        assertThat(tested.verdict()).isEqualTo(Verdict.MET);
-        assertThat(tested.share().runs())
-                .isGreaterThan(50)
-                .isEqualTo(tested.share().met() + 1);
     }
 
     @Test
