@@ -2,6 +2,7 @@ package dsqlsim.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.bench.MeasuredCommand.CommandCost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
