@@ -8,12 +8,12 @@ import net.jqwik.api.constraints.IntRange;
 /** The example of docs/contributors/TESTING.md. */
 @Tag("slow")
 class DrawnPropertyTest {
-    @Property(tries = 4)
+    @Property(tries = 15)
     void nothingThatMustHoldBreaks(@ForAll @IntRange(max = 100_000) int number) {
         Dsqlsim.drawn(1, number).run().hasNoViolation();
     }
 
-    @Property(tries = 4)
+    @Property(tries = 15)
     void aCrashOfTheLeaderLosesNothing(
             @ForAll @IntRange(min = 1, max = 4) int shards,
             @ForAll @IntRange(min = 1_000, max = 3_000) int atMillis,

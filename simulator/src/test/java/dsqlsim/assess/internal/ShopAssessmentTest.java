@@ -89,8 +89,7 @@ class ShopAssessmentTest {
         assertThat(margin.reversed()).isTrue();
         String atLimit = files.scenarios().get(margin.scenario());
         assertThat(Assessments.verdictOfRun(atLimit)).isEqualTo(Verdict.MET);
-        // The limit holds for every new seed, so a single run can have more room.
-        String beyond = "membership.detect=" + Math.round(1.5 * margin.limit()) + "s";
+        String beyond = "membership.detect=" + Math.round(1.1 * margin.limit()) + "s";
         assertThat(Assessments.verdictOfRun(atLimit, beyond)).isEqualTo(Verdict.MISSED);
     }
 }
