@@ -69,11 +69,19 @@ public record AssessmentAdvice(
     /**
      * An objective that the unchanged system meets.
      *
-     * @param rto null if the system meets none, or if the file states none
+     * @param rto null if the file states none, or if no limit was shown to be met
      * @param rpo likewise
+     * @param impossible {@code rto} or {@code rpo}, if the system meets no such limit
      */
     public record AttainableObjective(
-            @JsonProperty(required = true) String disruption, Double rto, Double rpo) {}
+            @JsonProperty(required = true) String disruption,
+            Double rto,
+            Double rpo,
+            @JsonProperty(required = true) List<String> impossible) {
+        public AttainableObjective {
+            impossible = Frozen.list(impossible);
+        }
+    }
 
     /**
      * An outage or a loss of an hour or more that no objective covers.

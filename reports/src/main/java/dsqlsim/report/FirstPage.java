@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -174,7 +173,7 @@ final class FirstPage {
         if (result.advice() != null) {
             result.advice()
                     .attainable()
-                    .forEach(each -> subjects.computeIfAbsent(limits(result, each), key -> new ArrayList<>())
+                    .forEach(each -> subjects.computeIfAbsent(limits(each), key -> new ArrayList<>())
                             .add(FailureTitles.ofObjective(each.disruption())));
         }
         List<String> sentences = new ArrayList<>();
@@ -189,23 +188,17 @@ final class FirstPage {
                         each -> each.effect() != null && each.effect().detail().application() != null);
     }
 
-    private static String limits(AssessmentResult result, AttainableObjective objective) {
-        Optional<StatedObjective> stated = AssessmentWords.stated(result, objective.disruption());
+    private static String limits(AttainableObjective objective) {
         List<String> met = new ArrayList<>();
-        List<String> unlimited = new ArrayList<>();
-        BiConsumer<String, Double> add = (name, seconds) -> {
-            if (seconds == null) {
-                unlimited.add(name);
-            } else {
-                met.add("a " + name + " limit of " + AssessmentWords.time(seconds));
-            }
-        };
-        if (stated.map(StatedObjective::rto).isPresent()) {
-            add.accept("downtime", objective.rto());
+        if (objective.rto() != null) {
+            met.add("a downtime limit of " + AssessmentWords.time(objective.rto()));
         }
-        if (stated.map(StatedObjective::rpo).isPresent()) {
-            add.accept("data loss", objective.rpo());
+        if (objective.rpo() != null) {
+            met.add("a data loss limit of " + AssessmentWords.time(objective.rpo()));
         }
+        List<String> unlimited = objective.impossible().stream()
+                .map(each -> each.equals("rpo") ? "data loss" : "downtime")
+                .toList();
         List<String> clauses = new ArrayList<>();
         if (!met.isEmpty()) {
             clauses.add("can meet " + String.join(" and ", met));

@@ -93,17 +93,27 @@ final class AttainableObjectives {
     }
 
     private static void write(YamlMap objective, Map<ObjectivePart, Double> limits) {
-        limits.forEach((part, seconds) -> objective.put(
-                part == ObjectivePart.RPO ? "rpo" : "rto",
-                seconds.isInfinite() ? null : Durations.format(seconds * 1e9)));
+        limits.forEach((part, seconds) ->
+                objective.put(key(part), seconds.isInfinite() ? null : Durations.format(seconds * 1e9)));
     }
 
+    /** If no limit can be met where the system missed, the other limit is left out, because it is not worth a test. */
     private static AttainableObjective found(FailureRow row, Map<ObjectivePart, Double> limits) {
+        List<String> impossible = limits.keySet().stream()
+                .filter(each -> limits.get(each).isInfinite())
+                .map(AttainableObjectives::key)
+                .toList();
+        boolean tested = impossible.size() < limits.size();
         double rto = limits.getOrDefault(ObjectivePart.RTO, row.rtoSeconds());
         double rpo = limits.getOrDefault(ObjectivePart.RPO, row.rpoSeconds());
         return new AttainableObjective(
                 row.disruption().label(),
-                Double.isFinite(rto) ? (Double) rto : null,
-                Double.isFinite(rpo) ? (Double) rpo : null);
+                tested && Double.isFinite(rto) ? (Double) rto : null,
+                tested && Double.isFinite(rpo) ? (Double) rpo : null,
+                impossible);
+    }
+
+    private static String key(ObjectivePart part) {
+        return part == ObjectivePart.RPO ? "rpo" : "rto";
     }
 }

@@ -17,22 +17,35 @@ import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlMap;
 import java.io.Serializable;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One simulation of an assessment. Its measurement depends only on these fields, so it can be stored, or made by another process.
  *
  * @param text a scenario with at most one failure. Its duration is that of the first try.
+ * @param seed the seed of the run, which replaces that of the text
  * @param typesVerified see {@link FailureRun#withTypesVerified}
  * @param fidelity the form of the model in which it runs; the text always has the real load
  * @param twoFigures true to measure the database beside the service, which takes a control run
  */
 public record CellRun(
-        String text, RunStyle style, boolean typesVerified, ScaleModel model, RunFidelity fidelity, boolean twoFigures)
+        String text,
+        long seed,
+        RunStyle style,
+        boolean typesVerified,
+        ScaleModel model,
+        RunFidelity fidelity,
+        boolean twoFigures)
         implements Serializable {
+    private static final int REMEMBERED_TEXTS = 32;
+    /** The scenarios of the latest texts, the oldest first. Every replication of a target has the same text. */
+    private static final Map<String, Scenario> PARSED = new LinkedHashMap<>();
+
     /** Creates a run of the scenario itself. */
-    CellRun(String text, RunStyle style) {
-        this(text, style, false, ScaleModel.NONE, RunFidelity.FULL, false);
+    CellRun(String text, long seed, RunStyle style) {
+        this(text, seed, style, false, ScaleModel.NONE, RunFidelity.FULL, false);
     }
 
     /** Simulates the scenario until the failure's outcome is known. */
@@ -42,11 +55,11 @@ public record CellRun(
             Scenario scaled = model.apply(scenario, fidelity);
             TransactionTally tally = new TransactionTally(scaled);
             Options options = Options.STANDARD.withoutChecks().observing(tally);
-            RunResult result = Experiment.run(scaled, scenario.topology().design(), scenario.seed(), options);
+            RunResult result = Experiment.run(scaled, scenario.topology().design(), seed, options);
             return MeasurementReader.ofBaseline(result, tally.types());
         }
         Fault failure = scenario.faults().get(0);
-        FailureRun run = new FailureRun(scenario, scenario.seed(), FailureRun.checkedIfUnsafe(scenario))
+        FailureRun run = new FailureRun(scenario, seed, FailureRun.checkedIfUnsafe(scenario))
                 .on(model, fidelity)
                 .withTypesVerified(typesVerified);
         if (!twoFigures) {
@@ -61,15 +74,29 @@ public record CellRun(
     }
 
     CellRun on(ScaleModel other, RunFidelity form, boolean verified) {
-        return new CellRun(text, style, verified, other, other.effective(form), false);
+        return new CellRun(text, seed, style, verified, other, other.effective(form), false);
     }
 
     /** Returns the same run with the figure of the database. */
     CellRun withTwoFigures() {
-        return new CellRun(text, style, typesVerified, model, fidelity, true);
+        return new CellRun(text, seed, style, typesVerified, model, fidelity, true);
     }
 
     Scenario read() {
+        synchronized (PARSED) {
+            Scenario scenario = PARSED.get(text);
+            if (scenario == null) {
+                scenario = parse();
+                PARSED.put(text, scenario);
+            }
+            if (PARSED.size() > REMEMBERED_TEXTS) {
+                PARSED.remove(PARSED.keySet().iterator().next());
+            }
+            return scenario;
+        }
+    }
+
+    private Scenario parse() {
         try {
             return ScenarioReader.readPoint("cell.yaml", text, List.of());
         } catch (InvalidScenario e) {
@@ -79,7 +106,7 @@ public record CellRun(
 
     /** Returns the scenario with the duration at which {@code run} gives the same verdict. */
     String textOf(CellMeasurement measured, String question) {
-        YamlMap file = Document.editable(text);
+        YamlMap file = Document.editable(text).put("seed", seed);
         if (measured.verdict() == null) {
             file.remove("objectives"); // A failure without an effect would leave them untested.
         }

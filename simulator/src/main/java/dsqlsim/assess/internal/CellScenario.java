@@ -68,16 +68,18 @@ final class CellScenario {
 
     /** Returns the run without a failure, which measures cost and latency. */
     static CellRun baseline(SystemFile system) {
-        YamlMap file = withoutExperiment(system, system.scenario().seed()).remove("objectives");
+        YamlMap file = withoutExperiment(system).remove("objectives");
         long duration = failureNanos(system.scenario()) + MIN_BASELINE_SECONDS * SECOND;
-        return new CellRun(file.put("duration", time(duration)).toString(), RunStyle.AUTOMATIC)
+        return new CellRun(
+                        file.put("duration", time(duration)).toString(),
+                        system.scenario().seed(),
+                        RunStyle.AUTOMATIC)
                 .on(system.model(), RunFidelity.SCALED, false);
     }
 
     /** Returns one replication of a target. */
     static CellRun of(SystemFile system, FailureRow row, FailureTarget target, int replication) {
-        YamlMap file =
-                withoutExperiment(system, Experiment.seedOf(system.scenario().seed(), replication));
+        YamlMap file = withoutExperiment(system);
         file.put("duration", time(durationNanos(system, row, target)));
         if (target.style() == RunStyle.RESTORE) {
             lighten(file, system);
@@ -105,16 +107,16 @@ final class CellScenario {
         if (!row.isJudged()) {
             file.remove("objectives"); // Otherwise an outage that no objective covers would fail the run.
         }
-        return new CellRun(file.toString(), target.style());
+        return new CellRun(file.toString(), Experiment.seedOf(system.scenario().seed(), replication), target.style());
     }
 
-    private static YamlMap withoutExperiment(SystemFile system, long seed) {
+    private static YamlMap withoutExperiment(SystemFile system) {
         YamlMap file = system.file();
         EXPERIMENT_KEYS.forEach(file::remove);
         ImportedFacts.omitRanOnce(file, system);
         return file.putBefore("duration", "name", system.scenario().name())
                 .putBefore("topology", "warmup", time(warmupNanos(system.scenario())))
-                .putBefore("topology", "seed", seed);
+                .putBefore("topology", "seed", system.scenario().seed());
     }
 
     private static long durationNanos(SystemFile system, FailureRow row, FailureTarget target) {

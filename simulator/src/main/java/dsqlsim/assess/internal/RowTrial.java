@@ -80,12 +80,12 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
             return known;
         }
         CellRun shown = worst.shown().run();
-        CellRun cheap = shown.fidelity() == RunFidelity.FULL && shown.model().scalesLoad()
+        CellRun cheap = shown.fidelity() == RunFidelity.LIGHT || shown.model().scalesLoad()
                 ? shown.on(shown.model(), RunFidelity.SCALED, true)
                 : shown;
         ServiceRecovery both =
                 trials.measure(cheap.withTwoFigures()).effect().detail().application();
-        return cheap.equals(shown)
+        return cheap.fidelity() == shown.fidelity()
                 ? both
                 : new ServiceRecovery(
                         known.strategies(),

@@ -72,8 +72,8 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
     private static HashCode hash(CellRun run) {
         return Hashing.sha256()
                 .hashString(
-                        run.style() + " " + run.typesVerified() + " " + run.fidelity() + " " + run.twoFigures() + "\n"
-                                + run.text(),
+                        run.seed() + " " + run.style() + " " + run.typesVerified() + " " + run.fidelity() + " "
+                                + run.twoFigures() + "\n" + run.text(),
                         StandardCharsets.UTF_8);
     }
 

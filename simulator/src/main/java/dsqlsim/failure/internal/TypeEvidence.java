@@ -49,6 +49,11 @@ final class TypeEvidence implements Observer {
     /** Requests right after a recovery still queue behind its backlog. */
     private static final long BACKLOG_SECONDS = 2;
 
+    /** Clients that find a dead connection or an old address fail for up to this long after a recovery, whatever their type. */
+    private static final long STRAGGLER_SECONDS = 30;
+    /** A type that failed only among such stragglers is watched for at most this long. */
+    private static final double STRAGGLER_WATCH_SECONDS = 150;
+
     /**
      * A type of which a run has seen too little.
      *
@@ -70,6 +75,8 @@ final class TypeEvidence implements Observer {
 
         /** In a sum over seconds: the requests after the last second with an unserved one. */
         long servedInARow;
+        /** In a sum over seconds: the last second with an unserved request. */
+        long lastFailedSecond;
 
         double unservedShare() {
             return requests == 0 ? 0 : (double) unserved / requests;
@@ -110,6 +117,7 @@ final class TypeEvidence implements Observer {
                     sum.attempts += each.attempts;
                     sum.aborted += each.aborted;
                     sum.servedInARow = each.unserved > 0 ? 0 : sum.servedInARow + each.requests;
+                    sum.lastFailedSecond = each.unserved > 0 ? second : sum.lastFailedSecond;
                 }
             });
             return sum;
@@ -207,6 +215,8 @@ final class TypeEvidence implements Observer {
     Optional<Shortfall> shortfall(long recoveredNanos, double watchedSeconds) {
         List<Shortfall> all = new ArrayList<>();
         for (List<TypeHistory> ofWorkload : types) {
+            boolean stragglersEnded =
+                    watchedSeconds >= STRAGGLER_WATCH_SECONDS && hadOnlyStragglers(ofWorkload, recoveredNanos);
             for (TypeHistory type : ofWorkload) {
                 Counts seen = type.since(recoveredNanos);
                 int tries = Math.min(TIMELY_ATTEMPTS, type.workload.retry().attempts());
@@ -219,7 +229,8 @@ final class TypeEvidence implements Observer {
                 if (suspicious && seen.aborted == 0) {
                     // A recovery tolerates stragglers. Failures without aborts have ended once enough requests in a row
                     // are served.
-                    wanted = Math.min(wanted, seen.requests - seen.servedInARow + RULE_OF_THREE / tolerated);
+                    double inARow = stragglersEnded ? MIN_REQUESTS : RULE_OF_THREE / tolerated;
+                    wanted = Math.min(wanted, seen.requests - seen.servedInARow + inARow);
                 }
                 double rate = seen.requests >= MIN_REQUESTS
                         ? seen.requests / watchedSeconds
@@ -230,6 +241,17 @@ final class TypeEvidence implements Observer {
             }
         }
         return all.stream().max(Comparator.comparingDouble(Shortfall::seconds));
+    }
+
+    /** Returns true if several types failed without aborts, and only right after the recovery. The cause is then not the type. */
+    private static boolean hadOnlyStragglers(List<TypeHistory> ofWorkload, long recoveredNanos) {
+        List<Counts> failed = ofWorkload.stream()
+                .map(each -> each.since(recoveredNanos))
+                .filter(each -> each.unserved > 0 && each.aborted == 0)
+                .toList();
+        return failed.size() > 1
+                && failed.stream()
+                        .allMatch(each -> each.lastFailedSecond < recoveredNanos / SECOND + STRAGGLER_SECONDS);
     }
 
     /** Returns true if the failure added at most half of the tolerated share to each type, so that other seeds need no long run. */
