@@ -1,7 +1,6 @@
 package dsqlsim.measure;
 
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Arrays;
 
 /**
  * The number of requests in some state, over time. It stores only the cells in which that number changes, so quiet hours cost nothing.
@@ -11,13 +10,14 @@ final class Occupancy {
     private static final int CELLS_MAX = 4096;
     private static final long MILLISECOND_NANOS = 1_000_000L;
 
-    /** The changes in one cell. Up to a later time t, they add {@code requests * t - weightedTimes} request-milliseconds. */
-    private static final class Changes {
-        long requests;
-        long weightedTimes;
-    }
+    /** The numbers of the stored cells, in ascending order. The other two arrays have the same positions. */
+    private long[] cells = new long[0];
 
-    private TreeMap<Long, Changes> cells = new TreeMap<>();
+    /** Up to a later time t, the changes in a cell add {@code requests * t - weightedTimes} request-milliseconds. */
+    private long[] requests = new long[0];
+
+    private long[] weightedTimes = new long[0];
+    private int size;
     private long widthMillis = 50;
 
     /** Adds a request that was in the state for an interval. */
@@ -28,27 +28,24 @@ final class Occupancy {
 
     /** Adds an instant, such as an error, that weighs as much as a wait of some length. */
     void addInstant(long atNanos, long weightNanos) {
-        cell(atNanos / MILLISECOND_NANOS).weightedTimes -= weightNanos / MILLISECOND_NANOS;
+        int position = positionOf(atNanos / MILLISECOND_NANOS);
+        weightedTimes[position] -= weightNanos / MILLISECOND_NANOS;
     }
 
     /** The request-seconds between each two neighbours of ascending times, to the width of a cell. */
     double[] between(long[] boundsNanos) {
         long[] totals = new long[boundsNanos.length];
         long[] slopes = new long[boundsNanos.length];
-        long requests = 0;
-        long weightedTimes = 0;
-        int bound = 0;
-        for (Map.Entry<Long, Changes> each : cells.entrySet()) {
-            for (; bound < totals.length && index(boundsNanos, bound) <= each.getKey(); bound++) {
-                totals[bound] = weightedTimes;
-                slopes[bound] = requests;
+        long slope = 0;
+        long total = 0;
+        int position = 0;
+        for (int bound = 0; bound < totals.length; bound++) {
+            for (; position < size && cells[position] < index(boundsNanos, bound); position++) {
+                slope += requests[position];
+                total += weightedTimes[position];
             }
-            requests += each.getValue().requests;
-            weightedTimes += each.getValue().weightedTimes;
-        }
-        for (; bound < totals.length; bound++) {
-            totals[bound] = weightedTimes;
-            slopes[bound] = requests;
+            totals[bound] = total;
+            slopes[bound] = slope;
         }
         double[] seconds = new double[totals.length - 1];
         for (int i = 0; i < seconds.length; i++) {
@@ -65,27 +62,63 @@ final class Occupancy {
         return bound == boundsNanos.length - 1 ? cell + 1 : cell;
     }
 
-    private void change(long millis, int requests) {
-        Changes cell = cell(millis);
-        cell.requests += requests;
-        cell.weightedTimes += requests * millis;
+    private void change(long millis, int added) {
+        int position = positionOf(millis);
+        requests[position] += added;
+        weightedTimes[position] += added * millis;
     }
 
-    private Changes cell(long millis) {
-        while (cells.size() > CELLS_MAX) {
+    /** Returns the position of the cell of a time, and adds that cell if it is missing. */
+    private int positionOf(long millis) {
+        while (size > CELLS_MAX) {
             widen();
         }
-        return cells.computeIfAbsent(millis / widthMillis, index -> new Changes());
+        long cell = millis / widthMillis;
+        // Most changes are recent, so the search steps back from the end in growing steps.
+        int low = size;
+        int high = size;
+        for (int step = 1; low > 0 && cells[low - 1] >= cell; step *= 2) {
+            high = low - 1;
+            low = Math.max(0, high - step);
+        }
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (cells[middle] < cell) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        if (low == size || cells[low] != cell) {
+            cells = inserted(cells, low, cell);
+            requests = inserted(requests, low, 0);
+            weightedTimes = inserted(weightedTimes, low, 0);
+            size++;
+        }
+        return low;
+    }
+
+    private long[] inserted(long[] values, int position, long value) {
+        long[] room = size < values.length ? values : Arrays.copyOf(values, 2 * size + 8);
+        System.arraycopy(room, position, room, position + 1, size - position);
+        room[position] = value;
+        return room;
     }
 
     private void widen() {
-        TreeMap<Long, Changes> wider = new TreeMap<>();
-        for (Map.Entry<Long, Changes> each : cells.entrySet()) {
-            Changes sum = wider.computeIfAbsent(each.getKey() / 2, index -> new Changes());
-            sum.requests += each.getValue().requests;
-            sum.weightedTimes += each.getValue().weightedTimes;
+        int kept = 0;
+        for (int position = 0; position < size; position++) {
+            long cell = cells[position] / 2;
+            if (kept > 0 && cells[kept - 1] == cell) {
+                requests[kept - 1] += requests[position];
+                weightedTimes[kept - 1] += weightedTimes[position];
+            } else {
+                cells[kept] = cell;
+                requests[kept] = requests[position];
+                weightedTimes[kept++] = weightedTimes[position];
+            }
         }
-        cells = wider;
+        size = kept;
         widthMillis *= 2;
     }
 }

@@ -121,7 +121,9 @@ public final class Experiment {
             if (architecture.family() == Architecture.Family.DSQL) {
                 listeners.recorder.watchSize(facts.initialSize());
             }
-            listeners.recorder.clocks(places::clockBound);
+            if (!scenario.settings().scale().brief()) {
+                listeners.recorder.clocks(places::clockBound);
+            }
             listeners.recorder.places(node -> world.node(node).region);
             listeners.recorder.explainWith(facts.traits(keyspace, architecture));
             listeners.recorder.watchBlockers(

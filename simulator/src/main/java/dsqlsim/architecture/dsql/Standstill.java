@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ final class Standstill {
 
     private final Layout layout;
     private final long now;
-    private final List<String> sentences = new ArrayList<>();
+    private final List<Supplier<String>> sentences = new ArrayList<>();
     private final List<String> lagging = new ArrayList<>();
     private boolean possible = true;
 
@@ -24,6 +25,20 @@ final class Standstill {
     }
 
     static Waiting tell(Layout layout, long now) {
+        Standstill standstill = examine(layout, now);
+        return new Waiting(
+                standstill.sentences.stream().map(Supplier::get).toList(),
+                standstill.lagging,
+                standstill.possible,
+                standstill.stalled());
+    }
+
+    /** Returns the names of the parts that are behind. This is cheaper than {@link #tell}, because it writes no sentence. */
+    static List<String> lagging(Layout layout, long now) {
+        return examine(layout, now).lagging;
+    }
+
+    private static Standstill examine(Layout layout, long now) {
         Standstill standstill = new Standstill(layout, now);
         standstill.members();
         for (int shard = 0; shard < layout.shards; shard++) {
@@ -35,7 +50,7 @@ final class Standstill {
         standstill.streams();
         standstill.storage();
         standstill.snapshots();
-        return new Waiting(standstill.sentences, standstill.lagging, standstill.possible, standstill.stalled());
+        return standstill;
     }
 
     /** The shards with too few voters left to elect a leader, or to confirm a learner; and a region that is left without all data. */
@@ -70,7 +85,7 @@ final class Standstill {
     }
 
     private void say(String format, Object... arguments) {
-        sentences.add(String.format(Locale.ROOT, format, arguments));
+        sentences.add(() -> String.format(Locale.ROOT, format, arguments));
     }
 
     // ---- membership

@@ -11,7 +11,8 @@ import java.util.function.Predicate;
  * @param workloads in the order of the scenario; empty if the run has the real load
  * @param heartbeatNanos the interval at which DSQL's leaders close timestamps; 0 for the real one
  * @param loadsServers true if servers get the work of all real transactions
- * @param brief true if the run only serves a verdict, so that the recovery time of the database gets no control run
+ * @param brief true if the run only serves a verdict, so that the recovery time of the database gets no control run, and the clock
+ *     bounds get no time series
  */
 public record LoadScale(List<WorkloadScale> workloads, long heartbeatNanos, boolean loadsServers, boolean brief)
         implements Serializable {
