@@ -80,19 +80,13 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
             return known;
         }
         CellRun shown = worst.shown().run();
-        CellRun cheap = shown.fidelity() == RunFidelity.LIGHT || shown.model().scalesLoad()
+        CellRun cheap = shown.fidelity() == RunFidelity.FULL && shown.model().scalesLoad()
                 ? shown.on(shown.model(), RunFidelity.SCALED, true)
                 : shown;
         ServiceRecovery both =
                 trials.measure(cheap.withTwoFigures()).effect().detail().application();
-        return cheap.fidelity() == shown.fidelity()
-                ? both
-                : new ServiceRecovery(
-                        known.strategies(),
-                        known.service(),
-                        both.database(),
-                        both.databaseUnknown(),
-                        known.serviceUnknown());
+        return new ServiceRecovery(
+                known.strategies(), known.service(), both.database(), both.databaseUnknown(), known.serviceUnknown());
     }
 
     private static TestedFact tested(Trials trials, TargetTrial trial, UserFact fact) {

@@ -279,6 +279,10 @@ public final class FailureRun {
         Try tried = first;
         long limit = firstLimit;
         Shortening shortening = firstShortening;
+        // A watch of the transaction types finds outages after quiet periods. A try that ends in such a period would
+        // hide them.
+        boolean watching = firstShortening == Shortening.WHILE_DOWN;
+        Shortening waiting = watching ? firstShortening : Shortening.WAITS;
         while (isOpen(tried)) {
             ShortRun run = tried.run;
             long lastChange = lastChangeNanos();
@@ -287,11 +291,12 @@ public final class FailureRun {
             boolean undecided = tried.endNanos() < objectiveEnd - SECOND;
             long grown = Math.min(MAX_NANOS, lastChange + GROWTH * Math.max(limit - lastChange, CONFIRMATION_NANOS));
             double affordable = affordableNanos(run, undecided ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS);
-            long recovered = run.down() && scenario.around().monitors().isEmpty() ? MAX_NANOS : grown;
+            long recovered =
+                    !watching && run.down() && scenario.around().monitors().isEmpty() ? MAX_NANOS : grown;
             boolean reachedLimit = tried.endNanos() >= limit - SECOND && limit < MAX_NANOS;
             if (run.recovering() && reachedLimit && recovered <= affordable) {
                 limit = recovered;
-                shortening = Shortening.UNTIL_RECOVERED;
+                shortening = watching ? waiting : Shortening.UNTIL_RECOVERED;
             } else if (!judging && reachedLimit && watched < AFTER_REPAIR_NANOS) {
                 limit = Math.min(grown, lastChange + AFTER_REPAIR_NANOS + SECOND);
                 shortening = Shortening.WAITS;
@@ -301,9 +306,9 @@ public final class FailureRun {
                 return new Try(run, tried.types, tried.result.with(judged), objectiveEnd / 1e9);
             } else if (undecided
                     && (objectiveEnd <= affordable || watched < MIN_WATCH_NANOS)
-                    && !(shortening == Shortening.WAITS && limit >= objectiveEnd)) {
+                    && !(shortening == waiting && limit >= objectiveEnd)) {
                 limit = shortening == Shortening.UNTIL_RECOVERED ? objectiveEnd : Math.min(objectiveEnd, grown);
-                shortening = Shortening.WAITS;
+                shortening = waiting;
             } else {
                 return tried;
             }
@@ -428,7 +433,11 @@ public final class FailureRun {
             if (next > Math.min(affordableNanos(tried.run, JUDGING_TRANSACTIONS), (double) (MAX_NANOS - recovered))) {
                 return unverified(first, tried, lacking.get().reason());
             }
-            tried = longer(recovered + (long) Math.ceil(next / 1e9) * SECOND, Shortening.WHILE_DOWN);
+            Try extended = longer(recovered + (long) Math.ceil(next / 1e9) * SECOND, Shortening.WHILE_DOWN);
+            if (extended.endNanos() <= tried.endNanos()) {
+                return unverified(first, tried, lacking.get().reason());
+            }
+            tried = extended;
             lengthened = true;
         }
         return outcome(first, tried);

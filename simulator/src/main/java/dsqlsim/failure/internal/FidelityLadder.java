@@ -16,8 +16,7 @@ import java.util.stream.IntStream;
  * deciding run is then repeated in the next form. If that disagrees, the whole test moves up.
  *
  * <ul>
- *   <li>A pass of the light form stands if its worst run passes with the real utilizations too. A miss stands only if conflicts
- *       prevent any recovery in its first two runs.
+ *   <li>The light form can only pass, and only if its worst run passes with the real utilizations too.
  *   <li>The scaled form is confirmed at full size if its worst run is close to a limit, or if a queue caused a miss.
  * </ul>
  */
@@ -28,10 +27,6 @@ public final class FidelityLadder<T> {
     /** Sparse heartbeats alone move an outage by a fraction of a second, so only a run within this factor of its limit is confirmed. */
     private static final double CLOSE_AT_REAL_LOAD = 1.1;
 
-    /** Timers decide an outage whose light and scaled runs differ by at most this part of the limit. */
-    private static final double SAME_AT_BOTH_LOADS = 0.1;
-    /** Such a run is confirmed at full size only above this part of its limit. */
-    private static final double CLOSE_FOR_TIMERS = 0.8;
     /** If a queue makes only the scaled form miss, the system is near saturation. This many runs must then pass at full size. */
     private static final int NEAR_SATURATION_RUNS = 3;
 
@@ -127,11 +122,9 @@ public final class FidelityLadder<T> {
             }
             boolean conflicts = sample.cause() == CauseKind.CONFLICTS;
             lightMissedByConflicts |= fidelity == RunFidelity.LIGHT && conflicts;
-            if (fidelity == RunFidelity.LIGHT) {
-                boolean awaitsSecond = run.equals(runs.get(0)) && sample.neverEndsByConflicts();
-                return awaitsSecond ? sample : sample.asDecisive();
-            }
-            return conflicts && lightMissedByConflicts ? sample.asDecisive() : sample;
+            return fidelity == RunFidelity.LIGHT || (conflicts && lightMissedByConflicts)
+                    ? sample.asDecisive()
+                    : sample;
         });
     }
 
@@ -140,11 +133,10 @@ public final class FidelityLadder<T> {
         if (tested.verdict() == Verdict.MET) {
             return passHolds(tested, fidelity);
         }
-        if (fidelity == RunFidelity.LIGHT) {
-            return tested.runs().size() > 1
-                    && tested.runs().stream().map(sampleOf).allMatch(RunSample::neverEndsByConflicts);
-        }
-        return (tested.verdict() == null || (tested.share().marginal() && !model.scalesLoad()) || missHolds(tested));
+        return fidelity == RunFidelity.SCALED
+                && (tested.verdict() == null
+                        || (tested.share().marginal() && !model.scalesLoad())
+                        || missHolds(tested));
     }
 
     private boolean passHolds(ShareVerdict<T> tested, RunFidelity fidelity) {
@@ -155,9 +147,8 @@ public final class FidelityLadder<T> {
                 worst = i;
             }
         }
-        double inLightForm = fidelity == RunFidelity.LIGHT ? sample(worst).used() : Double.NaN;
         for (RunFidelity form = fidelity;
-                form == RunFidelity.LIGHT || (form == RunFidelity.SCALED && isClosePass(sample(worst), inLightForm));
+                form == RunFidelity.LIGHT || (form == RunFidelity.SCALED && isClosePass(sample(worst)));
                 form = above(form)) {
             double before = sample(worst).used();
             RunSample after = repeat(worst, above(form));
@@ -209,15 +200,10 @@ public final class FidelityLadder<T> {
         return !doubtful || !repeat(mildest, RunFidelity.FULL).passes();
     }
 
-    /** {@code inLightForm} is the part of the limit that the same seed used in the light form; NaN if it did not run there. */
-    private boolean isClosePass(RunSample run, double inLightForm) {
-        if (!model.scalesLoad()) {
-            return run.used() > 1 / CLOSE_AT_REAL_LOAD && run.cause() != CauseKind.CONFLICTS;
-        }
-        boolean decidedByTimers = run.cause() == CauseKind.OTHER
-                && model.factor(RunFidelity.LIGHT) > model.factor(RunFidelity.SCALED)
-                && Math.abs(run.used() - inLightForm) <= SAME_AT_BOTH_LOADS;
-        return decidedByTimers ? run.used() > CLOSE_FOR_TIMERS : run.close();
+    private boolean isClosePass(RunSample run) {
+        return model.scalesLoad()
+                ? run.close()
+                : run.used() > 1 / CLOSE_AT_REAL_LOAD && run.cause() != CauseKind.CONFLICTS;
     }
 
     private RunSample sample(int number) {

@@ -84,11 +84,6 @@ public final class ShareTest {
             return cause == CauseKind.QUEUE;
         }
 
-        /** Returns true if the run missed because conflicts prevented any recovery. */
-        boolean neverEndsByConflicts() {
-            return verdict == Verdict.MISSED && cause == CauseKind.CONFLICTS && used >= MOST_USED;
-        }
-
         /** Returns true if the run came close to a limit. */
         public boolean close() {
             return used > CLOSE_PART;

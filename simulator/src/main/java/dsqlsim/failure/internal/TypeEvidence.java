@@ -2,6 +2,7 @@ package dsqlsim.failure.internal;
 
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
+import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.Figures;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
@@ -46,13 +47,10 @@ final class TypeEvidence implements Observer {
     /** After n requests without a failure, the share of failures is below 3/n with 95 % confidence. */
     private static final double RULE_OF_THREE = 3;
 
+    /** The runs of a verdict watch the recovered system for about this long in all. */
+    private static final double VERDICT_SECONDS = 300;
     /** Requests right after a recovery still queue behind its backlog. */
     private static final long BACKLOG_SECONDS = 2;
-
-    /** Clients that find a dead connection or an old address fail for up to this long after a recovery, whatever their type. */
-    private static final long STRAGGLER_SECONDS = 30;
-    /** A type that failed only among such stragglers is watched for at most this long. */
-    private static final double STRAGGLER_WATCH_SECONDS = 150;
 
     /**
      * A type of which a run has seen too little.
@@ -75,8 +73,6 @@ final class TypeEvidence implements Observer {
 
         /** In a sum over seconds: the requests after the last second with an unserved one. */
         long servedInARow;
-        /** In a sum over seconds: the last second with an unserved request. */
-        long lastFailedSecond;
 
         double unservedShare() {
             return requests == 0 ? 0 : (double) unserved / requests;
@@ -117,7 +113,6 @@ final class TypeEvidence implements Observer {
                     sum.attempts += each.attempts;
                     sum.aborted += each.aborted;
                     sum.servedInARow = each.unserved > 0 ? 0 : sum.servedInARow + each.requests;
-                    sum.lastFailedSecond = each.unserved > 0 ? second : sum.lastFailedSecond;
                 }
             });
             return sum;
@@ -127,6 +122,7 @@ final class TypeEvidence implements Observer {
     private final long failureNanos;
     private final long lateNanos;
     private final double tolerated;
+    private final LoadScale scale;
 
     /** By workload, and then by position in its mix. */
     private final List<List<TypeHistory>> types = new ArrayList<>();
@@ -136,6 +132,7 @@ final class TypeEvidence implements Observer {
                 .filter(each -> each.disruption() == failure.disruption())
                 .findFirst();
         this.failureNanos = failure.atNanos();
+        this.scale = scenario.settings().scale();
         this.lateNanos = objective
                 .map(Scenario.Objective::withinNanos)
                 .filter(each -> each >= 0)
@@ -214,10 +211,9 @@ final class TypeEvidence implements Observer {
     /** Returns the type that needs the longest watch; empty if the time since the recovery was long enough for all. */
     Optional<Shortfall> shortfall(long recoveredNanos, double watchedSeconds) {
         List<Shortfall> all = new ArrayList<>();
-        for (List<TypeHistory> ofWorkload : types) {
-            boolean stragglersEnded =
-                    watchedSeconds >= STRAGGLER_WATCH_SECONDS && hadOnlyStragglers(ofWorkload, recoveredNanos);
-            for (TypeHistory type : ofWorkload) {
+        for (int workload = 0; workload < types.size(); workload++) {
+            for (int kind = 0; kind < types.get(workload).size(); kind++) {
+                TypeHistory type = types.get(workload).get(kind);
                 Counts seen = type.since(recoveredNanos);
                 int tries = Math.min(TIMELY_ATTEMPTS, type.workload.retry().attempts());
                 // If no failure is tolerated, no number of requests can show that there is none.
@@ -225,12 +221,11 @@ final class TypeEvidence implements Observer {
                         tolerated > 0 && (seen.unserved > 0 || CORRELATION * seen.chanceOfAborts(tries) >= tolerated);
                 double wanted = suspicious
                         ? Math.min(MAX_TOLERATED, MIN_TOLERATED + TOLERATED_PER_FAILURE * seen.unserved) / tolerated
-                        : MIN_REQUESTS;
+                        : requestsWithoutSign(type, scale.weight(workload, kind));
                 if (suspicious && seen.aborted == 0) {
                     // A recovery tolerates stragglers. Failures without aborts have ended once enough requests in a row
                     // are served.
-                    double inARow = stragglersEnded ? MIN_REQUESTS : RULE_OF_THREE / tolerated;
-                    wanted = Math.min(wanted, seen.requests - seen.servedInARow + inARow);
+                    wanted = Math.min(wanted, seen.requests - seen.servedInARow + RULE_OF_THREE / tolerated);
                 }
                 double rate = seen.requests >= MIN_REQUESTS
                         ? seen.requests / watchedSeconds
@@ -243,15 +238,16 @@ final class TypeEvidence implements Observer {
         return all.stream().max(Comparator.comparingDouble(Shortfall::seconds));
     }
 
-    /** Returns true if several types failed without aborts, and only right after the recovery. The cause is then not the type. */
-    private static boolean hadOnlyStragglers(List<TypeHistory> ofWorkload, long recoveredNanos) {
-        List<Counts> failed = ofWorkload.stream()
-                .map(each -> each.since(recoveredNanos))
-                .filter(each -> each.unserved > 0 && each.aborted == 0)
-                .toList();
-        return failed.size() > 1
-                && failed.stream()
-                        .allMatch(each -> each.lastFailedSecond < recoveredNanos / SECOND + STRAGGLER_SECONDS);
+    /**
+     * Returns the requests that a type without a sign of trouble needs. A scale model can thin a type until a few percent of timeouts go
+     * unseen. Such a type needs the requests that the real load would send, up to the number that rules those failures out.
+     */
+    private double requestsWithoutSign(TypeHistory type, int weight) {
+        if (weight == 1 || tolerated == 0) {
+            return MIN_REQUESTS;
+        }
+        double real = weight * LoadEstimate.rate(type.workload, type.spec) * VERDICT_SECONDS;
+        return Math.max(MIN_REQUESTS, Math.min(real, RULE_OF_THREE / tolerated));
     }
 
     /** Returns true if the failure added at most half of the tolerated share to each type, so that other seeds need no long run. */
