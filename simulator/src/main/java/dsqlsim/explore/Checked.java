@@ -113,7 +113,8 @@ final class Checked {
         }
         return stuck
                         && (PromptClients.areServed(text, scenario, budget, controls)
-                                || PromptClients.areServedAtHome(text, scenario, budget, result.violations(), controls))
+                                || PromptClients.areServedWithTimeouts(
+                                        text, scenario, budget, result.violations(), controls))
                 ? result.knownFor(PromptClients.COUNTER)
                 : result;
     }

@@ -17,6 +17,8 @@ final class PromptClients {
     /** The counter of runs that only the clients' settings kept unserved. */
     static final String COUNTER = "client-waits";
 
+    private static final String TIMEOUT = "2s";
+
     private PromptClients() {}
 
     /** True if a client of the scenario has such a setting, and the control run serves all clients. */
@@ -33,23 +35,29 @@ final class PromptClients {
     }
 
     /**
-     * True if nobody was served during a fault only because the clients had gone to the lost region. Weighted DNS or a failover can send
-     * them there, and without a timeout they wait. In the control run, every client keeps the endpoint of its own region.
+     * True if nobody was served during a fault only because clients without a timeout had gone to the lost region. Weighted DNS or a
+     * failover can send them there. The control run gives them a timeout. It keeps their routing, so a routing defect remains a violation.
      */
-    static boolean areServedAtHome(
+    static boolean areServedWithTimeouts(
             String text, Scenario scenario, Budget budget, List<Violation> violations, ControlRuns controls)
             throws InvalidScenario {
         boolean onlyMeanwhile = violations.stream()
                 .filter(each -> each.check().equals(Violation.STUCK))
                 .allMatch(each -> each.anomaly().equals(Violation.NO_SERVICE_MEANWHILE));
-        if (!onlyMeanwhile
-                || scenario.workloads().stream()
-                        .allMatch(each -> each.routing().failover().isEmpty())) {
+        if (!onlyMeanwhile || scenario.workloads().stream().noneMatch(PromptClients::mayWaitForOtherRegion)) {
             return false;
         }
         Draft control = Draft.of(text);
-        control.list("workload").forEach(each -> each.remove("routing"));
+        for (int i = 0; i < scenario.workloads().size(); i++) {
+            if (mayWaitForOtherRegion(scenario.workloads().get(i))) {
+                control.list("workload").get(i).put("timeout", TIMEOUT);
+            }
+        }
         return LongerTwin.comesBack(control.text(), scenario, budget, controls);
+    }
+
+    private static boolean mayWaitForOtherRegion(WorkloadSpec workload) {
+        return !workload.routing().failover().isEmpty() && workload.timeoutNanos() == WorkloadSpec.NONE;
     }
 
     /** Overrides the settings in a draft of the scenario, including those that come from a {@code client} preset. */

@@ -11,9 +11,9 @@ import dsqlsim.workload.WorkloadSpec.TransactionSpec;
  */
 public final class WorkEstimate {
     /** The cost of one transaction, and of each of its rows and statements. */
-    private static final double TRANSACTION_SECONDS = 6e-6;
+    private static final double TRANSACTION_SECONDS = 12e-6;
 
-    private static final double STEP_SECONDS = 2e-6;
+    private static final double STEP_SECONDS = 5e-6;
 
     /** The cost of one closed timestamp of one shard, and of everything else in an idle second. */
     private static final double HEARTBEAT_SECONDS = 5e-6;
@@ -26,7 +26,7 @@ public final class WorkEstimate {
     /** The simulated time of a typical run, and what a failure of the application adds. */
     private static final double RUN_SECONDS = 60;
 
-    private static final double APPLICATION_SECONDS = 40;
+    private static final double APPLICATION_SECONDS = 15;
 
     private static final int RANGE_RUNS = 6;
 

@@ -2,7 +2,10 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.report.AssessmentAdvice.AttainableObjective;
+import dsqlsim.run.Experiment;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.Comparator;
 import java.util.List;
@@ -54,5 +57,44 @@ class AdviceTest {
         assertThat(trials.row(relaxed, Assessments.row(relaxed, "zone")))
                 .hasSizeGreaterThan(1)
                 .allMatch(TargetTrial::databasePasses);
+    }
+
+    @Test
+    void aSystemThatNeverRecoversGetsNoUntestedLimit() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                duration: 20s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: web, arrivals: 2/s, application: external, transactions: {reads: 1, writes: 1}}]
+                objectives: {region: {rto: 60s, rpo: 1h}}
+                """, Assessments.FEW_RUNS);
+        Trials trials = Assessments.trials();
+        TargetTrial trial = Assessments.firstTarget(system, "region");
+        List<Symptom> downtime = List.of(new Symptom(trial, ObjectivePart.RTO));
+        assertThat(AttainableObjectives.of(trials, downtime))
+                .containsExactly(new AttainableObjective("region", null, null, List.of("rto")));
+        assertThat(trials.runs()).isZero();
+    }
+
+    @Test
+    void theScenarioOfARunHasTheSeedOfItsReplication() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                seed: 7
+                duration: 20s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: web, arrivals: 2/s, timeout: 2s, transactions: {reads: 1, writes: 1}}]
+                objectives: {zone: {rto: 60s}}
+                """);
+        FailureRow row = Assessments.row(system, "zone");
+        SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
+        CellRun third = target.run(2, true, RunFidelity.FULL);
+        CellMeasurement measured = third.simulate();
+        assertThat(Assessments.read(third.textOf(measured, "Why?")).seed()).isEqualTo(Experiment.seedOf(7, 2));
+        assertThat(measured.effect().rto())
+                .isNotEqualTo(target.run(0, true, RunFidelity.FULL)
+                        .simulate()
+                        .effect()
+                        .rto());
     }
 }

@@ -7,10 +7,12 @@ import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A pass needs enough runs and enough requests of every type, and names the facts that it assumes. */
 @Tag("campaign")
@@ -96,6 +98,44 @@ class PassEvidenceTest {
                     Assessments.firstTarget(Assessments.system(RARE_TYPE.formatted(unrelated, "4/s")), "region");
             assertThat(trial.measured().verdict())
                     .as("with %d unrelated requests per second", unrelated)
+                    .isEqualTo(Verdict.MISSED);
+        }
+    }
+
+    @Test
+    @FullOnly
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void unrelatedLoadDoesNotHideATypeThatSometimesTimesOut() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                tables: {product: {key: [1..20000]}}
+                workload:
+                  - name: web
+                    arrivals: 1500/s
+                    timeout: 2s
+                    retry: {attempts: 4, base: 100ms, cap: 1s}
+                    routing: {failover: [us-east-2]}
+                    connections: {pool: 400}
+                    application: external
+                    transactions:
+                      - {name: browse, weight: 1490, steps: [{read: "product(random(1, 20000))"}]}
+                      - name: history
+                        weight: 10
+                        steps:
+                          - read: product(random(1, 20000))
+                          - {when: "random(1, 100) <= 4", times: 200, read: "product(random(1, 20000))"}
+                objectives: {region: {rto: 60s}}
+                """);
+        TargetTrial trial = Assessments.firstTarget(system, "region");
+        assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
+        // A longer try must not end in a quiet period between two timeouts.
+        for (int replication = 0; replication < 2; replication++) {
+            assertThat(trial.place()
+                            .run(replication, false, RunFidelity.FULL)
+                            .simulate()
+                            .verdict())
                     .isEqualTo(Verdict.MISSED);
         }
     }

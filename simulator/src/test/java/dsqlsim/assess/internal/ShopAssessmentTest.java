@@ -9,6 +9,7 @@ import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
+import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Library;
 import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,7 +90,13 @@ class ShopAssessmentTest {
         assertThat(margin.reversed()).isTrue();
         String atLimit = files.scenarios().get(margin.scenario());
         assertThat(Assessments.verdictOfRun(atLimit)).isEqualTo(Verdict.MET);
-        String beyond = "membership.detect=" + Math.round(1.1 * margin.limit()) + "s";
-        assertThat(Assessments.verdictOfRun(atLimit, beyond)).isEqualTo(Verdict.MISSED);
+        // At the limit every seed must pass, so a quick seed can still pass a little beyond it. The verdict must not.
+        SystemFile remedied = Assessments.system(files.scenarios().get(AssessmentFiles.REMEDIED));
+        Variation beyond = Variation.scaled(remedied.scenario(), margin.parameter(), 1.1 * margin.limit());
+        SystemFile slower = remedied.edited(file -> beyond.values().forEach(file.map("settings")::put))
+                .orElseThrow();
+
+        assertThat(Assessments.firstTarget(slower, margin.failure()).measured().verdict())
+                .isEqualTo(Verdict.MISSED);
     }
 }

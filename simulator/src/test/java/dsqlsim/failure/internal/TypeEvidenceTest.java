@@ -1,0 +1,60 @@
+package dsqlsim.failure.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.failure.internal.TypeEvidence.Shortfall;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Plan;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class TypeEvidenceTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long RECOVERED = 20 * SECOND;
+    private static final Plan PLAN = new Plan(0, 0, new int[] {0}, 1, 0, false, 1, 0);
+    private static final int NONE = -1;
+
+    @Test
+    void aTypeAtItsRealRateNeedsFiveRequests() throws InvalidScenario {
+        assertThat(shortfall(RunFidelity.FULL, 4, NONE)).isPresent();
+        assertThat(shortfall(RunFidelity.FULL, 5, NONE)).isEmpty();
+    }
+
+    @Test
+    void aThinnedTypeNeedsEnoughRequestsToRuleOutTimeouts() throws InvalidScenario {
+        assertThat(shortfall(RunFidelity.LIGHT, 290, NONE)).isPresent();
+        assertThat(shortfall(RunFidelity.LIGHT, 300, NONE)).isEmpty();
+    }
+
+    @Test
+    void aFailureWithoutAnAbortRestartsTheCountOfServedRequests() throws InvalidScenario {
+        assertThat(shortfall(RunFidelity.FULL, 390, 99))
+                .hasValueSatisfying(each -> assertThat(each.suspicious()).isTrue());
+        assertThat(shortfall(RunFidelity.FULL, 400, 99)).isEmpty();
+    }
+
+    /** Reports one request a second after the recovery. The one with the number {@code failing} fails. */
+    private static Optional<Shortfall> shortfall(RunFidelity form, int requests, int failing) throws InvalidScenario {
+        Scenario real = ScenarioReader.read("system.yaml", """
+                dsqlsim: 1
+                duration: 1m
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
+                faults: [{at: 15s, region-outage: us-east-2}]
+                objectives: {region: {rto: 60s}}
+                """, List.of());
+        TypeEvidence evidence =
+                TypeEvidence.of(ScaleModel.of(real).apply(real, form)).orElseThrow();
+        for (int number = 0; number < requests; number++) {
+            long offered = RECOVERED + (2 + number) * SECOND;
+            Attempt attempt = new Attempt(number, PLAN, 1, 0, offered, offered);
+            attempt.endedAt = offered + SECOND / 100;
+            evidence.finished(number, attempt, number != failing, 1);
+        }
+        return evidence.shortfall(RECOVERED, requests);
+    }
+}
