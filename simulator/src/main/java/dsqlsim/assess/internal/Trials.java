@@ -9,6 +9,7 @@ import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
+import dsqlsim.fault.Disruption;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.RunShare;
@@ -137,10 +138,13 @@ final class Trials {
         TargetTrial before = missed == null ? null : missed.get(place.key());
         int number = before == null ? 0 : before.shown().number();
         boolean queued = before != null && before.measured().sample().queued();
-        TargetRun run = run(place, number, false, RunFidelity.LIGHT);
+        // A search expects a new miss of a single type only after a regional failure. The verdict watches the other
+        // rows.
+        boolean unwatched = missed != null && before == null && place.row().disruption() != Disruption.REGION;
+        TargetRun run = run(place, number, unwatched, RunFidelity.LIGHT);
         // The light form has room where the system had a queue, and its small pool can have a queue by chance.
         if (run.measured().passes() ? queued : run.measured().sample().queued()) {
-            run = run(place, number, false, RunFidelity.SCALED);
+            run = run(place, number, unwatched, RunFidelity.SCALED);
         }
         RunShare share = new RunShare(
                 1,

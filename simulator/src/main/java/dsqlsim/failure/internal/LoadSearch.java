@@ -7,6 +7,7 @@ import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Verb;
 import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.Script.RowReference;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
@@ -128,17 +129,59 @@ final class LoadSearch {
     }
 
     private SmallerLoad checked(int weight, int minPool, boolean keepsPoolUse) {
-        Set<String> exact = new TreeSet<>();
+        Set<String> exact = deadlockingTables();
         while (true) {
             SmallerLoad load = thinned(weight, exact, minPool, keepsPoolUse);
-            if (load.factor() < MIN_FACTOR || !exact.addAll(changedTables(contention(load.workloads(workloads))))) {
+            if (load.factor() < MIN_FACTOR || !exact.addAll(changedTables(load))) {
                 return load;
             }
         }
     }
 
+    /**
+     * Returns the tables in which a transaction holds one busy row while it waits for another. Folding would make a cycle of such waits more
+     * likely, and would break a fixed lock order.
+     */
+    private Set<String> deadlockingTables() {
+        Set<String> tables = new TreeSet<>();
+        boolean locks = !optimistic && scenario.topology().design().family() != Family.ACTIVE_ACTIVE;
+        for (int w = 0; locks && w < workloads.size(); w++) {
+            WorkloadSpec workload = workloads.get(w);
+            for (int t = 0; t < workload.transactions().size(); t++) {
+                TransactionSpec type = workload.transactions().get(t);
+                RowContention.TypeContention contention = real.types.get(w).get(t);
+
+                double waiting = contention.claimsPerSecond
+                        * (OPTIMISTIC_SECONDS + type.work().mean() / 1e9);
+                if (locksSeveralRows(type) && waiting * waiting > NEGLIGIBLE * tolerated) {
+                    tables.addAll(contention.tables);
+                }
+            }
+        }
+        return tables;
+    }
+
+    /** Rows that are inserted into a table without a key do not count, because no other transaction waits for them. */
+    private static boolean locksSeveralRows(TransactionSpec type) {
+        if (type.script() == null) {
+            return type.writes() + type.forUpdate() > 1;
+        }
+        List<RowReference> claims = SmallerLoad.references(type)
+                .filter(each -> each.verb() != Verb.READ)
+                .toList();
+        long keyed = claims.stream().filter(each -> each.table().hasKey()).count();
+        return keyed > 1 || (keyed == 1 && type.writes() + type.forUpdate() > claims.size());
+    }
+
+    /** Returns true if transactions may deadlock. Whether deadlocks pile up depends on the real number of connections. */
+    boolean mayDeadlock() {
+        return !deadlockingTables().isEmpty();
+    }
+
     /** Returns the tables of the types whose contention matters, and differs in a copy. */
-    private Set<String> changedTables(RowContention copy) {
+    private Set<String> changedTables(SmallerLoad load) {
+        RowContention copy = contention(load.workloads(workloads));
+        Set<String> uneven = load.unevenTables(workloads);
         Set<String> changed = new TreeSet<>();
         for (int w = 0; w < workloads.size(); w++) {
             for (int t = 0; t < real.types.get(w).size(); t++) {
@@ -148,7 +191,8 @@ final class LoadSearch {
                 double error = samplingError(Math.max(1, meetings));
                 boolean less = was.meetings > 0 && is.claimsPerSecond * error < LESS * was.claimsPerSecond;
                 boolean more = was.meetings > 0 && is.claimsPerSecond > MORE * error * was.claimsPerSecond;
-                if ((less || more) && matters(w, t, Math.max(was.claimsPerSecond, is.claimsPerSecond))) {
+                boolean rounded = was.tables.stream().anyMatch(uneven::contains);
+                if ((less || more || rounded) && matters(w, t, Math.max(was.claimsPerSecond, is.claimsPerSecond))) {
                     changed.addAll(was.tables);
                     changed.addAll(more ? is.tables : Set.of());
                 }

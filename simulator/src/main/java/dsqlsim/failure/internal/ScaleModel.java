@@ -6,6 +6,7 @@ import dsqlsim.fault.HotKeys;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.Settings;
+import dsqlsim.run.ShortRun;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -90,6 +91,15 @@ public record ScaleModel(
             return new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, heartbeatNanos, slowLeaders, null);
         }
         LoadSearch search = new LoadSearch(scenario);
+        if (search.mayDeadlock()) {
+            SmallerLoad wholePools = search.near(LIGHT_RATE, Integer.MAX_VALUE, false);
+            return new ScaleModel(
+                    SmallerLoad.REAL,
+                    wholePools,
+                    heartbeatNanos,
+                    slowLeaders,
+                    rate < HEAVY_RATE ? null : "its transactions can deadlock on busy rows");
+        }
         SmallerLoad scaled = search.near(SCALED_RATE, SCALED_POOL, true);
         SmallerLoad light = search.near(LIGHT_RATE, LIGHT_POOL, false);
         if (scaled.scale().isReal() && rate >= HEAVY_RATE) {
@@ -149,6 +159,17 @@ public record ScaleModel(
                     0,
                     false,
                     !scalesLoad() ? obstacle : "a safety violation is more likely at the real load");
+        }
+        if (!ShortRun.canExtend(scenario)
+                && !TypeEvidence.lastingFailures(scenario).isEmpty()) {
+            return new ScaleModel(
+                    SmallerLoad.REAL,
+                    SmallerLoad.REAL,
+                    0,
+                    false,
+                    !scalesLoad()
+                            ? obstacle
+                            : "a run with repeating faults cannot be extended until it has seen every transaction type");
         }
         // Users move to a standby more slowly than any leader is replaced, and such runs are long.
         boolean movesUsers = scenario.workloads().stream().anyMatch(WorkloadSpec::hosted)

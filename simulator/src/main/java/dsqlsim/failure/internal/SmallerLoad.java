@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +48,9 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
 
     /** Those of any other copy have this much room. */
     private static final double LOOSE = 2;
+
+    /** A fold may give each row this many times its real load. */
+    private static final double UNEVEN = 1.02;
 
     private static final List<String> CONNECTION_LIMITS =
             List.of("router.connect-burst", "router.max-connections", "engine.max-connections");
@@ -193,22 +198,52 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
         return new Script(script.let(), steps, script.limitedWritesMax(), script.burst());
     }
 
-    /** Folds the widest key column that no step uses with a range. */
-    private RowReference folded(RowReference rows, List<WorkloadSpec> all) {
-        int fold = folds.getOrDefault(rows.table().name(), 1);
-        List<KeyRange> columns = rows.table().key();
+    /** Returns the tables whose rows get noticeably more than their real load, because the fold rounds their number down. */
+    Set<String> unevenTables(List<WorkloadSpec> real) {
+        Set<String> uneven = new TreeSet<>();
+        for (WorkloadSpec workload : real) {
+            KeysSpec keys = workload.keys();
+            if (workload.usesKeys()
+                    && isUneven(keys.table(), keys.kind() == KeysSpec.KeyLaw.HOTSPOT ? keys.hotKeys() : keys.space())) {
+                uneven.add(keys.table());
+            }
+            for (TableSpec table : workload.tables()) {
+                int column = foldedColumn(table, real);
+                if (column >= 0
+                        && isUneven(table.name(), table.key().get(column).size())) {
+                    uneven.add(table.name());
+                }
+            }
+        }
+        return uneven;
+    }
+
+    private boolean isUneven(String table, long keys) {
+        int fold = folds.getOrDefault(table, 1);
+        return keys > UNEVEN * fold * (double) Math.max(1, keys / fold);
+    }
+
+    /** Returns the widest key column that no step uses with a range; -1 if there is none. */
+    private static int foldedColumn(TableSpec table, List<WorkloadSpec> all) {
+        List<KeyRange> columns = table.key();
         int widest = -1;
-        for (int i = 0; fold > 1 && i < columns.size(); i++) {
-            if (!hasRange(all, rows.table(), i)
+        for (int i = 0; i < columns.size(); i++) {
+            if (!hasRange(all, table, i)
                     && (widest < 0
                             || columns.get(i).size() > columns.get(widest).size())) {
                 widest = i;
             }
         }
+        return widest;
+    }
+
+    private RowReference folded(RowReference rows, List<WorkloadSpec> all) {
+        int fold = folds.getOrDefault(rows.table().name(), 1);
+        int widest = fold > 1 ? foldedColumn(rows.table(), all) : -1;
         if (widest < 0) {
             return rows;
         }
-        KeyRange column = columns.get(widest);
+        KeyRange column = rows.table().key().get(widest);
         Expression offset = call(Builtin.SUBTRACT, rows.key().get(widest).from(), column.min());
         Expression wrapped =
                 call(Builtin.ADD, call(Builtin.REMAINDER, offset, Math.max(1, column.size() / fold)), column.min());

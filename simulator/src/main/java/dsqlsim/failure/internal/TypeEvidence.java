@@ -2,7 +2,6 @@ package dsqlsim.failure.internal;
 
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
-import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.Figures;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
@@ -20,9 +19,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Counts the requests of each transaction type after a regional failure, which leaves commits slower than they were. A run settles after
- * seconds, whatever its load. That is too short to show that a rare type fails, or that a few percent of a type fail. The evidence that a
- * type needs depends only on its own requests, so other load cannot hide it.
+ * Counts the requests of each transaction type after a lasting failure, which can leave transactions slower than they were. A run settles
+ * after seconds, whatever its load. That is too short to show that a rare type fails, or that a few percent of a type fail. The evidence
+ * that a type needs depends only on its own requests, so other load cannot hide it.
+ *
+ * <p>After a regional failure, every type is watched. After any other, only the types that a scale model thins are watched.
  */
 final class TypeEvidence implements Observer {
     private static final long SECOND = 1_000_000_000L;
@@ -91,6 +92,9 @@ final class TypeEvidence implements Observer {
     private static final class TypeHistory {
         final WorkloadSpec workload;
         final TransactionSpec spec;
+        /** The real requests that one simulated request stands for. */
+        final int weight;
+
         final Counts before = new Counts();
 
         /** The counts after the failure, by the second in which the requests were offered. */
@@ -99,7 +103,8 @@ final class TypeEvidence implements Observer {
         /** The highest latency before the failure; negative without a sample. */
         long usualNanos = -1;
 
-        TypeHistory(WorkloadSpec workload, TransactionSpec spec) {
+        TypeHistory(WorkloadSpec workload, TransactionSpec spec, int weight) {
+            this.weight = weight;
             this.workload = workload;
             this.spec = spec;
         }
@@ -122,7 +127,7 @@ final class TypeEvidence implements Observer {
     private final long failureNanos;
     private final long lateNanos;
     private final double tolerated;
-    private final LoadScale scale;
+    private final boolean regional;
 
     /** By workload, and then by position in its mix. */
     private final List<List<TypeHistory>> types = new ArrayList<>();
@@ -132,7 +137,7 @@ final class TypeEvidence implements Observer {
                 .filter(each -> each.disruption() == failure.disruption())
                 .findFirst();
         this.failureNanos = failure.atNanos();
-        this.scale = scenario.settings().scale();
+        this.regional = failure.disruption() == Disruption.REGION;
         this.lateNanos = objective
                 .map(Scenario.Objective::withinNanos)
                 .filter(each -> each >= 0)
@@ -143,22 +148,44 @@ final class TypeEvidence implements Observer {
                         .filter(each -> each >= 0)
                         .orElse(scenario.settings().number("measure.served-share"));
         for (WorkloadSpec workload : scenario.workloads()) {
-            types.add(workload.transactions().stream()
-                    .map(each -> new TypeHistory(workload, each))
-                    .toList());
+            List<TypeHistory> mix = new ArrayList<>();
+            for (TransactionSpec each : workload.transactions()) {
+                mix.add(new TypeHistory(
+                        workload, each, scenario.settings().scale().weight(types.size(), mix.size())));
+            }
+            types.add(mix);
         }
     }
 
-    /** Returns an observer for one run; empty unless an RTO objective judges a lasting regional failure under a continuous load. */
+    /** Returns an observer for one run; empty unless an RTO objective judges a lasting failure, and a type needs a watch. */
     static Optional<TypeEvidence> of(Scenario scenario) {
-        boolean judged = scenario.objectives().stream()
-                        .anyMatch(each -> each.disruption() == Disruption.REGION && each.rtoNanos() >= 0)
-                && scenario.workloads().stream().noneMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule);
-        return scenario.faults().stream()
-                .filter(each ->
-                        judged && each.disruption() == Disruption.REGION && each.lasts() && !FileFault.isOrder(each))
+        if (scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
+            return Optional.empty();
+        }
+        List<Fault> failures = lastingFailures(scenario);
+        boolean thinned = !scenario.settings().scale().isReal();
+        return failures.stream()
+                .filter(each -> each.disruption() == Disruption.REGION)
                 .findFirst()
+                .or(() -> thinned ? failures.stream().findFirst() : Optional.empty())
                 .map(each -> new TypeEvidence(scenario, each));
+    }
+
+    /** Returns the lasting failures that an RTO objective judges. */
+    static List<Fault> lastingFailures(Scenario scenario) {
+        return scenario.faults().stream()
+                .filter(fault -> fault.lasts()
+                        && !FileFault.isOrder(fault)
+                        && scenario.objectives().stream()
+                                .anyMatch(each -> each.disruption() == fault.disruption() && each.rtoNanos() >= 0))
+                .toList();
+    }
+
+    private List<TypeHistory> watched() {
+        return types.stream()
+                .flatMap(List::stream)
+                .filter(each -> regional || each.weight > 1)
+                .toList();
     }
 
     private Counts counts(Plan plan, long offeredAt) {
@@ -211,28 +238,25 @@ final class TypeEvidence implements Observer {
     /** Returns the type that needs the longest watch; empty if the time since the recovery was long enough for all. */
     Optional<Shortfall> shortfall(long recoveredNanos, double watchedSeconds) {
         List<Shortfall> all = new ArrayList<>();
-        for (int workload = 0; workload < types.size(); workload++) {
-            for (int kind = 0; kind < types.get(workload).size(); kind++) {
-                TypeHistory type = types.get(workload).get(kind);
-                Counts seen = type.since(recoveredNanos);
-                int tries = Math.min(TIMELY_ATTEMPTS, type.workload.retry().attempts());
-                // If no failure is tolerated, no number of requests can show that there is none.
-                boolean suspicious =
-                        tolerated > 0 && (seen.unserved > 0 || CORRELATION * seen.chanceOfAborts(tries) >= tolerated);
-                double wanted = suspicious
-                        ? Math.min(MAX_TOLERATED, MIN_TOLERATED + TOLERATED_PER_FAILURE * seen.unserved) / tolerated
-                        : requestsWithoutSign(type, scale.weight(workload, kind));
-                if (suspicious && seen.aborted == 0) {
-                    // A recovery tolerates stragglers. Failures without aborts have ended once enough requests in a row
-                    // are served.
-                    wanted = Math.min(wanted, seen.requests - seen.servedInARow + RULE_OF_THREE / tolerated);
-                }
-                double rate = seen.requests >= MIN_REQUESTS
-                        ? seen.requests / watchedSeconds
-                        : LoadEstimate.rate(type.workload, type.spec);
-                if (seen.requests < wanted && rate > 0) {
-                    all.add(new Shortfall(type.spec.name(), wanted / rate, suspicious));
-                }
+        for (TypeHistory type : watched()) {
+            Counts seen = type.since(recoveredNanos);
+            int tries = Math.min(TIMELY_ATTEMPTS, type.workload.retry().attempts());
+            // If no failure is tolerated, no number of requests can show that there is none.
+            boolean suspicious = tolerated > 0
+                    && (seen.unserved > 0 || (regional && CORRELATION * seen.chanceOfAborts(tries) >= tolerated));
+            double wanted = suspicious
+                    ? Math.min(MAX_TOLERATED, MIN_TOLERATED + TOLERATED_PER_FAILURE * seen.unserved) / tolerated
+                    : requestsWithoutSign(type);
+            if (suspicious && seen.aborted == 0) {
+                // A recovery tolerates stragglers. Failures without aborts have ended once enough requests in a row
+                // are served.
+                wanted = Math.min(wanted, seen.requests - seen.servedInARow + RULE_OF_THREE / tolerated);
+            }
+            double rate = seen.requests >= MIN_REQUESTS
+                    ? seen.requests / watchedSeconds
+                    : LoadEstimate.rate(type.workload, type.spec);
+            if (seen.requests < wanted && rate > 0) {
+                all.add(new Shortfall(type.spec.name(), wanted / rate, suspicious));
             }
         }
         return all.stream().max(Comparator.comparingDouble(Shortfall::seconds));
@@ -242,30 +266,24 @@ final class TypeEvidence implements Observer {
      * Returns the requests that a type without a sign of trouble needs. A scale model can thin a type until a few percent of timeouts go
      * unseen. Such a type needs the requests that the real load would send, up to the number that rules those failures out.
      */
-    private double requestsWithoutSign(TypeHistory type, int weight) {
-        if (weight == 1 || tolerated == 0) {
+    private double requestsWithoutSign(TypeHistory type) {
+        if (type.weight == 1 || tolerated == 0) {
             return MIN_REQUESTS;
         }
-        double real = weight * LoadEstimate.rate(type.workload, type.spec) * VERDICT_SECONDS;
+        double real = type.weight * LoadEstimate.rate(type.workload, type.spec) * VERDICT_SECONDS;
         return Math.max(MIN_REQUESTS, Math.min(real, RULE_OF_THREE / tolerated));
     }
 
     /** Returns true if the failure added at most half of the tolerated share to each type, so that other seeds need no long run. */
     boolean isClear(long recoveredNanos) {
-        for (List<TypeHistory> ofWorkload : types) {
-            for (TypeHistory type : ofWorkload) {
-                if (type.since(recoveredNanos).unservedShare() > type.before.unservedShare() + tolerated / 2) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return watched().stream()
+                .allMatch(each ->
+                        each.since(recoveredNanos).unservedShare() <= each.before.unservedShare() + tolerated / 2);
     }
 
     /** Returns true if every type whose attempts did not abort was served. Otherwise the load itself may be the cause. */
     boolean hasNoFailures(long recoveredNanos) {
-        return types.stream()
-                .flatMap(List::stream)
+        return watched().stream()
                 .map(each -> each.since(recoveredNanos))
                 .allMatch(each -> each.unserved == 0 || each.aborted > 0);
     }

@@ -136,4 +136,47 @@ class ScaleModelTest {
                 .simulate(Shortening.WAITS)
                 .verdict();
     }
+
+    private static ScaleModel withStock(String topology, int rows, String steps) throws InvalidScenario {
+        return ScaleModel.of(
+                read("""
+                duration: 30s
+                topology: {%s}
+                tables: {product: {key: [1..20000]}, stock: {key: [1..%d]}, orders: {}}
+                workload:
+                  - arrivals: 1000/s
+                    connections: {pool: 400}
+                    transactions:
+                      - {name: browse, weight: 850, steps: [{read: "product(random(1, 20000))"}]}
+                      - {name: order, weight: 150, steps: [%s]}
+                """.formatted(topology, rows, steps.replace("ROW", "'stock(random(1, " + rows + "))'"))));
+    }
+
+    @Test
+    void aSystemThatCanDeadlockKeepsItsRowsAndItsPool() throws InvalidScenario {
+        String aurora = "architecture: aurora-multi-az, regions: [us-east-1]";
+        for (String steps : List.of("{update: ROW}, {update: ROW}", "{update: ROW, times: 2}")) {
+            ScaleModel model = withStock(aurora, 100, steps);
+            assertThat(model.scalesLoad()).as(steps).isFalse();
+            assertThat(model.obstacle()).contains("deadlock");
+            assertThat(model.light().folds()).isEmpty();
+            assertThat(model.light().scale().workloads().get(0).connections()).isEqualTo(1);
+        }
+        assertThat(withStock(aurora, 100, "{update: ROW}, {insert: orders}").scalesLoad())
+                .isTrue();
+        assertThat(withStock(aurora, 10_000_000, "{update: ROW}, {update: ROW}").scalesLoad())
+                .isTrue();
+    }
+
+    @Test
+    void aFoldDoesNotRoundBusyRowsDown() throws InvalidScenario {
+        for (int rows : List.of(63, 99, 137)) {
+            ScaleModel model =
+                    withStock("architecture: dsql-single-region, regions: [us-east-1]", rows, "{update: ROW}");
+            for (SmallerLoad load : List.of(model.light(), model.scaled())) {
+                int fold = load.folds().getOrDefault("stock", 1);
+                assertThat(rows % fold).as("%d rows, folded by %d", rows, fold).isLessThanOrEqualTo(rows / 50);
+            }
+        }
+    }
 }

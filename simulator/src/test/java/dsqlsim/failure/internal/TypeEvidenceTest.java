@@ -31,24 +31,37 @@ class TypeEvidenceTest {
     }
 
     @Test
+    void afterAZoneFailureOnlyAThinnedTypeIsWatched() throws InvalidScenario {
+        assertThat(evidence("zone", "us-east-1a", RunFidelity.FULL)).isEmpty();
+        assertThat(evidence("zone", "us-east-1a", RunFidelity.SCALED)
+                        .orElseThrow()
+                        .shortfall(RECOVERED, 15))
+                .isPresent();
+    }
+
+    @Test
     void aFailureWithoutAnAbortRestartsTheCountOfServedRequests() throws InvalidScenario {
         assertThat(shortfall(RunFidelity.FULL, 390, 99))
                 .hasValueSatisfying(each -> assertThat(each.suspicious()).isTrue());
         assertThat(shortfall(RunFidelity.FULL, 400, 99)).isEmpty();
     }
 
-    /** Reports one request a second after the recovery. The one with the number {@code failing} fails. */
-    private static Optional<Shortfall> shortfall(RunFidelity form, int requests, int failing) throws InvalidScenario {
+    private static Optional<TypeEvidence> evidence(String disruption, String place, RunFidelity form)
+            throws InvalidScenario {
         Scenario real = ScenarioReader.read("system.yaml", """
                 dsqlsim: 1
                 duration: 1m
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
                 workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
-                faults: [{at: 15s, region-outage: us-east-2}]
-                objectives: {region: {rto: 60s}}
-                """, List.of());
-        TypeEvidence evidence =
-                TypeEvidence.of(ScaleModel.of(real).apply(real, form)).orElseThrow();
+                faults: [{at: 15s, %1$s-outage: %2$s}]
+                objectives: {%1$s: {rto: 60s}}
+                """.formatted(disruption, place), List.of());
+        return TypeEvidence.of(ScaleModel.of(real).apply(real, form));
+    }
+
+    /** Reports one request a second after the recovery. The one with the number {@code failing} fails. */
+    private static Optional<Shortfall> shortfall(RunFidelity form, int requests, int failing) throws InvalidScenario {
+        TypeEvidence evidence = evidence("region", "us-east-2", form).orElseThrow();
         for (int number = 0; number < requests; number++) {
             long offered = RECOVERED + (2 + number) * SECOND;
             Attempt attempt = new Attempt(number, PLAN, 1, 0, offered, offered);
