@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code additions}; here each gets its line, and then it must be in everything that the program says and does.
  */
 @Tag("slow")
+@FullOnly
 class AdditionsTest {
     private static final Path SOURCES = Path.of("src/main/java/dsqlsim");
     private static final Path ADDITIONS = Path.of("src/test/resources/dsqlsim/additions");

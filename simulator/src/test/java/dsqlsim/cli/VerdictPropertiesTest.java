@@ -22,6 +22,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -62,6 +63,7 @@ class VerdictPropertiesTest {
     }
 
     @Test
+    @FullOnly
     void theBadgeTheRowsTheRecommendationTheFilesAndTheExitStatusAgree() throws Exception {
         Set<PassStatus> seen = EnumSet.noneOf(PassStatus.class);
         for (int seed = 0; seed < SCENARIOS; seed++) {

@@ -188,6 +188,7 @@ class MechanismTest {
         "candidates-of-old-members, 1100",
         "last-acknowledgement-lost, 800"
     })
+    @FullOnly
     void theRestGoesOn(String name, long least) throws Exception {
         RunResult result = run(read(name, List.of()));
         assertThat(result.safety()).noneMatch(each -> each.verdict() == SafetyVerdict.VIOLATED);

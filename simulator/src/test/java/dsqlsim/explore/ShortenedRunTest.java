@@ -17,6 +17,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
@@ -71,6 +72,7 @@ class ShortenedRunTest {
     }
 
     @Test
+    @FullOnly
     void generatedScenarios() throws InvalidScenario {
         for (Architecture architecture : Architectures.all()) {
             ScenarioDice dice = new ScenarioDice(new Request(

@@ -1,16 +1,25 @@
 package dsqlsim.kit;
 
+import dsqlsim.testing.FullOnly;
+import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 /** The example of docs/contributors/TESTING.md. */
 @Tag("slow")
 class DrawnPropertyTest {
-    @Property(tries = 15)
+    @Property(tries = 3)
     void nothingThatMustHoldBreaks(@ForAll @IntRange(max = 100_000) int number) {
         Dsqlsim.drawn(1, number).run().hasNoViolation();
+    }
+
+    @Test
+    @FullOnly
+    void nothingBreaksInALargerSample() {
+        new Random(1).ints(15, 0, 100_001).forEach(this::nothingThatMustHoldBreaks);
     }
 
     @Property(tries = 15)

@@ -11,6 +11,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -52,6 +53,7 @@ class RateTimesRecoveryTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @FullOnly
     void annualDowntimeIsTheRateTimesTheRtoOfALongRun(int number) throws Exception {
         Random random = new Random(number * 0x9E3779B97F4A7C15L);
         int decision = logUniform(random, 10, 900);

@@ -101,6 +101,7 @@ class SimulatorInBrowserTest {
 
     /** The reports among the answers, too. */
     @Test
+    @FullOnly
     void runsAreToldTheSame() throws InvalidScenario {
         List<String> names =
                 List.of("hub-region-isolation", "cluster-life-cycle", "region-isolation", "hot-key", "lww-clock-skew");
