@@ -120,7 +120,8 @@ final class MeasurementReader {
                                 sample.cause(),
                                 sample.decisive(),
                                 sample.typesVerified(),
-                                sample.unknown());
+                                sample.unknown(),
+                                sample.needsFullSize());
             }
         }
         FailureEffect effect = new FailureEffect(

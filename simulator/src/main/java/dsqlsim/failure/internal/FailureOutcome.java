@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param shortfall the reason why a run that met its objectives proves too little, as a clause; null if there is none
  * @param seconds the duration with which a full run gives the same verdict
  * @param typesVerified true if the run was lengthened until it showed that every transaction type is served
+ * @param needsFullSize see {@link RunSample#needsFullSize}
  */
 public record FailureOutcome(
         ShortRun first,
@@ -31,7 +32,8 @@ public record FailureOutcome(
         RunResult result,
         @Nullable String shortfall,
         double seconds,
-        boolean typesVerified) {
+        boolean typesVerified,
+        boolean needsFullSize) {
     /** Returns true if the outcome comes from a longer run than the scenario describes. */
     public boolean extended() {
         return last.trial() != first.trial();
@@ -66,7 +68,8 @@ public record FailureOutcome(
                 cause,
                 violated || shortfall != null,
                 typesVerified,
-                unknown);
+                unknown,
+                needsFullSize);
     }
 
     /** Returns the reason why the run cannot verify a fault's objective; null if it can. */

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>The light form can only pass, and only if its worst run passes with the real utilizations too.
  *   <li>The scaled form is confirmed at full size if its worst run is close to a limit, or if a queue caused a miss.
+ *   <li>A pass is also confirmed at full size if a thinned transaction type failed outside the outages of any run.
  * </ul>
  */
 public final class FidelityLadder<T> {
@@ -52,6 +53,10 @@ public final class FidelityLadder<T> {
     /** Conflicts have their real rate in every form, so such a miss in the light form counts as the first of two. */
     private boolean lightMissedByConflicts;
 
+    /** A few failures of a thinned type show only in some runs, so this holds for all later forms. */
+    private boolean needsFullSize;
+
+    private boolean missedAtFullSize;
     private boolean confirmsCloseMiss = true;
 
     /** Prepares a test. See {@link ShareTest#of(double, int, RunSource, Function)}. */
@@ -85,7 +90,8 @@ public final class FidelityLadder<T> {
                     return confirmed;
                 }
             }
-            fidelity = above(fidelity);
+            // The scaled form thins the failing type too.
+            fidelity = needsFullSize && missedAtFullSize ? RunFidelity.FULL : above(fidelity);
         }
     }
 
@@ -117,6 +123,7 @@ public final class FidelityLadder<T> {
         };
         return ShareTest.of(required, minRuns, remembering, run -> {
             RunSample sample = sampleOf.apply(run);
+            needsFullSize |= sample.needsFullSize();
             if (sample.passes()) {
                 return sample;
             }
@@ -148,7 +155,8 @@ public final class FidelityLadder<T> {
             }
         }
         for (RunFidelity form = fidelity;
-                form == RunFidelity.LIGHT || (form == RunFidelity.SCALED && isClosePass(sample(worst)));
+                form == RunFidelity.LIGHT
+                        || (form == RunFidelity.SCALED && (needsFullSize || isClosePass(sample(worst))));
                 form = above(form)) {
             double before = sample(worst).used();
             RunSample after = repeat(worst, above(form));
@@ -210,9 +218,12 @@ public final class FidelityLadder<T> {
         return sampleOf.apply(runs.get(number));
     }
 
-    /** Transaction types are not watched again, because they had their real rate of conflicts in the lower form. */
+    /** Transaction types had their real rate of conflicts in the lower form. They are watched again only if a thinned one failed. */
     private RunSample repeat(int number, RunFidelity fidelity) {
-        runs.put(number, source.run(number, number + 1, true, fidelity).get(0));
+        boolean typesVerified = !needsFullSize || fidelity != RunFidelity.FULL;
+        runs.put(number, source.run(number, number + 1, typesVerified, fidelity).get(0));
+        needsFullSize |= sample(number).needsFullSize();
+        missedAtFullSize |= fidelity == RunFidelity.FULL && !sample(number).passes();
         return sample(number);
     }
 }

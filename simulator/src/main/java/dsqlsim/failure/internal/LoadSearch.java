@@ -26,6 +26,11 @@ final class LoadSearch {
     /** A rare type keeps this many transactions per second, or all that it has. */
     private static final double MIN_TYPE_RATE = 0.2;
 
+    /** In a watch, it keeps this many, unless the load then grows by more than {@link #MAX_WATCH_GROWTH}. */
+    private static final double WATCHED_TYPE_RATE = 1;
+
+    private static final double MAX_WATCH_GROWTH = 3;
+
     /** A type also keeps this many transactions within the shortest RTO, so that an outage of that length meets some. */
     private static final double MIN_PER_RTO = 10;
 
@@ -78,6 +83,26 @@ final class LoadSearch {
         minTypeRate = Math.max(MIN_TYPE_RATE, MIN_PER_RTO / rtoSeconds);
         tolerated = 1 - served;
         real = contention(workloads);
+    }
+
+    private LoadSearch(LoadSearch other, double minTypeRate) {
+        scenario = other.scenario;
+        workloads = other.workloads;
+        optimistic = other.optimistic;
+        tolerated = other.tolerated;
+        real = other.real;
+        this.minTypeRate = minTypeRate;
+    }
+
+    /** Returns a light load with more requests of its rare types. The other arguments are those that gave the light load. */
+    SmallerLoad forWatching(SmallerLoad light, double perSecond, int minPool) {
+        boolean sparse = light.scale().workloads().stream()
+                .flatMap(each -> each.types().stream())
+                .anyMatch(each -> each.weight() > 1 && each.rate() / each.weight() < WATCHED_TYPE_RATE / MIN_FACTOR);
+        SmallerLoad denser = sparse
+                ? new LoadSearch(this, Math.max(minTypeRate, WATCHED_TYPE_RATE)).near(perSecond, minPool, false)
+                : light;
+        return MAX_WATCH_GROWTH * denser.factor() >= light.factor() ? denser : light;
     }
 
     private RowContention contention(List<WorkloadSpec> load) {

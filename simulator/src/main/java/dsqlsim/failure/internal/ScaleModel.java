@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A model fits every scenario with the same workloads and architecture, whatever its faults and timers are.
  *
+ * @param watch the light load with more requests of its rare types, which shortens the watch of those types
  * @param heartbeatNanos the interval between the closed timestamps of both forms; 0 if they have the real one
  * @param slowLeaders true if the light form slows the timers of DSQL's leaders, which makes a failover longer
  * @param obstacle the reason why a heavy load is not scaled, as a clause; null if it is scaled or light
@@ -34,17 +35,22 @@ import org.jspecify.annotations.Nullable;
 public record ScaleModel(
         SmallerLoad scaled,
         SmallerLoad light,
+        SmallerLoad watch,
         long heartbeatNanos,
         boolean slowLeaders,
-        @Nullable String obstacle) implements Serializable {
+        @Nullable String obstacle)
+        implements Serializable {
     /** The parameter that turns the model off. */
     public static final String SETTING = "measure.scale-model";
 
     /** The model whose every form is the real system. */
-    public static final ScaleModel NONE = new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, 0, false, null);
+    public static final ScaleModel NONE = unscaled(0, false, null);
 
     private static final double SCALED_RATE = 200;
     private static final double LIGHT_RATE = 20;
+
+    /** A load below this rate is not reduced. */
+    static final double MIN_REDUCED_RATE = 3 * LIGHT_RATE;
 
     /** A smaller pool behaves differently, because a single dead connection is a large part of it. */
     private static final int SCALED_POOL = 20;
@@ -82,13 +88,13 @@ public record ScaleModel(
         double rate = LoadEstimate.rate(scenario);
         String obstacle = obstacle(scenario);
         if (obstacle != null) {
-            return new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, 0, false, rate < HEAVY_RATE ? null : obstacle);
+            return unscaled(0, false, rate < HEAVY_RATE ? null : obstacle);
         }
         long heartbeatNanos = heartbeatNanos(scenario);
         boolean slowLeaders = heartbeatNanos == HEARTBEAT_NANOS
                 && !scenario.topology().design().span().several();
-        if (rate < 3 * LIGHT_RATE) {
-            return new ScaleModel(SmallerLoad.REAL, SmallerLoad.REAL, heartbeatNanos, slowLeaders, null);
+        if (rate < MIN_REDUCED_RATE) {
+            return unscaled(heartbeatNanos, slowLeaders, null);
         }
         LoadSearch search = new LoadSearch(scenario);
         if (search.mayDeadlock()) {
@@ -96,6 +102,7 @@ public record ScaleModel(
             return new ScaleModel(
                     SmallerLoad.REAL,
                     wholePools,
+                    search.forWatching(wholePools, LIGHT_RATE, Integer.MAX_VALUE),
                     heartbeatNanos,
                     slowLeaders,
                     rate < HEAVY_RATE ? null : "its transactions can deadlock on busy rows");
@@ -107,8 +114,25 @@ public record ScaleModel(
                     ? "most of its transactions contend for rows that a smaller load would leave idle"
                     : "its pools, token buckets or contended rows are too few to shrink";
         }
+        if (light.factor() < scaled.factor()) {
+            return new ScaleModel(scaled, scaled, scaled, heartbeatNanos, slowLeaders, obstacle);
+        }
         return new ScaleModel(
-                scaled, light.factor() >= scaled.factor() ? light : scaled, heartbeatNanos, slowLeaders, obstacle);
+                scaled,
+                light,
+                search.forWatching(light, LIGHT_RATE, LIGHT_POOL),
+                heartbeatNanos,
+                slowLeaders,
+                obstacle);
+    }
+
+    private static ScaleModel unscaled(long heartbeatNanos, boolean slowLeaders, @Nullable String obstacle) {
+        return new ScaleModel(
+                SmallerLoad.REAL, SmallerLoad.REAL, SmallerLoad.REAL, heartbeatNanos, slowLeaders, obstacle);
+    }
+
+    private ScaleModel atFullSize(String reason) {
+        return unscaled(0, false, scalesLoad() ? reason : obstacle);
     }
 
     private static @Nullable String obstacle(Scenario scenario) {
@@ -145,31 +169,15 @@ public record ScaleModel(
     /** Returns the model for one scenario of its system. Some faults and all safety checks need the real one. */
     public ScaleModel forFaultsOf(Scenario scenario) {
         if (scenario.faults().stream().anyMatch(each -> each.action() instanceof HotKeys)) {
-            return new ScaleModel(
-                    SmallerLoad.REAL,
-                    SmallerLoad.REAL,
-                    0,
-                    false,
-                    !scalesLoad() ? obstacle : "the fault hot-keys depends on the load of single rows");
+            return atFullSize("the fault hot-keys depends on the load of single rows");
         }
         if (FailureRun.checkedIfUnsafe(scenario).checks()) {
-            return new ScaleModel(
-                    SmallerLoad.REAL,
-                    SmallerLoad.REAL,
-                    0,
-                    false,
-                    !scalesLoad() ? obstacle : "a safety violation is more likely at the real load");
+            return atFullSize("a safety violation is more likely at the real load");
         }
         if (!ShortRun.canExtend(scenario)
                 && !TypeEvidence.lastingFailures(scenario).isEmpty()) {
-            return new ScaleModel(
-                    SmallerLoad.REAL,
-                    SmallerLoad.REAL,
-                    0,
-                    false,
-                    !scalesLoad()
-                            ? obstacle
-                            : "a run with repeating faults cannot be extended until it has seen every transaction type");
+            return atFullSize(
+                    "a run with repeating faults cannot be extended until it has seen every transaction type");
         }
         // Users move to a standby more slowly than any leader is replaced, and such runs are long.
         boolean movesUsers = scenario.workloads().stream().anyMatch(WorkloadSpec::hosted)
@@ -180,7 +188,7 @@ public record ScaleModel(
                                 && each.rtoNanos() >= 0
                                 && each.rtoNanos() < LONG_RTO_NANOS);
         return movesUsers && heartbeatNanos == HEARTBEAT_NANOS
-                ? new ScaleModel(scaled, light, heartbeatNanos, true, obstacle)
+                ? new ScaleModel(scaled, light, watch, heartbeatNanos, true, obstacle)
                 : this;
     }
 
@@ -206,7 +214,7 @@ public record ScaleModel(
 
     /** Returns this model with the real heartbeats, which safety checks need. */
     ScaleModel withRealHeartbeats() {
-        return new ScaleModel(scaled, light, 0, false, obstacle);
+        return new ScaleModel(scaled, light, watch, 0, false, obstacle);
     }
 
     /** Returns the real transactions per simulated one. */
@@ -239,6 +247,12 @@ public record ScaleModel(
             }
         }
         return smaller.toBuilder().settings(settings).build();
+    }
+
+    /** Returns a scenario in the form in which its transaction types are watched. */
+    Scenario forWatching(Scenario scenario) {
+        return new ScaleModel(scaled, watch, watch, heartbeatNanos, slowLeaders, obstacle)
+                .apply(scenario, RunFidelity.LIGHT);
     }
 
     /** Returns the notes that say where the figures of some architectures come from. Architectures with the same note share it. */

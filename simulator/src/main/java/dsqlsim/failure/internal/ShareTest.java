@@ -63,6 +63,7 @@ public final class ShareTest {
      * @param decisive true if this run alone gives the verdict: it violated a safety check, or it exhausted its budget
      * @param typesVerified true if the run was long enough to show that every transaction type is served
      * @param unknown the reason for an unknown verdict, or null
+     * @param needsFullSize true if a thinned transaction type failed outside every outage. The real load may measure a longer outage.
      */
     public record RunSample(
             @Nullable Verdict verdict,
@@ -70,10 +71,22 @@ public final class ShareTest {
             CauseKind cause,
             boolean decisive,
             boolean typesVerified,
-            @Nullable String unknown)
+            @Nullable String unknown,
+            boolean needsFullSize)
             implements Serializable {
         /** The sample of a run that no objective judges. */
         public static final RunSample UNJUDGED = new RunSample(null, 0, CauseKind.OTHER, false, false, null);
+
+        /** Creates the sample of a run that needs no run at full size. */
+        public RunSample(
+                @Nullable Verdict verdict,
+                double used,
+                CauseKind cause,
+                boolean decisive,
+                boolean typesVerified,
+                @Nullable String unknown) {
+            this(verdict, used, cause, decisive, typesVerified, unknown, false);
+        }
 
         public boolean passes() {
             return verdict == null || verdict == Verdict.MET;
@@ -91,7 +104,7 @@ public final class ShareTest {
 
         /** Returns this run as one that ends the test with its own verdict. */
         public RunSample asDecisive() {
-            return new RunSample(verdict, used, cause, true, typesVerified, unknown);
+            return new RunSample(verdict, used, cause, true, typesVerified, unknown, needsFullSize);
         }
     }
 
@@ -237,8 +250,8 @@ public final class ShareTest {
 
     private int runsToPass() {
         if (!close) {
-            return (int) Math.max(
-                    1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));
+            return (int)
+                    Math.max(1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));
         }
         double good = GOOD_PART * tolerated;
         double bad = 2 * tolerated;

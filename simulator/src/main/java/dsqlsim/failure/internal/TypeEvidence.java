@@ -1,7 +1,10 @@
 package dsqlsim.failure.internal;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.measure.UsersAway;
 import dsqlsim.report.Figures;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
@@ -15,15 +18,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
- * Counts the requests of each transaction type after a lasting failure, which can leave transactions slower than they were. A run settles
+ * Counts the requests of each transaction type after a failure, which can leave transactions slower than they were. A run settles
  * after seconds, whatever its load. That is too short to show that a rare type fails, or that a few percent of a type fail. The evidence
  * that a type needs depends only on its own requests, so other load cannot hide it.
  *
- * <p>After a regional failure, every type is watched. After any other, only the types that a scale model thins are watched.
+ * <p>After a lasting regional failure, every type is watched. After any other, only the types that a scale model thins are watched.
  */
 final class TypeEvidence implements Observer {
     private static final long SECOND = 1_000_000_000L;
@@ -50,8 +57,15 @@ final class TypeEvidence implements Observer {
 
     /** The runs of a verdict watch the recovered system for about this long in all. */
     private static final double VERDICT_SECONDS = 300;
+
     /** Requests right after a recovery still queue behind its backlog. */
     private static final long BACKLOG_SECONDS = 2;
+
+    /** Failures within this time of an outage, or of a change of state, belong to it. */
+    private static final long DISTURBED_SECONDS = 5;
+
+    /** From this many requests on, a type's measured rate is more precise than its estimate. */
+    private static final int MEASURABLE_REQUESTS = 30;
 
     /**
      * A type of which a run has seen too little.
@@ -92,8 +106,12 @@ final class TypeEvidence implements Observer {
     private static final class TypeHistory {
         final WorkloadSpec workload;
         final TransactionSpec spec;
+
         /** The real requests that one simulated request stands for. */
         final int weight;
+
+        /** True if the run whose verdict is wanted has fewer of these requests than the real load. */
+        final boolean thinned;
 
         final Counts before = new Counts();
 
@@ -103,16 +121,17 @@ final class TypeEvidence implements Observer {
         /** The highest latency before the failure; negative without a sample. */
         long usualNanos = -1;
 
-        TypeHistory(WorkloadSpec workload, TransactionSpec spec, int weight) {
+        TypeHistory(WorkloadSpec workload, TransactionSpec spec, int weight, boolean thinned) {
             this.weight = weight;
+            this.thinned = thinned;
             this.workload = workload;
             this.spec = spec;
         }
 
-        Counts since(long nanos) {
+        Counts sum(LongPredicate seconds) {
             Counts sum = new Counts();
             bySecond.forEach((second, each) -> {
-                if (second >= nanos / SECOND + BACKLOG_SECONDS) {
+                if (seconds.test(second)) {
                     sum.requests += each.requests;
                     sum.unserved += each.unserved;
                     sum.attempts += each.attempts;
@@ -127,17 +146,22 @@ final class TypeEvidence implements Observer {
     private final long failureNanos;
     private final long lateNanos;
     private final double tolerated;
+    private final boolean lasting;
     private final boolean regional;
 
     /** By workload, and then by position in its mix. */
     private final List<List<TypeHistory>> types = new ArrayList<>();
 
-    private TypeEvidence(Scenario scenario, Fault failure) {
+    /** The seconds in which a fault began or ended, the database changed its state, or users were moved. */
+    private final NavigableSet<Long> changes = new TreeSet<>();
+
+    private TypeEvidence(Scenario scenario, Fault failure, LoadScale judged) {
         Optional<Scenario.Objective> objective = scenario.objectives().stream()
                 .filter(each -> each.disruption() == failure.disruption())
                 .findFirst();
         this.failureNanos = failure.atNanos();
-        this.regional = failure.disruption() == Disruption.REGION;
+        this.lasting = failure.lasts();
+        this.regional = lasting && failure.disruption() == Disruption.REGION;
         this.lateNanos = objective
                 .map(Scenario.Objective::withinNanos)
                 .filter(each -> each >= 0)
@@ -151,40 +175,64 @@ final class TypeEvidence implements Observer {
             List<TypeHistory> mix = new ArrayList<>();
             for (TransactionSpec each : workload.transactions()) {
                 mix.add(new TypeHistory(
-                        workload, each, scenario.settings().scale().weight(types.size(), mix.size())));
+                        workload,
+                        each,
+                        scenario.settings().scale().weight(types.size(), mix.size()),
+                        judged.weight(types.size(), mix.size()) > 1));
             }
             types.add(mix);
         }
     }
 
-    /** Returns an observer for one run; empty unless an RTO objective judges a lasting failure, and a type needs a watch. */
-    static Optional<TypeEvidence> of(Scenario scenario) {
+    /**
+     * Returns an observer for one run; empty unless an RTO objective judges a failure, and a type needs a watch.
+     *
+     * @param judged the load of the run whose verdict is wanted
+     */
+    static Optional<TypeEvidence> of(Scenario scenario, LoadScale judged) {
         if (scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
             return Optional.empty();
         }
-        List<Fault> failures = lastingFailures(scenario);
-        boolean thinned = !scenario.settings().scale().isReal();
-        return failures.stream()
+        return lastingFailures(scenario).stream()
                 .filter(each -> each.disruption() == Disruption.REGION)
                 .findFirst()
-                .or(() -> thinned ? failures.stream().findFirst() : Optional.empty())
-                .map(each -> new TypeEvidence(scenario, each));
+                .or(() -> judged.isReal()
+                        ? Optional.empty()
+                        : judgedFailures(scenario).findFirst())
+                .map(each -> new TypeEvidence(scenario, each, judged));
+    }
+
+    private static Stream<Fault> judgedFailures(Scenario scenario) {
+        return scenario.faults().stream().filter(each -> rtoNanos(scenario, each) >= 0);
     }
 
     /** Returns the lasting failures that an RTO objective judges. */
     static List<Fault> lastingFailures(Scenario scenario) {
-        return scenario.faults().stream()
-                .filter(fault -> fault.lasts()
-                        && !FileFault.isOrder(fault)
-                        && scenario.objectives().stream()
-                                .anyMatch(each -> each.disruption() == fault.disruption() && each.rtoNanos() >= 0))
+        return judgedFailures(scenario)
+                .filter(each -> each.lasts() && !FileFault.isOrder(each))
                 .toList();
+    }
+
+    /** Returns the other faults that an RTO objective judges. They end by themselves, or are orders. */
+    static List<Fault> temporaryFailures(Scenario scenario) {
+        return judgedFailures(scenario)
+                .filter(each -> !each.lasts() || FileFault.isOrder(each))
+                .toList();
+    }
+
+    /** Returns the RTO objective of a fault; negative without one. */
+    static long rtoNanos(Scenario scenario, Fault fault) {
+        return scenario.objectives().stream()
+                .filter(each -> each.disruption() == fault.disruption())
+                .mapToLong(Scenario.Objective::rtoNanos)
+                .max()
+                .orElse(-1);
     }
 
     private List<TypeHistory> watched() {
         return types.stream()
                 .flatMap(List::stream)
-                .filter(each -> regional || each.weight > 1)
+                .filter(each -> regional || each.thinned)
                 .toList();
     }
 
@@ -193,6 +241,42 @@ final class TypeEvidence implements Observer {
         return offeredAt < failureNanos
                 ? type.before
                 : type.bySecond.computeIfAbsent(offeredAt / SECOND, second -> new Counts());
+    }
+
+    @Override
+    public void injected(int fault, long now) {
+        changes.add(now / SECOND);
+    }
+
+    @Override
+    public void healed(int fault, long now) {
+        changes.add(now / SECOND);
+    }
+
+    @Override
+    public void happened(String type, int node, int shard, long epoch, long now) {
+        // The standbys of an isolated region start elections without end.
+        if (!type.equals(EventTypes.CANDIDACY)) {
+            changes.add(now / SECOND);
+        }
+    }
+
+    @Override
+    public void noted(String type, String subject, String detail, long now) {
+        if (type.equals(EventTypes.TRAFFIC_SWITCHED)) {
+            changes.add(now / SECOND);
+        }
+    }
+
+    private boolean isNearChange(long second) {
+        return !changes.subSet(second - DISTURBED_SECONDS, true, second + DISTURBED_SECONDS, true)
+                .isEmpty();
+    }
+
+    /** Returns the counts after a recovery. A returning region causes a short stall long after its fault, which says nothing about a type. */
+    private Counts since(TypeHistory type, long recoveredNanos) {
+        return type.sum(
+                second -> second >= recoveredNanos / SECOND + BACKLOG_SECONDS && (lasting || !isNearChange(second)));
     }
 
     @Override
@@ -239,7 +323,7 @@ final class TypeEvidence implements Observer {
     Optional<Shortfall> shortfall(long recoveredNanos, double watchedSeconds) {
         List<Shortfall> all = new ArrayList<>();
         for (TypeHistory type : watched()) {
-            Counts seen = type.since(recoveredNanos);
+            Counts seen = since(type, recoveredNanos);
             int tries = Math.min(TIMELY_ATTEMPTS, type.workload.retry().attempts());
             // If no failure is tolerated, no number of requests can show that there is none.
             boolean suspicious = tolerated > 0
@@ -252,7 +336,7 @@ final class TypeEvidence implements Observer {
                 // are served.
                 wanted = Math.min(wanted, seen.requests - seen.servedInARow + RULE_OF_THREE / tolerated);
             }
-            double rate = seen.requests >= MIN_REQUESTS
+            double rate = seen.requests >= MEASURABLE_REQUESTS
                     ? seen.requests / watchedSeconds
                     : LoadEstimate.rate(type.workload, type.spec);
             if (seen.requests < wanted && rate > 0) {
@@ -267,7 +351,7 @@ final class TypeEvidence implements Observer {
      * unseen. Such a type needs the requests that the real load would send, up to the number that rules those failures out.
      */
     private double requestsWithoutSign(TypeHistory type) {
-        if (type.weight == 1 || tolerated == 0) {
+        if (!type.thinned || tolerated == 0) {
             return MIN_REQUESTS;
         }
         double real = type.weight * LoadEstimate.rate(type.workload, type.spec) * VERDICT_SECONDS;
@@ -278,13 +362,36 @@ final class TypeEvidence implements Observer {
     boolean isClear(long recoveredNanos) {
         return watched().stream()
                 .allMatch(each ->
-                        each.since(recoveredNanos).unservedShare() <= each.before.unservedShare() + tolerated / 2);
+                        since(each, recoveredNanos).unservedShare() <= each.before.unservedShare() + tolerated / 2);
+    }
+
+    /**
+     * Returns true if a thinned type failed too often from some time on, apart from the outages that a change of state began. It has too few requests for such
+     * failures to form an outage, and a failure that ends cannot be watched for longer.
+     */
+    boolean failsOutside(List<UsersAway> outages, long fromNanos) {
+        List<UsersAway> explained = outages.stream()
+                .filter(each -> isNearChange((long) each.from()))
+                .toList();
+        LongPredicate undisturbed = second -> second >= fromNanos / SECOND
+                && !isNearChange(second)
+                && explained.stream()
+                        .allMatch(each ->
+                                second < each.from() - DISTURBED_SECONDS || second > each.to() + DISTURBED_SECONDS);
+        // A long watch after the last change would dilute the share.
+        LongPredicate beforeLastChange = undisturbed.and(second -> changes.ceiling(second) != null);
+        return watched().stream()
+                .filter(each -> each.thinned)
+                .anyMatch(each -> Math.max(
+                                each.sum(undisturbed).unservedShare(),
+                                each.sum(beforeLastChange).unservedShare())
+                        > each.before.unservedShare() + tolerated / 2);
     }
 
     /** Returns true if every type whose attempts did not abort was served. Otherwise the load itself may be the cause. */
     boolean hasNoFailures(long recoveredNanos) {
         return watched().stream()
-                .map(each -> each.since(recoveredNanos))
+                .map(each -> since(each, recoveredNanos))
                 .allMatch(each -> each.unserved == 0 || each.aborted > 0);
     }
 }

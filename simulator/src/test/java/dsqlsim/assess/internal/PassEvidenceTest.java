@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag("campaign")
 class PassEvidenceTest {
     /** DNS caching groups the RTOs of this system, so a few runs can show almost no spread. */
-    private static final String AURORA = """
+    private static final String AURORA =
+            """
             dsqlsim: 1
             seed: %d
             duration: 30s
@@ -27,7 +28,8 @@ class PassEvidenceTest {
             objectives: {zone: {rto: %sms}, application: {rto: 1h}}
             """;
 
-    private static final String RARE_TYPE = """
+    private static final String RARE_TYPE =
+            """
             dsqlsim: 1
             duration: 30s
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
@@ -54,6 +56,31 @@ class PassEvidenceTest {
                         .passes())
                 .count();
     }
+
+    /** In another region, 4 % of the rare type time out. */
+    private static final String SLOW_TAIL =
+            """
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                tables: {product: {key: [1..20000]}}
+                workload:
+                  - name: web
+                    arrivals: 1500/s
+                    timeout: 2s
+                    retry: {attempts: 4, base: 100ms, cap: 1s}
+                    routing: {failover: [us-east-2]}
+                    connections: {pool: 400}
+                    application: external
+                    transactions:
+                      - {name: browse, weight: 1490, steps: [{read: "product(random(1, 20000))"}]}
+                      - name: history
+                        weight: 10
+                        steps:
+                          - read: product(random(1, 20000))
+                          - {when: "random(1, 100) <= 4", times: 200, read: "product(random(1, 20000))"}
+                objectives: {region: {rto: 60s}}
+                """;
 
     @Test
     void theVerdictFollowsTheShareOfFailuresThatMiss() {
@@ -106,28 +133,7 @@ class PassEvidenceTest {
     @FullOnly
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void unrelatedLoadDoesNotHideATypeThatSometimesTimesOut() {
-        SystemFile system = Assessments.system("""
-                dsqlsim: 1
-                duration: 30s
-                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
-                tables: {product: {key: [1..20000]}}
-                workload:
-                  - name: web
-                    arrivals: 1500/s
-                    timeout: 2s
-                    retry: {attempts: 4, base: 100ms, cap: 1s}
-                    routing: {failover: [us-east-2]}
-                    connections: {pool: 400}
-                    application: external
-                    transactions:
-                      - {name: browse, weight: 1490, steps: [{read: "product(random(1, 20000))"}]}
-                      - name: history
-                        weight: 10
-                        steps:
-                          - read: product(random(1, 20000))
-                          - {when: "random(1, 100) <= 4", times: 200, read: "product(random(1, 20000))"}
-                objectives: {region: {rto: 60s}}
-                """);
+        SystemFile system = Assessments.system(SLOW_TAIL);
         TargetTrial trial = Assessments.firstTarget(system, "region");
         assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
         // A longer try must not end in a quiet period between two timeouts.
@@ -138,6 +144,20 @@ class PassEvidenceTest {
                             .verdict())
                     .isEqualTo(Verdict.MISSED);
         }
+    }
+
+    @Test
+    @FullOnly
+    void aFailureThatEndsDoesNotHideATypeThatSometimesTimesOut() {
+        String temporary = SLOW_TAIL + "faults: [{id: own, at: 15s, region-outage: us-east-1, for: 150s}]\n";
+        assertThat(Assessments.firstTarget(Assessments.system(temporary), "own")
+                        .measured()
+                        .verdict())
+                .isEqualTo(Verdict.MISSED);
+
+        TargetTrial healthy = Assessments.firstTarget(Assessments.system(temporary.replace("<= 4", "<= 0")), "own");
+        assertThat(healthy.measured().verdict()).isEqualTo(Verdict.MET);
+        assertThat(healthy.shown().run().fidelity()).isEqualTo(RunFidelity.SCALED);
     }
 
     @Test

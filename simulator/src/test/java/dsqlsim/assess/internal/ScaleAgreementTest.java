@@ -9,6 +9,7 @@ import static dsqlsim.assess.internal.ScaleCell.LOG;
 import static dsqlsim.assess.internal.ScaleCell.LWW;
 import static dsqlsim.assess.internal.ScaleCell.READ;
 import static dsqlsim.assess.internal.ScaleCell.SELF_MANAGED;
+import static dsqlsim.assess.internal.ScaleCell.TAIL;
 import static dsqlsim.assess.internal.ScaleCell.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,7 +111,14 @@ class ScaleAgreementTest {
             new ScaleCell("timeouts on a busy writer", AURORA, "busy", "rto: 10s")
                     .load(1_000, POOL + ", timeout: 20ms, retry: none", READ.formatted(1))
                     .set("engine.capacity: 1, engine.statement-time: exponential(0.3ms)")
-                    .fault("slow: {role: writer, factor: x2.8}"));
+                    .fault("slow: {role: writer, factor: x2.8}"),
+            new ScaleCell("rare timeouts after a region loss", DSQL_REGIONS, "region", "rto: 60s")
+                    .load(1_000, POOL, READ.formatted(990), TAIL.formatted(10, 4)),
+            new ScaleCell("rare timeouts until a region returns", DSQL_REGIONS, "own", "rto: 60s")
+                    .load(1_000, POOL, READ.formatted(990), TAIL.formatted(10, 8))
+                    .fault("region-outage: us-east-1, for: 150s"),
+            new ScaleCell("rare type without timeouts in a failback", DSQL_REGIONS, "failback", "rto: 60s")
+                    .load(1_000, POOL, READ.formatted(990), TAIL.formatted(10, 0)));
 
     @Test
     void noCellPassesThatFailsAtFullSize() {

@@ -17,6 +17,13 @@ final class ScaleCell {
     static final String HOT = "{name: hot, weight: %s, steps: [{update: counter(1)}]}";
     static final String LOG = "{name: log, weight: %s, steps: [{insert: event, batch: %s}]}";
 
+    /** A type of which some percent make so many round trips that they time out in another region. */
+    static final String TAIL =
+            "{name: tail, weight: %s, steps: [{read: item(1)}, {when: 'random(1, 100) <= %s', times: 200, read: 'item(random(1, 2000000))'}]}";
+
+    private static final String TRANSFER =
+            "{name: transfer, weight: %s, steps: [{update: 'account(random(1, %s))', times: 2}]}";
+
     private static final List<String> ARCHITECTURES = List.of(DSQL, DSQL_REGIONS, AURORA, GLOBAL, SELF_MANAGED, LWW);
 
     final String name;
@@ -35,7 +42,7 @@ final class ScaleCell {
         this.objective = objective;
     }
 
-    /** Returns a cell whose system has a tight pool, a quota, a busy writer or a rare hot row, or several of them. */
+    /** Returns a cell whose system has a tight pool, a quota, a busy writer, a rare hot row, a slow tail or a small busy table, or several of them. */
     static ScaleCell generated(int number) {
         SplittableRandom random = new SplittableRandom(number);
         String architecture = ARCHITECTURES.get(number % ARCHITECTURES.size());
@@ -69,6 +76,12 @@ final class ScaleCell {
         }
         if (architecture.equals(SELF_MANAGED)) {
             cell.set("self-managed.standby: async, self-managed.failover: automatic");
+        }
+        if (random.nextInt(4) == 0) {
+            mix.add(TAIL.formatted(random.nextInt(5, 30), random.nextInt(3, 12)));
+        }
+        if (random.nextInt(6) == 0) {
+            mix.add(TRANSFER.formatted(random.nextInt(10, 60), random.nextInt(150, 2_000)));
         }
         return cell.load(rate, "connections: {pool: " + pool + "}", mix.toArray(String[]::new));
     }
@@ -117,11 +130,12 @@ final class ScaleCell {
                 duration: 60s
                 warmup: 5s
                 topology: {architecture: %1$s, regions: [us-east-1%2$s]%3$s}
-                tables: {item: {key: [1..2000000]}, counter: {key: [1..1]}, event: {}}
+                tables: {item: {key: [1..2000000]}, account: {key: [1..2000]}, counter: {key: [1..1]}, event: {}}
                 workload: [%4$s]
                 settings: {%5$s}
                 objectives: {infrastructure: {%6$s}, zone: {%6$s}, region: {%6$s}, application: {%6$s}}
-                """.formatted(
+                """
+                        .formatted(
                                 architecture,
                                 hasRegions(architecture) ? ", us-east-2" : "",
                                 (architecture.equals(DSQL_REGIONS) ? ", witness: us-west-2" : "") + topology,

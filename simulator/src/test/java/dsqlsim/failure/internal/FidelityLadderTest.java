@@ -25,12 +25,15 @@ class FidelityLadderTest {
 
     @BeforeAll
     static void buildModel() throws InvalidScenario {
-        model = ScaleModel.of(ScenarioReader.read("large.yaml", """
+        model = ScaleModel.of(ScenarioReader.read(
+                "large.yaml",
+                """
             dsqlsim: 1
             duration: 1m
             topology: {architecture: dsql-single-region, regions: [us-east-1]}
             workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
-            """, List.of()));
+            """,
+                List.of()));
     }
 
     @Test
@@ -79,6 +82,16 @@ class FidelityLadderTest {
                         .verdict())
                 .isEqualTo(Verdict.MISSED);
         assertThat(made).contains(RunFidelity.FULL);
+    }
+
+    @Test
+    void oneRunWithFailuresOfAThinnedTypeNeedsFullSize() {
+        RunSample failing = new RunSample(Verdict.MET, 0.1, CauseKind.OTHER, false, false, null, true);
+        ladder(run -> CLEAR, CLEAR).from(RunFidelity.LIGHT);
+        assertThat(made).doesNotContain(RunFidelity.FULL);
+
+        ladder(run -> run == 7 ? failing : CLEAR, CLEAR).from(RunFidelity.LIGHT);
+        assertThat(made).containsOnlyOnce(RunFidelity.FULL);
     }
 
     private FidelityLadder<RunSample> ladder(IntFunction<RunSample> light, RunSample heavier) {

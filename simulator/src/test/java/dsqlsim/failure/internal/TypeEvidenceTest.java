@@ -3,6 +3,7 @@ package dsqlsim.failure.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.failure.internal.TypeEvidence.Shortfall;
+import dsqlsim.measure.UsersAway;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -46,21 +47,43 @@ class TypeEvidenceTest {
         assertThat(shortfall(RunFidelity.FULL, 400, 99)).isEmpty();
     }
 
+    @Test
+    void aFailureCountsAsHiddenUnlessAChangeOfStateExplainsIt() throws InvalidScenario {
+        TypeEvidence evidence = observed(RunFidelity.LIGHT, 100, 50);
+        List<UsersAway> ownOutage = List.of(new UsersAway(71, 74));
+        assertThat(evidence.failsOutside(ownOutage, 0)).isTrue();
+        assertThat(evidence.failsOutside(List.of(), 80 * SECOND)).isFalse();
+
+        evidence.injected(0, 15 * SECOND);
+        assertThat(evidence.failsOutside(List.of(new UsersAway(15, 70)), 0)).isFalse();
+        evidence.healed(0, 70 * SECOND);
+        assertThat(evidence.failsOutside(List.of(), 0)).isFalse();
+    }
+
     private static Optional<TypeEvidence> evidence(String disruption, String place, RunFidelity form)
             throws InvalidScenario {
-        Scenario real = ScenarioReader.read("system.yaml", """
+        Scenario real = ScenarioReader.read(
+                "system.yaml",
+                """
                 dsqlsim: 1
                 duration: 1m
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
                 workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
                 faults: [{at: 15s, %1$s-outage: %2$s}]
                 objectives: {%1$s: {rto: 60s}}
-                """.formatted(disruption, place), List.of());
-        return TypeEvidence.of(ScaleModel.of(real).apply(real, form));
+                """
+                        .formatted(disruption, place),
+                List.of());
+        Scenario smaller = ScaleModel.of(real).apply(real, form);
+        return TypeEvidence.of(smaller, smaller.settings().scale());
+    }
+
+    private static Optional<Shortfall> shortfall(RunFidelity form, int requests, int failing) throws InvalidScenario {
+        return observed(form, requests, failing).shortfall(RECOVERED, requests);
     }
 
     /** Reports one request a second after the recovery. The one with the number {@code failing} fails. */
-    private static Optional<Shortfall> shortfall(RunFidelity form, int requests, int failing) throws InvalidScenario {
+    private static TypeEvidence observed(RunFidelity form, int requests, int failing) throws InvalidScenario {
         TypeEvidence evidence = evidence("region", "us-east-2", form).orElseThrow();
         for (int number = 0; number < requests; number++) {
             long offered = RECOVERED + (2 + number) * SECOND;
@@ -68,6 +91,6 @@ class TypeEvidenceTest {
             attempt.endedAt = offered + SECOND / 100;
             evidence.finished(number, attempt, number != failing, 1);
         }
-        return evidence.shortfall(RECOVERED, requests);
+        return evidence;
     }
 }

@@ -1,0 +1,226 @@
+package dsqlsim.failure.internal;
+
+import static dsqlsim.failure.internal.FailureRun.CONFIRMATION_NANOS;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Judge;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Story;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Options;
+import dsqlsim.run.ShortRun;
+import dsqlsim.run.Shortening;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Makes the tries of one {@link FailureRun}. All have the same seed. It repeats a try with a later end while an outage is open. */
+final class RunExtension {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** The upper limit of a run. */
+    static final long MAX_NANOS = 60 * 86_400 * SECOND;
+
+    /** A run that is too short is repeated with this many times its length since the last fault change. */
+    static final int GROWTH = 4;
+
+    /** An outage of a running database is watched for this long before it can count as permanent. */
+    private static final long MIN_WATCH_NANOS = 120 * SECOND;
+
+    /** With {@link #forDowntime}, an outage that outlasts the last repair is watched for this long. */
+    private static final long AFTER_REPAIR_NANOS = 3_000 * SECOND;
+
+    /** The transactions that a run may spend on measuring an outage whose verdict is already known. */
+    private static final double MEASURING_TRANSACTIONS = 200_000;
+
+    /** The transactions that a run may spend on reaching a verdict. */
+    static final double JUDGING_TRANSACTIONS = 5_000_000;
+
+    /** The heartbeats of an idle DSQL cluster cost as much as this many transactions per second. */
+    private static final double HEARTBEAT_TRANSACTIONS = 200;
+
+    /** One try, with the observer that counted its transaction types. */
+    record Try(ShortRun run, Optional<TypeEvidence> types, RunResult result, double seconds) {
+        long endNanos() {
+            return (long) (result.run().simulated() * 1e9);
+        }
+
+        boolean meetsObjectives() {
+            return Judge.objectives(result.faults(), result.workloads()) == Verdict.MET;
+        }
+    }
+
+    private final Scenario scenario;
+    private final long seed;
+    private final Options options;
+    private final boolean judging;
+    private final Supplier<Optional<TypeEvidence>> evidence;
+
+    /** {@code evidence} gives the observer of each try. With {@code judging} false, no objective or budget limits a try. */
+    RunExtension(
+            Scenario scenario, long seed, Options options, boolean judging, Supplier<Optional<TypeEvidence>> evidence) {
+        this.scenario = scenario;
+        this.seed = seed;
+        this.options = options;
+        this.judging = judging;
+        this.evidence = evidence;
+    }
+
+    /** Makes the first try, which alone has the given options. */
+    Try first(long limit, Shortening shortening) {
+        return attempt(scenario.lasting(limit), options, shortening);
+    }
+
+    private Try attempt(Scenario tried, Options with, Shortening shortening) {
+        Optional<TypeEvidence> types = evidence.get();
+        ShortRun run = ShortRun.of(
+                tried,
+                scenario.topology().design(),
+                seed,
+                types.map(with::observing).orElse(with),
+                shortening);
+        RunResult result = run.trial().result();
+        return new Try(run, types, result, result.run().simulated());
+    }
+
+    private Try again(long limit, Shortening shortening) {
+        Options with = FailureRun.checkedIfUnsafe(scenario);
+        return attempt(
+                scenario.without(List.of()).lasting(limit),
+                options.controlRuns() ? with : with.withoutControlRuns(),
+                shortening);
+    }
+
+    /** Makes a try with a later end, and follows an outage that is open at that end. */
+    Try longer(long limit, Shortening shortening) {
+        return followed(again(limit, shortening), limit, shortening);
+    }
+
+    /** Returns true if a try ended before its outage did, or too soon to confirm the recovery. */
+    boolean isOpen(Try tried) {
+        if (!judging) {
+            return tried.run.trial().away().stream().anyMatch(each -> Double.isInfinite(each.to()));
+        }
+        return tried.result.faults().stream().anyMatch(RunExtension::isOpen);
+    }
+
+    private static boolean isOpen(FaultResult fault) {
+        return fault.noEffect() == null
+                && (Double.isInfinite(FailureOutcome.downtimeSeconds(fault))
+                        || fault.rtoUnknown() != null && !Story.wasRejected(fault));
+    }
+
+    /** Repeats a try with a later end while its outage is open, and a later end can show more. */
+    Try followed(Try first, long firstLimit, Shortening firstShortening) {
+        Try tried = first;
+        long limit = firstLimit;
+        Shortening shortening = firstShortening;
+        // A watch of the transaction types finds outages after quiet periods. A try that ends in such a period would
+        // hide them.
+        boolean watching = firstShortening == Shortening.WHILE_DOWN;
+        Shortening waiting = watching ? firstShortening : Shortening.WAITS;
+        while (isOpen(tried)) {
+            ShortRun run = tried.run;
+            long lastChange = lastChangeNanos();
+            long watched = tried.endNanos() - lastChange;
+            long objectiveEnd = objectiveEndNanos(tried);
+            boolean undecided = tried.endNanos() < objectiveEnd - SECOND;
+            long grown = Math.min(MAX_NANOS, lastChange + GROWTH * Math.max(limit - lastChange, CONFIRMATION_NANOS));
+            double affordable = affordableNanos(run, undecided ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS);
+            long recovered =
+                    !watching && run.down() && scenario.around().monitors().isEmpty() ? MAX_NANOS : grown;
+            boolean reachedLimit = tried.endNanos() >= limit - SECOND && limit < MAX_NANOS;
+            if (run.recovering() && reachedLimit && recovered <= affordable) {
+                limit = recovered;
+                shortening = watching ? waiting : Shortening.UNTIL_RECOVERED;
+            } else if (!judging && reachedLimit && watched < AFTER_REPAIR_NANOS) {
+                limit = Math.min(grown, lastChange + AFTER_REPAIR_NANOS + SECOND);
+                shortening = Shortening.WAITS;
+            } else if (undecided && isPermanent(tried, watched)) {
+                List<FaultResult> judged =
+                        tried.result.faults().stream().map(Judge::neverRecovers).toList();
+                return new Try(run, tried.types, tried.result.with(judged), objectiveEnd / 1e9);
+            } else if (undecided
+                    && (objectiveEnd <= affordable || watched < MIN_WATCH_NANOS)
+                    && !(shortening == waiting && limit >= objectiveEnd)) {
+                limit = shortening == Shortening.UNTIL_RECOVERED ? objectiveEnd : Math.min(objectiveEnd, grown);
+                shortening = waiting;
+            } else {
+                return tried;
+            }
+            Try next = again(limit, shortening);
+            if (isOpen(next) && next.seconds <= tried.seconds) {
+                return tried; // The longer try gave up earlier.
+            }
+            tried = next;
+        }
+        return tried;
+    }
+
+    /** Returns the time at which the last fault begins or ends. */
+    private long lastChangeNanos() {
+        return scenario.faults().stream()
+                .mapToLong(each -> each.atNanos() + Math.max(0, each.forNanos()))
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns true if an outage cannot end, because no fault change, timer or operation is pending. */
+    private boolean isPermanent(Try tried, long watchedNanos) {
+        if (tried.run.recovering() || watchedNanos < 0) {
+            return false;
+        }
+        boolean lasts = scenario.faults().stream().anyMatch(each -> each.lasts() && !FileFault.isOrder(each));
+        return tried.run.down()
+                || lasts
+                        && watchedNanos >= MIN_WATCH_NANOS
+                        && tried.result.faults().stream()
+                                .filter(RunExtension::isOpen)
+                                .anyMatch(each -> LongestOutage.of(tried.result, each, false)
+                                        .isPersistent());
+    }
+
+    /** Returns the longest try that a verdict may cost. */
+    double affordableNanos(Try tried) {
+        return affordableNanos(tried.run, JUDGING_TRANSACTIONS);
+    }
+
+    /** Returns the simulated time that a budget buys. A database that is down gets almost no load. */
+    private double affordableNanos(ShortRun run, double transactions) {
+        boolean heartbeats = scenario.topology().design().family() == Family.DSQL;
+        double perSecond = LoadEstimate.rate(scenario) + (heartbeats ? HEARTBEAT_TRANSACTIONS : 0);
+        return run.down() || !judging ? Double.POSITIVE_INFINITY : transactions / perSecond * 1e9;
+    }
+
+    /** Returns the time by which a run shows whether its open outages meet their RTO objectives; 0 if no such verdict is missing. */
+    private long objectiveEndNanos(Try tried) {
+        long end = 0;
+        for (FaultResult fault : tried.result.faults()) {
+            if (judging
+                    && isOpen(fault)
+                    && fault.objective() != null
+                    && fault.objective().rtoVerdict() == Verdict.UNKNOWN) {
+                // An outage can begin long after its fault.
+                double began = fault.rto().stream()
+                        .filter(each -> each.seconds() == null && each.from() != null)
+                        .mapToDouble(each -> Math.floor(each.from()))
+                        .min()
+                        .orElse(0);
+                double nanos = (Math.max(fault.at(), began) + fault.objective().rto()) * 1e9 + 3 * CONFIRMATION_NANOS;
+                end = Math.max(end, (long) Math.min(nanos, (double) MAX_NANOS));
+            }
+        }
+        return end;
+    }
+
+    /** Returns the whole second by which every outage of a try had ended. */
+    long recoveredNanos(Try tried) {
+        double end = tried.result.faults().stream()
+                .mapToDouble(each -> each.at() + FailureOutcome.downtimeSeconds(each))
+                .max()
+                .orElse(0);
+        return Math.max(lastChangeNanos(), (long) Math.ceil(Math.min(end, tried.seconds)) * SECOND);
+    }
+}
