@@ -269,8 +269,9 @@ public final class SpeedTargets implements Callable<Integer> {
 
     /** A command on one thread, with the compiler that the launcher chooses for it. */
     private static MeasuredCommand command(Path jar, String line, String... jvmOptions) {
-        List<String> options =
-                new ArrayList<>(line.startsWith("compare") ? MeasuredProcess.QUICK : MeasuredProcess.OPTIMISING);
+        // The baseline does not estimate the work of a comparison.
+        boolean quick = jar != null && line.startsWith("compare");
+        List<String> options = new ArrayList<>(quick ? MeasuredProcess.QUICK : MeasuredProcess.OPTIMISING);
         options.addAll(List.of(jvmOptions));
         return new MeasuredCommand(jar, options, words(line.startsWith("run") ? line : line + " --threads 1"));
     }
