@@ -30,7 +30,8 @@ class ScaleModelTest {
 
     @Test
     void sparseHeartbeatsKeepLatencyAndAborts() throws InvalidScenario {
-        Scenario scenario = read("""
+        Scenario scenario = read(
+                """
                 duration: 30s
                 warmup: 2s
                 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
@@ -60,7 +61,8 @@ class ScaleModelTest {
 
     @Test
     void costsReferToTheRealLoad() throws InvalidScenario {
-        Scenario scenario = read("""
+        Scenario scenario = read(
+                """
                 duration: 10s
                 warmup: 1s
                 topology: {architecture: dsql-single-region, regions: [us-east-1]}
@@ -82,7 +84,8 @@ class ScaleModelTest {
 
     @Test
     void lostCommitsReferToTheRealLoad() throws InvalidScenario {
-        Scenario scenario = read("""
+        Scenario scenario = read(
+                """
                 duration: 12s
                 warmup: 1s
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
@@ -105,7 +108,8 @@ class ScaleModelTest {
     /** The standby misses about 15 MiB of the real log, so its agent must not promote it. */
     @Test
     void theLagLimitOfAStandbyShrinksWithTheLoad() throws InvalidScenario {
-        Scenario scenario = read("""
+        Scenario scenario = read(
+                """
                 duration: 120s
                 warmup: 2s
                 topology: {architecture: self-managed, regions: [us-east-1]}
@@ -138,8 +142,8 @@ class ScaleModelTest {
     }
 
     private static ScaleModel withStock(String topology, int rows, String steps) throws InvalidScenario {
-        return ScaleModel.of(
-                read("""
+        return ScaleModel.of(read(
+                """
                 duration: 30s
                 topology: {%s}
                 tables: {product: {key: [1..20000]}, stock: {key: [1..%d]}, orders: {}}
@@ -149,7 +153,8 @@ class ScaleModelTest {
                     transactions:
                       - {name: browse, weight: 850, steps: [{read: "product(random(1, 20000))"}]}
                       - {name: order, weight: 150, steps: [%s]}
-                """.formatted(topology, rows, steps.replace("ROW", "'stock(random(1, " + rows + "))'"))));
+                """
+                        .formatted(topology, rows, steps.replace("ROW", "'stock(random(1, " + rows + "))'"))));
     }
 
     @Test
@@ -166,6 +171,43 @@ class ScaleModelTest {
                 .isTrue();
         assertThat(withStock(aurora, 10_000_000, "{update: ROW}, {update: ROW}").scalesLoad())
                 .isTrue();
+    }
+
+    @Test
+    void aLastingFailureBesideRepeatingFaultsRunsAtFullSize() throws InvalidScenario {
+        String system =
+                """
+                duration: 60s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
+                objectives: {zone: {rto: 60s}}
+                faults:
+                  - {at: 10s, for: 1s, every: 10s, zone-outage: us-east-1c}
+                """;
+        Scenario repeating = read(system);
+        Scenario lasting = read(system + "  - {at: 15s, zone-outage: us-east-1b}\n");
+
+        assertThat(ScaleModel.of(repeating).forFaultsOf(repeating).scalesLoad()).isTrue();
+        assertThat(ScaleModel.of(lasting).forFaultsOf(lasting).obstacle()).contains("repeating faults");
+    }
+
+    @Test
+    void rareTypesHaveMoreRequestsInAWatch() throws InvalidScenario {
+        ScaleModel model = ScaleModel.of(
+                read(
+                        """
+                duration: 60s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload:
+                  - arrivals: 2000/s
+                    connections: {pool: 400}
+                    transactions: [{name: usual, weight: 1990, reads: 1}, {name: rare, weight: 10, reads: 2}]
+                """));
+
+        assertThat(model.light().scale().weight(0, 1)).isGreaterThan(40);
+        assertThat(model.watch().scale().weight(0, 1)).isBetween(5, 10);
+        assertThat(model.watch().scale().weight(0, 0))
+                .isEqualTo(model.light().scale().weight(0, 0));
     }
 
     @Test
