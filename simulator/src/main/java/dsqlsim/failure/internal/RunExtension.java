@@ -29,7 +29,7 @@ final class RunExtension {
     /** An outage of a running database is watched for this long before it can count as permanent. */
     private static final long MIN_WATCH_NANOS = 120 * SECOND;
 
-    /** With {@link #forDowntime}, an outage that outlasts the last repair is watched for this long. */
+    /** With {@link FailureRun#forDowntime}, an outage that outlasts the last repair is watched for this long. */
     private static final long AFTER_REPAIR_NANOS = 3_000 * SECOND;
 
     /** The transactions that a run may spend on measuring an outage whose verdict is already known. */
