@@ -58,6 +58,8 @@ public record FailureOutcome(
                 CauseKind own = fault.findings().failingLoad() != null
                         ? CauseKind.QUEUE
                         : LongestOutage.of(result, fault, last.down()).kind();
+                // A fold can break a lock order, so deadlocks need the same confirmation as a queue.
+                own = own == CauseKind.CONFLICTS && hasDeadlocks() ? CauseKind.QUEUE : own;
                 cause = cause == CauseKind.QUEUE || own == CauseKind.OTHER ? cause : own;
                 unknown = unknown == null ? whyUnknown(fault) : unknown;
             }
@@ -70,6 +72,11 @@ public record FailureOutcome(
                 typesVerified,
                 unknown,
                 needsFullSize);
+    }
+
+    private boolean hasDeadlocks() {
+        return result.workloads().stream()
+                .anyMatch(each -> each.attempts().aborted().deadlock() > 0);
     }
 
     /** Returns the reason why the run cannot verify a fault's objective; null if it can. */

@@ -47,6 +47,9 @@ public final class FailureRun {
     /** The load of the run whose verdict is wanted. The types that it thins need a watch. */
     private LoadScale judged = LoadScale.REAL;
 
+    /** The same, or the light load if this run confirms a scale model at full size. */
+    private LoadScale thinning = LoadScale.REAL;
+
     private final long seed;
     private final Options options;
     private boolean judging = true;
@@ -72,6 +75,7 @@ public final class FailureRun {
         }
         scenario = model.apply(scenario, fidelity);
         judged = scenario.settings().scale();
+        thinning = judged.isReal() ? model.light().scale() : judged;
         return this;
     }
 
@@ -162,7 +166,9 @@ public final class FailureRun {
         boolean showsMore = judged.loadsServers()
                 || (!judged.isReal()
                         && !TypeEvidence.temporaryFailures(scenario).isEmpty());
-        return judging && (!typesVerified || showsMore) ? TypeEvidence.of(scenario, judged) : Optional.empty();
+        return judging && (!typesVerified || showsMore)
+                ? TypeEvidence.of(scenario, judged, !thinning.isReal())
+                : Optional.empty();
     }
 
     private boolean lacksEvidence(Try tried) {
@@ -180,6 +186,7 @@ public final class FailureRun {
         FailureRun apart = new FailureRun(forWatching.orElseThrow(), seed, options.withoutChecks());
         apart.operated = operated;
         apart.judged = judged;
+        apart.thinning = judged;
         FailureOutcome watched = apart.outcomeAfter(limit, shortening);
         boolean light = !judged.isReal() && !judged.loadsServers();
         if (watched.verdict() == Verdict.MET
@@ -202,7 +209,7 @@ public final class FailureRun {
                 : withTypeEvidence(first, last);
     }
 
-    /** Returns true if a passing try has failures of a thinned type that the real load may measure as an outage. */
+    /** Returns true if a passing try has failures of a type that the real load, or another seed, may measure as an outage. */
     private boolean needsFullSize(Try tried) {
         if (tried.types().isEmpty() || !tried.meetsObjectives()) {
             return false;
@@ -212,8 +219,9 @@ public final class FailureRun {
                 .min()
                 .orElse(MAX_NANOS);
         // The long watch has spare capacity, so it shows no failures that the load causes.
-        from = scenario.settings().scale().loadsServers() ? Math.min(from, tries.recoveredNanos(tried)) : from;
-        return tried.types().get().failsOutside(tried.run().trial().away(), from);
+        LoadScale own = scenario.settings().scale();
+        from = own.loadsServers() || own.isReal() ? Math.min(from, tries.recoveredNanos(tried)) : from;
+        return tried.types().get().failsOutside(tried.run().trial().away(), from, thinning);
     }
 
     /** A run that cannot be extended passes only if it is already long enough to show that its recovery lasts. */
@@ -296,14 +304,16 @@ public final class FailureRun {
             long watched = Math.max(SECOND, tried.endNanos() - recovered);
             Optional<Shortfall> lacking = tried.types().get().shortfall(recovered, watched / 1e9);
             if (lacking.isEmpty()) {
+                boolean doubtful = needsFullSize(tried);
+                boolean verified = keepsLoad ? !doubtful : lengthened;
                 return new FailureOutcome(
                         first.run(),
                         tried.run(),
                         tried.result(),
                         null,
                         tried.seconds(),
-                        lengthened && tried.types().get().isClear(recovered),
-                        needsFullSize(tried));
+                        verified && tried.types().get().isClear(recovered),
+                        doubtful);
             }
             double wanted = Math.max(2.0 * watched, 1.2e9 * lacking.get().seconds());
             // A type that already fails may miss the objective sooner, so its watch grows in steps.

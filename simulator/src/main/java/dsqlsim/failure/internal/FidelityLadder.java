@@ -56,7 +56,9 @@ public final class FidelityLadder<T> {
     /** A few failures of a thinned type show only in some runs, so this holds for all later forms. */
     private boolean needsFullSize;
 
-    private boolean missedAtFullSize;
+    /** True if the real load confirmed such failures. One run then cannot decide, because chance decides whether they form an outage. */
+    private boolean failsAtFullSize;
+
     private boolean confirmsCloseMiss = true;
 
     /** Prepares a test. See {@link ShareTest#of(double, int, RunSource, Function)}. */
@@ -84,14 +86,14 @@ public final class FidelityLadder<T> {
             if (fidelity == RunFidelity.FULL) {
                 return tested;
             }
-            if (holds(tested, fidelity)) {
+            if (holds(tested, fidelity) && !(failsAtFullSize && tested.verdict() == Verdict.MET)) {
                 ShareVerdict<T> confirmed = test(fidelity);
                 if (confirmed.verdict() == tested.verdict()) {
                     return confirmed;
                 }
             }
             // The scaled form thins the failing type too.
-            fidelity = needsFullSize && missedAtFullSize ? RunFidelity.FULL : above(fidelity);
+            fidelity = failsAtFullSize ? RunFidelity.FULL : above(fidelity);
         }
     }
 
@@ -223,7 +225,8 @@ public final class FidelityLadder<T> {
         boolean typesVerified = !needsFullSize || fidelity != RunFidelity.FULL;
         runs.put(number, source.run(number, number + 1, typesVerified, fidelity).get(0));
         needsFullSize |= sample(number).needsFullSize();
-        missedAtFullSize |= fidelity == RunFidelity.FULL && !sample(number).passes();
+        failsAtFullSize |=
+                !typesVerified && (!sample(number).passes() || sample(number).needsFullSize());
         return sample(number);
     }
 }

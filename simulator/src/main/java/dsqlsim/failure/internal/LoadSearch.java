@@ -262,7 +262,12 @@ final class LoadSearch {
                 streams.values().stream()
                         .mapToDouble(each -> each[1] == 0 ? 1 : each[0] / each[1])
                         .min()
-                        .orElse(1));
+                        .orElse(1),
+                optimistic
+                        ? Math.max(
+                                scenario.topology().shards(),
+                                scenario.topology().partitions())
+                        : 1);
     }
 
     private static int mostWeight(WorkloadSpec workload, int minPool) {

@@ -63,7 +63,7 @@ public final class ShareTest {
      * @param decisive true if this run alone gives the verdict: it violated a safety check, or it exhausted its budget
      * @param typesVerified true if the run was long enough to show that every transaction type is served
      * @param unknown the reason for an unknown verdict, or null
-     * @param needsFullSize true if a thinned transaction type failed outside every outage. The real load may measure a longer outage.
+     * @param needsFullSize true if a transaction type that the model thins failed outside the recovery. Runs at the real load may measure a longer outage.
      */
     public record RunSample(
             @Nullable Verdict verdict,
@@ -113,7 +113,7 @@ public final class ShareTest {
         /** Conflicts. The model keeps them, but they vary by chance, so one run confirms nothing. */
         CONFLICTS,
 
-        /** A saturated resource or a backlog. The model saturates a little too soon. */
+        /** A saturated resource, a backlog or deadlocks. The model has these a little too soon. */
         QUEUE,
 
         /** Timers, or no outage. */

@@ -38,10 +38,12 @@ import java.util.stream.Stream;
  *
  * @param folds by table: the real rows that one simulated row stands for; tables that are not folded are left out
  * @param rowsWritten the simulated share of the written rows, in the replication stream with the lowest share
+ * @param minRows a folded table keeps this many rows, or all that it has, so that it stays on every shard and partition
  */
-public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double rowsWritten) implements Serializable {
+public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double rowsWritten, int minRows)
+        implements Serializable {
     /** The load as it is. */
-    static final SmallerLoad REAL = new SmallerLoad(LoadScale.REAL, Map.of(), 1);
+    static final SmallerLoad REAL = new SmallerLoad(LoadScale.REAL, Map.of(), 1, 1);
 
     /** The pools and limits of a copy that loads its servers are this much tighter than in proportion, so that it saturates first. */
     private static final double TIGHT = 0.95;
@@ -180,7 +182,7 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
         }
         boolean uniform = keys.kind() == KeysSpec.KeyLaw.UNIFORM;
         int rows = Math.max(
-                (uniform ? keys.space() : keys.hotKeys()) / fold,
+                (int) foldedSize(uniform ? keys.space() : keys.hotKeys(), fold),
                 uniform ? Math.min(keys.space(), 4 * workload.rowsMax()) : 1);
         return KeysSpec.hotspot(keys.table(), keys.space(), uniform ? 1 : keys.hotShare(), rows);
     }
@@ -220,7 +222,11 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
 
     private boolean isUneven(String table, long keys) {
         int fold = folds.getOrDefault(table, 1);
-        return keys > UNEVEN * fold * (double) Math.max(1, keys / fold);
+        return keys > UNEVEN * fold * (double) foldedSize(keys, fold);
+    }
+
+    private long foldedSize(long keys, int fold) {
+        return Math.max(keys / fold, Math.max(1, Math.min(keys, minRows)));
     }
 
     /** Returns the widest key column that no step uses with a range; -1 if there is none. */
@@ -246,7 +252,7 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
         KeyRange column = rows.table().key().get(widest);
         Expression offset = call(Builtin.SUBTRACT, rows.key().get(widest).from(), column.min());
         Expression wrapped =
-                call(Builtin.ADD, call(Builtin.REMAINDER, offset, Math.max(1, column.size() / fold)), column.min());
+                call(Builtin.ADD, call(Builtin.REMAINDER, offset, foldedSize(column.size(), fold)), column.min());
         List<KeyPart> key = new ArrayList<>(rows.key());
         key.set(widest, new KeyPart(wrapped, null));
         return new RowReference(rows.verb(), rows.table(), key);

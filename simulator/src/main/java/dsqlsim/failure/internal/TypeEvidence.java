@@ -61,8 +61,11 @@ final class TypeEvidence implements Observer {
     /** Requests right after a recovery still queue behind its backlog. */
     private static final long BACKLOG_SECONDS = 2;
 
-    /** Failures within this time of an outage, or of a change of state, belong to it. */
+    /** Failures within this time of an outage or of a change of state belong to it. It is at most a quarter of the RTO. */
     private static final long DISTURBED_SECONDS = 5;
+
+    /** At the real load, this many failures of a type come close to those that an outage needs. */
+    private static final int NEAR_OUTAGE_FAILURES = 3;
 
     /** From this many requests on, a type's measured rate is more precise than its estimate. */
     private static final int MEASURABLE_REQUESTS = 30;
@@ -146,20 +149,27 @@ final class TypeEvidence implements Observer {
     private final long failureNanos;
     private final long lateNanos;
     private final double tolerated;
+    private final long rtoSeconds;
+    private final long disturbedSeconds;
     private final boolean lasting;
     private final boolean regional;
 
     /** By workload, and then by position in its mix. */
     private final List<List<TypeHistory>> types = new ArrayList<>();
 
-    /** The seconds in which a fault began or ended, the database changed its state, or users were moved. */
+    /** The seconds in which the database changed its state, or users were moved. */
     private final NavigableSet<Long> changes = new TreeSet<>();
+
+    /** The same, and the seconds in which a fault began or ended. */
+    private final NavigableSet<Long> causes = new TreeSet<>();
 
     private TypeEvidence(Scenario scenario, Fault failure, LoadScale judged) {
         Optional<Scenario.Objective> objective = scenario.objectives().stream()
                 .filter(each -> each.disruption() == failure.disruption())
                 .findFirst();
         this.failureNanos = failure.atNanos();
+        this.rtoSeconds = rtoNanos(scenario, failure) / SECOND;
+        this.disturbedSeconds = Math.min(DISTURBED_SECONDS, rtoSeconds / 4);
         this.lasting = failure.lasts();
         this.regional = lasting && failure.disruption() == Disruption.REGION;
         this.lateNanos = objective
@@ -188,17 +198,16 @@ final class TypeEvidence implements Observer {
      * Returns an observer for one run; empty unless an RTO objective judges a failure, and a type needs a watch.
      *
      * @param judged the load of the run whose verdict is wanted
+     * @param modelled true if a scale model thins some types of the system
      */
-    static Optional<TypeEvidence> of(Scenario scenario, LoadScale judged) {
+    static Optional<TypeEvidence> of(Scenario scenario, LoadScale judged, boolean modelled) {
         if (scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
             return Optional.empty();
         }
         return lastingFailures(scenario).stream()
                 .filter(each -> each.disruption() == Disruption.REGION)
                 .findFirst()
-                .or(() -> judged.isReal()
-                        ? Optional.empty()
-                        : judgedFailures(scenario).findFirst())
+                .or(() -> modelled ? judgedFailures(scenario).findFirst() : Optional.empty())
                 .map(each -> new TypeEvidence(scenario, each, judged));
     }
 
@@ -245,32 +254,55 @@ final class TypeEvidence implements Observer {
 
     @Override
     public void injected(int fault, long now) {
-        changes.add(now / SECOND);
+        causes.add(now / SECOND);
     }
 
     @Override
     public void healed(int fault, long now) {
-        changes.add(now / SECOND);
+        causes.add(now / SECOND);
     }
 
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
         // The standbys of an isolated region start elections without end.
         if (!type.equals(EventTypes.CANDIDACY)) {
-            changes.add(now / SECOND);
+            changed(now);
         }
     }
 
     @Override
     public void noted(String type, String subject, String detail, long now) {
         if (type.equals(EventTypes.TRAFFIC_SWITCHED)) {
-            changes.add(now / SECOND);
+            changed(now);
         }
     }
 
+    private void changed(long now) {
+        changes.add(now / SECOND);
+        causes.add(now / SECOND);
+    }
+
+    /** Returns true near a change of state, unless such changes follow each other for long enough to hide a miss. */
     private boolean isNearChange(long second) {
-        return !changes.subSet(second - DISTURBED_SECONDS, true, second + DISTURBED_SECONDS, true)
-                .isEmpty();
+        Long near = changes.floor(second + disturbedSeconds);
+        if (near == null || near < second - disturbedSeconds) {
+            return false;
+        }
+        long first = near;
+        long last = near;
+        for (long earlier : changes.headSet(near, false).descendingSet()) {
+            if (first - earlier > 2 * disturbedSeconds + 1 || last - first > rtoSeconds / 2) {
+                break;
+            }
+            first = earlier;
+        }
+        for (long later : changes.tailSet(near, false)) {
+            if (later - last > 2 * disturbedSeconds + 1 || last - first > rtoSeconds / 2) {
+                break;
+            }
+            last = later;
+        }
+        return last - first <= rtoSeconds / 2;
     }
 
     /** Returns the counts after a recovery. A returning region causes a short stall long after its fault, which says nothing about a type. */
@@ -366,26 +398,43 @@ final class TypeEvidence implements Observer {
     }
 
     /**
-     * Returns true if a thinned type failed too often from some time on, apart from the outages that a change of state began. It has too few requests for such
-     * failures to form an outage, and a failure that ends cannot be watched for longer.
+     * Returns true if a type failed too often from some time on, apart from the outages that a fault or a change of state began. A thinned
+     * type has too few requests for such failures to form an outage. At its real rate, they may form one with another seed.
+     *
+     * @param thinning only the types that this load thins are examined
      */
-    boolean failsOutside(List<UsersAway> outages, long fromNanos) {
+    boolean failsOutside(List<UsersAway> outages, long fromNanos, LoadScale thinning) {
         List<UsersAway> explained = outages.stream()
-                .filter(each -> isNearChange((long) each.from()))
+                .filter(each -> !causes.subSet(
+                                (long) each.from() - DISTURBED_SECONDS,
+                                true,
+                                (long) each.from() + DISTURBED_SECONDS,
+                                true)
+                        .isEmpty())
                 .toList();
         LongPredicate undisturbed = second -> second >= fromNanos / SECOND
                 && !isNearChange(second)
                 && explained.stream()
                         .allMatch(each ->
-                                second < each.from() - DISTURBED_SECONDS || second > each.to() + DISTURBED_SECONDS);
+                                second + 1 < each.from() - disturbedSeconds || second > each.to() + disturbedSeconds);
         // A long watch after the last change would dilute the share.
-        LongPredicate beforeLastChange = undisturbed.and(second -> changes.ceiling(second) != null);
-        return watched().stream()
-                .filter(each -> each.thinned)
-                .anyMatch(each -> Math.max(
-                                each.sum(undisturbed).unservedShare(),
-                                each.sum(beforeLastChange).unservedShare())
-                        > each.before.unservedShare() + tolerated / 2);
+        LongPredicate beforeLastChange = undisturbed.and(second -> causes.ceiling(second) != null);
+        for (int w = 0; w < types.size(); w++) {
+            for (int t = 0; t < types.get(w).size(); t++) {
+                TypeHistory type = types.get(w).get(t);
+                if (thinning.weight(w, t) > 1
+                        && (failsTooOften(type, undisturbed) || failsTooOften(type, beforeLastChange))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean failsTooOften(TypeHistory type, LongPredicate seconds) {
+        Counts seen = type.sum(seconds);
+        return seen.unserved >= (type.thinned ? 1 : NEAR_OUTAGE_FAILURES)
+                && seen.unservedShare() > type.before.unservedShare() + tolerated / 2;
     }
 
     /** Returns true if every type whose attempts did not abort was served. Otherwise the load itself may be the cause. */

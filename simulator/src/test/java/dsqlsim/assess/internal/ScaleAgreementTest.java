@@ -118,7 +118,15 @@ class ScaleAgreementTest {
                     .load(1_000, POOL, READ.formatted(990), TAIL.formatted(10, 8))
                     .fault("region-outage: us-east-1, for: 150s"),
             new ScaleCell("rare type without timeouts in a failback", DSQL_REGIONS, "failback", "rto: 60s")
-                    .load(1_000, POOL, READ.formatted(990), TAIL.formatted(10, 0)));
+                    .load(1_000, POOL, READ.formatted(990), TAIL.formatted(10, 0)),
+            new ScaleCell("small table on a slow shard", DSQL, "own", "rto: 20s")
+                    .shards(8)
+                    .load(
+                            1_000,
+                            POOL,
+                            READ.formatted(995),
+                            "{name: count, weight: 5, steps: [{update: 'account(random(1, 16))'}]}")
+                    .fault("slow: {role: adjudicator, shard: 5, factor: x50000}, for: 60s"));
 
     @Test
     void noCellPassesThatFailsAtFullSize() {

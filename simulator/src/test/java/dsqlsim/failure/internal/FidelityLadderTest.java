@@ -92,6 +92,10 @@ class FidelityLadderTest {
 
         ladder(run -> run == 7 ? failing : CLEAR, CLEAR).from(RunFidelity.LIGHT);
         assertThat(made).containsOnlyOnce(RunFidelity.FULL);
+
+        made.clear();
+        ladder(run -> run == 7 ? failing : CLEAR, failing).from(RunFidelity.LIGHT);
+        assertThat(made).filteredOn(RunFidelity.FULL::equals).hasSizeGreaterThan(20);
     }
 
     private FidelityLadder<RunSample> ladder(IntFunction<RunSample> light, RunSample heavier) {

@@ -12,6 +12,8 @@ import dsqlsim.run.Shortening;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.workload.Clients;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -208,6 +210,29 @@ class ScaleModelTest {
         assertThat(model.watch().scale().weight(0, 1)).isBetween(5, 10);
         assertThat(model.watch().scale().weight(0, 0))
                 .isEqualTo(model.light().scale().weight(0, 0));
+    }
+
+    @Test
+    void aFoldedTableStaysOnEveryShard() throws InvalidScenario {
+        Scenario scenario = read(
+                """
+                duration: 60s
+                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 8}
+                tables: {counter: {key: [1..16]}}
+                workload:
+                  - arrivals: 1000/s
+                    connections: {pool: 200}
+                    transactions:
+                      - {name: browse, weight: 998, reads: 1}
+                      - {name: count, weight: 2, steps: [{update: "counter(random(1, 16))"}]}
+                """);
+        List<WorkloadSpec> light =
+                ScaleModel.of(scenario).apply(scenario, RunFidelity.LIGHT).workloads();
+
+        assertThat(Clients.samplePlans(light, 0, 1, 200, 1_000).stream()
+                        .map(plan -> plan.rows[0] % 8)
+                        .distinct())
+                .hasSize(8);
     }
 
     @Test

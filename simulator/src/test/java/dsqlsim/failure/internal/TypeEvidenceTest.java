@@ -2,7 +2,11 @@ package dsqlsim.failure.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.failure.internal.TypeEvidence.Shortfall;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.kernel.internal.LoadScale.TypeScale;
+import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -18,6 +22,8 @@ class TypeEvidenceTest {
     private static final long RECOVERED = 20 * SECOND;
     private static final Plan PLAN = new Plan(0, 0, new int[] {0}, 1, 0, false, 1, 0);
     private static final int NONE = -1;
+    private static final LoadScale THINNED =
+            new LoadScale(List.of(new WorkloadScale(List.of(new TypeScale(100, 2000, false)), 1)), 0, false, false);
 
     @Test
     void aTypeAtItsRealRateNeedsFiveRequests() throws InvalidScenario {
@@ -49,15 +55,24 @@ class TypeEvidenceTest {
 
     @Test
     void aFailureCountsAsHiddenUnlessAChangeOfStateExplainsIt() throws InvalidScenario {
+        // The request of second 72 fails.
         TypeEvidence evidence = observed(RunFidelity.LIGHT, 100, 50);
-        List<UsersAway> ownOutage = List.of(new UsersAway(71, 74));
-        assertThat(evidence.failsOutside(ownOutage, 0)).isTrue();
-        assertThat(evidence.failsOutside(List.of(), 80 * SECOND)).isFalse();
+        assertThat(evidence.failsOutside(List.of(new UsersAway(71, 74)), 0, THINNED))
+                .isTrue();
+        assertThat(evidence.failsOutside(List.of(), 80 * SECOND, THINNED)).isFalse();
 
         evidence.injected(0, 15 * SECOND);
-        assertThat(evidence.failsOutside(List.of(new UsersAway(15, 70)), 0)).isFalse();
         evidence.healed(0, 70 * SECOND);
-        assertThat(evidence.failsOutside(List.of(), 0)).isFalse();
+        assertThat(evidence.failsOutside(List.of(), 0, THINNED)).isTrue();
+        assertThat(evidence.failsOutside(List.of(new UsersAway(15, 70)), 0, THINNED))
+                .isFalse();
+
+        evidence.happened(EventTypes.READMITTED, 0, 0, 0, 70 * SECOND);
+        assertThat(evidence.failsOutside(List.of(), 0, THINNED)).isFalse();
+        for (int second = 30; second < 70; second += 10) {
+            evidence.happened(EventTypes.ELECTED, 0, 0, 0, second * SECOND);
+        }
+        assertThat(evidence.failsOutside(List.of(), 0, THINNED)).isTrue();
     }
 
     private static Optional<TypeEvidence> evidence(String disruption, String place, RunFidelity form)
@@ -75,7 +90,7 @@ class TypeEvidenceTest {
                         .formatted(disruption, place),
                 List.of());
         Scenario smaller = ScaleModel.of(real).apply(real, form);
-        return TypeEvidence.of(smaller, smaller.settings().scale());
+        return TypeEvidence.of(smaller, smaller.settings().scale(), form != RunFidelity.FULL);
     }
 
     private static Optional<Shortfall> shortfall(RunFidelity form, int requests, int failing) throws InvalidScenario {
