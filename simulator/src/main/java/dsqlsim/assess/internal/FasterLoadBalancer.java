@@ -25,7 +25,9 @@ final class FasterLoadBalancer implements Remedy {
                     FasterLoadBalancer::isInOneZone,
                     workload -> workload.remove("zone")));
         }
-        return symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH)
+        // An outage has no phases if its run ended before a rare transaction type could confirm the recovery.
+        boolean unconfirmed = symptom.effect().rto() == null;
+        return (unconfirmed || symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH))
                         && symptom.system().settings().distribution(ID).mean() > 12e9
                 ? List.of(SystemChange.ofSetting(
                         "Let the load balancer check the application every 5 s",

@@ -7,6 +7,7 @@ import static dsqlsim.assess.internal.Assessments.trials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Verdict;
+import dsqlsim.testing.FullOnly;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,8 @@ class ServiceRowsTest {
     private static final String GLOBAL = "{architecture: aurora-global, regions: [us-east-1, us-east-2]}";
 
     private static SystemFile system(String topology, String workload, String objectives, String settings) {
-        String text = """
+        String text =
+                """
                 dsqlsim: 1
                 duration: 30s
                 topology: %s
@@ -56,6 +58,20 @@ class ServiceRowsTest {
 
         assertThat(worst.target().label()).isEqualTo("us-east-1c lost");
         assertThat(FindingCause.of(Symptom.of(worst).get(0)).kind()).isEqualTo("single-zone");
+    }
+
+    @Test
+    @FullOnly
+    void aFasterLoadBalancerIsTriedWhenTheRunEndsBeforeTheOutage() {
+        SystemFile system = system(
+                ONE_REGION,
+                "timeout: 2s, application: {standby: none}",
+                "zone: {rto: 90s}",
+                "application.health-check: 2d");
+        Symptom symptom = symptom(system, "zone");
+
+        assertThat(symptom.effect().rto()).isNull();
+        assertThat(verdictWith(new FasterLoadBalancer(), symptom)).isEqualTo(Verdict.MET);
     }
 
     @Test
