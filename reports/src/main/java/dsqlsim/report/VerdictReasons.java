@@ -71,7 +71,8 @@ final class VerdictReasons {
                     ? ", fault in " + run.run().struck()
                     : "";
             if (run.verdict() == RunVerdict.MISSED) {
-                (extended ? expectations(run) : of(run))
+                // A pass tolerates a few runs that miss their objectives.
+                (extended || design.verdict() == Verdict.MET ? expectations(run) : of(run))
                         .forEach(each -> reasons.add(design.architecture() + where + ": " + each));
             }
         }

@@ -13,6 +13,7 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.RunShare;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
@@ -152,16 +153,17 @@ class VerdictPropertiesTest {
                 assertThat(row.verdict()).as(context).isEqualTo(Verdict.MET);
             }
             if (row.verdict() == Verdict.MET) {
-                assertThat(output.text).as(context).contains("Recommended: ");
+                assertThat(output.text)
+                        .as(context)
+                        .contains("Recommended: ")
+                        .doesNotContain(row.architecture() + ": Objective missed");
                 comparison.runsOf(row).stream()
                         .flatMap(each -> each.faults().stream())
                         .forEach(fault -> {
-                            assertThat(
-                                            fault.objective() == null
-                                                    ? null
-                                                    : fault.objective().verdict())
-                                    .as(context)
-                                    .isNotEqualTo(Verdict.MISSED);
+                            if (fault.objective() != null && fault.objective().verdict() == Verdict.MISSED) {
+                                RunShare share = row.findings().share();
+                                assertThat(share.met()).as(context).isLessThan(share.runs());
+                            }
                             assertThat(row.detail().extended() ? null : fault.unjudged())
                                     .as(context)
                                     .isNull();
