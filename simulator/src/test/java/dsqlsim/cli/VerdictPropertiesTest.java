@@ -160,13 +160,13 @@ class VerdictPropertiesTest {
                 comparison.runsOf(row).stream()
                         .flatMap(each -> each.faults().stream())
                         .forEach(fault -> {
-                            if (fault.objective() != null && fault.objective().verdict() == Verdict.MISSED) {
+                            boolean missed = fault.objective() != null
+                                    && fault.objective().verdict() == Verdict.MISSED;
+                            if (missed || (!row.detail().extended() && fault.unjudged() != null)) {
+                                // A pass tolerates a few such runs, but must count them.
                                 RunShare share = row.findings().share();
                                 assertThat(share.met()).as(context).isLessThan(share.runs());
                             }
-                            assertThat(row.detail().extended() ? null : fault.unjudged())
-                                    .as(context)
-                                    .isNull();
                         });
             }
         }

@@ -114,9 +114,11 @@ public final class FailureRun {
         return unsafe ? Options.STANDARD : Options.STANDARD.withoutChecks();
     }
 
-    /** Runs a failure that ends by itself or by an order, such as maintenance or a restore. The scenario's duration is no limit. */
+    /** Runs a failure that ends by itself or by an order, such as maintenance or a restore. The scenario's duration is no limit if it has a fault. */
     public FailureOutcome toTheEnd() {
-        return outcomeAfter(MAX_NANOS, Shortening.UNTIL_RECOVERED);
+        // A run settles only after a fault. A scenario with operations alone would run for the whole limit.
+        return outcomeAfter(
+                scenario.faults().isEmpty() ? scenario.durationNanos() : MAX_NANOS, Shortening.UNTIL_RECOVERED);
     }
 
     /** Runs the scenario for its duration with this shortening, and then for longer if the outcome is not known. */
