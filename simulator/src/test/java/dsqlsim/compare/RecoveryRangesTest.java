@@ -47,17 +47,14 @@ class RecoveryRangesTest {
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aScenarioWithOnlyAnOperationEnds() throws InvalidScenario {
-        Scenario scenario = ScenarioReader.read(
-                "switchover.yaml",
-                """
+        Scenario scenario = ScenarioReader.read("switchover.yaml", """
                 dsqlsim: 1
                 duration: 60s
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
                 workload: [{arrivals: 20/s, transactions: {writes: 1}, routing: {failover: [us-east-2]}}]
                 settings: {aurora-global.switchover-time: 5s}
                 operations: [{at: 10s, switchover: {to: us-east-2}}]
-                """,
-                List.of());
+                """, List.of());
 
         assertThat(RecoveryRanges.longest(RecoveryRanges.follow(scenario, 1)).seconds())
                 .isBetween(4.0, 40.0);
@@ -158,8 +155,7 @@ class RecoveryRangesTest {
     }
 
     private static Scenario scenario(SampleFailure failure) throws InvalidScenario {
-        String text =
-                """
+        String text = """
                 dsqlsim: 1
                 duration: 100s
                 topology: {architecture: %s}
@@ -167,12 +163,11 @@ class RecoveryRangesTest {
                 workload:
                   - {name: app, clients: {count: 1, think: 500ms}, transactions: {inserts: 1}, retry: none, connections: {pool: 1, max-age: 1ms}%s}
                 faults: [{id: failure, at: 20s, %s}]
-                """
-                        .formatted(
-                                failure.topology,
-                                failure.settings,
-                                failure.topology.startsWith("dsql-multi") ? ", region: us-east-2" : "",
-                                failure.fault);
+                """.formatted(
+                        failure.topology,
+                        failure.settings,
+                        failure.topology.startsWith("dsql-multi") ? ", region: us-east-2" : "",
+                        failure.fault);
         return ScenarioReader.read("range.yaml", text, List.of());
     }
 }

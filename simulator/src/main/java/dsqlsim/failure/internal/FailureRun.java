@@ -27,8 +27,8 @@ import java.util.Optional;
  *
  * <p>No duration suits every failure. An election takes seconds and a restore takes a day, some outages never end, and a system that has
  * recovered can fail again when a timer expires. A fixed duration would give a verdict that depends on the duration. This class therefore
- * repeats a run with the same seed and a later end, for as long as a later end could change the verdict. With {@link RunExtension}, it is the only class that
- * extends a run or declares an outage permanent. If a budget ends the run first, the verdict is unknown.
+ * repeats a run with the same seed and a later end, for as long as a later end could change the verdict. Only this class and
+ * {@link RunExtension} extend a run or declare an outage permanent. If a budget ends the run first, the verdict is unknown.
  */
 public final class FailureRun {
     private static final long SECOND = 1_000_000_000L;
@@ -36,7 +36,7 @@ public final class FailureRun {
     /** A run continues for this long after the RTO objective, so that a recovery just in time can be confirmed. */
     public static final long CONFIRMATION_NANOS = 20 * SECOND;
 
-    /** A run that is not light watches its transaction types in a form of their own, if that is this many times smaller. */
+    /** A heavier run watches its transaction types at the watch load only if that is this many times smaller. */
     private static final double WATCH_GAIN = 3;
 
     private Scenario scenario;

@@ -250,8 +250,8 @@ public final class ShareTest {
 
     private int runsToPass() {
         if (!close) {
-            return (int)
-                    Math.max(1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));
+            return (int) Math.max(
+                    1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));
         }
         double good = GOOD_PART * tolerated;
         double bad = 2 * tolerated;

@@ -18,10 +18,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -60,9 +58,6 @@ final class TypeEvidence implements Observer {
 
     /** Requests right after a recovery still queue behind its backlog. */
     private static final long BACKLOG_SECONDS = 2;
-
-    /** Failures within this time of an outage or of a change of state belong to it. It is at most a quarter of the RTO. */
-    private static final long DISTURBED_SECONDS = 5;
 
     /** At the real load, this many failures of a type come close to those that an outage needs. */
     private static final int NEAR_OUTAGE_FAILURES = 3;
@@ -149,27 +144,19 @@ final class TypeEvidence implements Observer {
     private final long failureNanos;
     private final long lateNanos;
     private final double tolerated;
-    private final long rtoSeconds;
-    private final long disturbedSeconds;
+    private final StateChanges changes;
     private final boolean lasting;
     private final boolean regional;
 
     /** By workload, and then by position in its mix. */
     private final List<List<TypeHistory>> types = new ArrayList<>();
 
-    /** The seconds in which the database changed its state, or users were moved. */
-    private final NavigableSet<Long> changes = new TreeSet<>();
-
-    /** The same, and the seconds in which a fault began or ended. */
-    private final NavigableSet<Long> causes = new TreeSet<>();
-
     private TypeEvidence(Scenario scenario, Fault failure, LoadScale judged) {
         Optional<Scenario.Objective> objective = scenario.objectives().stream()
                 .filter(each -> each.disruption() == failure.disruption())
                 .findFirst();
         this.failureNanos = failure.atNanos();
-        this.rtoSeconds = rtoNanos(scenario, failure) / SECOND;
-        this.disturbedSeconds = Math.min(DISTURBED_SECONDS, rtoSeconds / 4);
+        this.changes = new StateChanges(rtoNanos(scenario, failure) / SECOND);
         this.lasting = failure.lasts();
         this.regional = lasting && failure.disruption() == Disruption.REGION;
         this.lateNanos = objective
@@ -254,61 +241,33 @@ final class TypeEvidence implements Observer {
 
     @Override
     public void injected(int fault, long now) {
-        causes.add(now / SECOND);
+        changes.faultChanged(now / SECOND);
     }
 
     @Override
     public void healed(int fault, long now) {
-        causes.add(now / SECOND);
+        changes.faultChanged(now / SECOND);
     }
 
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
         // The standbys of an isolated region start elections without end.
         if (!type.equals(EventTypes.CANDIDACY)) {
-            changed(now);
+            changes.stateChanged(now / SECOND);
         }
     }
 
     @Override
     public void noted(String type, String subject, String detail, long now) {
         if (type.equals(EventTypes.TRAFFIC_SWITCHED)) {
-            changed(now);
+            changes.stateChanged(now / SECOND);
         }
-    }
-
-    private void changed(long now) {
-        changes.add(now / SECOND);
-        causes.add(now / SECOND);
-    }
-
-    /** Returns true near a change of state, unless such changes follow each other for long enough to hide a miss. */
-    private boolean isNearChange(long second) {
-        Long near = changes.floor(second + disturbedSeconds);
-        if (near == null || near < second - disturbedSeconds) {
-            return false;
-        }
-        long first = near;
-        long last = near;
-        for (long earlier : changes.headSet(near, false).descendingSet()) {
-            if (first - earlier > 2 * disturbedSeconds + 1 || last - first > rtoSeconds / 2) {
-                break;
-            }
-            first = earlier;
-        }
-        for (long later : changes.tailSet(near, false)) {
-            if (later - last > 2 * disturbedSeconds + 1 || last - first > rtoSeconds / 2) {
-                break;
-            }
-            last = later;
-        }
-        return last - first <= rtoSeconds / 2;
     }
 
     /** Returns the counts after a recovery. A returning region causes a short stall long after its fault, which says nothing about a type. */
     private Counts since(TypeHistory type, long recoveredNanos) {
         return type.sum(
-                second -> second >= recoveredNanos / SECOND + BACKLOG_SECONDS && (lasting || !isNearChange(second)));
+                second -> second >= recoveredNanos / SECOND + BACKLOG_SECONDS && (lasting || !changes.isNear(second)));
     }
 
     @Override
@@ -404,21 +363,9 @@ final class TypeEvidence implements Observer {
      * @param thinning only the types that this load thins are examined
      */
     boolean failsOutside(List<UsersAway> outages, long fromNanos, LoadScale thinning) {
-        List<UsersAway> explained = outages.stream()
-                .filter(each -> !causes.subSet(
-                                (long) each.from() - DISTURBED_SECONDS,
-                                true,
-                                (long) each.from() + DISTURBED_SECONDS,
-                                true)
-                        .isEmpty())
-                .toList();
-        LongPredicate undisturbed = second -> second >= fromNanos / SECOND
-                && !isNearChange(second)
-                && explained.stream()
-                        .allMatch(each ->
-                                second + 1 < each.from() - disturbedSeconds || second > each.to() + disturbedSeconds);
+        LongPredicate undisturbed = changes.undisturbed(outages).and(second -> second >= fromNanos / SECOND);
         // A long watch after the last change would dilute the share.
-        LongPredicate beforeLastChange = undisturbed.and(second -> causes.ceiling(second) != null);
+        LongPredicate beforeLastChange = undisturbed.and(changes::hasChangeFrom);
         for (int w = 0; w < types.size(); w++) {
             for (int t = 0; t < types.get(w).size(); t++) {
                 TypeHistory type = types.get(w).get(t);

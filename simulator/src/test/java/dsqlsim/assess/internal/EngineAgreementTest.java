@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EngineAgreementTest {
     private static final String SHARE = Campaign.isFull() ? "measure.pass-share=95%" : Assessments.FEW_RUNS;
 
-    private static final String SYSTEM =
-            """
+    private static final String SYSTEM = """
             dsqlsim: 1
             seed: %d
             duration: 60s
@@ -141,16 +140,14 @@ class EngineAgreementTest {
     @ParameterizedTest
     @CsvSource({"'', MISSED", "', compare.decision-time: 30s', MET"})
     void assessAndRiskHaveOneOperator(String setting, Verdict expected) throws InterruptedException {
-        String text =
-                """
+        String text = """
                 dsqlsim: 1
                 duration: 30s
                 topology: {architecture: self-managed, regions: [us-east-1]}
                 workload: [{arrivals: 2/s, transactions: {reads: 2, writes: 1}, timeout: 5s, application: external}]
                 settings: {self-managed.standby: async, self-managed.failover: manual%s}
                 objectives: {zone: {rto: 10m, rpo: 1m}}
-                """
-                        .formatted(setting);
+                """.formatted(setting);
         Scenario scenario = Assessments.read(text, SHARE);
         RiskResult risk = new RiskStudy(scenario, 1, 8, List.of())
                 .run(List.of(Fit.of(scenario, named("self-managed"))), "", 1, null);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("campaign")
 class PassEvidenceTest {
     /** DNS caching groups the RTOs of this system, so a few runs can show almost no spread. */
-    private static final String AURORA =
-            """
+    private static final String AURORA = """
             dsqlsim: 1
             seed: %d
             duration: 30s
@@ -28,8 +27,7 @@ class PassEvidenceTest {
             objectives: {zone: {rto: %sms}, application: {rto: 1h}}
             """;
 
-    private static final String RARE_TYPE =
-            """
+    private static final String RARE_TYPE = """
             dsqlsim: 1
             duration: 30s
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
@@ -58,8 +56,7 @@ class PassEvidenceTest {
     }
 
     /** In another region, 4 % of the rare type time out. */
-    private static final String SLOW_TAIL =
-            """
+    private static final String SLOW_TAIL = """
                 dsqlsim: 1
                 duration: 30s
                 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}

@@ -134,8 +134,7 @@ final class ScaleCell {
                 workload: [%4$s]
                 settings: {%5$s}
                 objectives: {infrastructure: {%6$s}, zone: {%6$s}, region: {%6$s}, application: {%6$s}}
-                """
-                        .formatted(
+                """.formatted(
                                 architecture,
                                 hasRegions(architecture) ? ", us-east-2" : "",
                                 (architecture.equals(DSQL_REGIONS) ? ", witness: us-west-2" : "") + topology,

@@ -18,8 +18,7 @@ class ServiceRowsTest {
     private static final String GLOBAL = "{architecture: aurora-global, regions: [us-east-1, us-east-2]}";
 
     private static SystemFile system(String topology, String workload, String objectives, String settings) {
-        String text =
-                """
+        String text = """
                 dsqlsim: 1
                 duration: 30s
                 topology: %s

@@ -25,15 +25,12 @@ class FidelityLadderTest {
 
     @BeforeAll
     static void buildModel() throws InvalidScenario {
-        model = ScaleModel.of(ScenarioReader.read(
-                "large.yaml",
-                """
+        model = ScaleModel.of(ScenarioReader.read("large.yaml", """
             dsqlsim: 1
             duration: 1m
             topology: {architecture: dsql-single-region, regions: [us-east-1]}
             workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
-            """,
-                List.of()));
+            """, List.of()));
     }
 
     @Test

@@ -32,8 +32,7 @@ class ScaleModelTest {
 
     @Test
     void sparseHeartbeatsKeepLatencyAndAborts() throws InvalidScenario {
-        Scenario scenario = read(
-                """
+        Scenario scenario = read("""
                 duration: 30s
                 warmup: 2s
                 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
@@ -63,8 +62,7 @@ class ScaleModelTest {
 
     @Test
     void costsReferToTheRealLoad() throws InvalidScenario {
-        Scenario scenario = read(
-                """
+        Scenario scenario = read("""
                 duration: 10s
                 warmup: 1s
                 topology: {architecture: dsql-single-region, regions: [us-east-1]}
@@ -86,8 +84,7 @@ class ScaleModelTest {
 
     @Test
     void lostCommitsReferToTheRealLoad() throws InvalidScenario {
-        Scenario scenario = read(
-                """
+        Scenario scenario = read("""
                 duration: 12s
                 warmup: 1s
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
@@ -110,8 +107,7 @@ class ScaleModelTest {
     /** The standby misses about 15 MiB of the real log, so its agent must not promote it. */
     @Test
     void theLagLimitOfAStandbyShrinksWithTheLoad() throws InvalidScenario {
-        Scenario scenario = read(
-                """
+        Scenario scenario = read("""
                 duration: 120s
                 warmup: 2s
                 topology: {architecture: self-managed, regions: [us-east-1]}
@@ -144,8 +140,8 @@ class ScaleModelTest {
     }
 
     private static ScaleModel withStock(String topology, int rows, String steps) throws InvalidScenario {
-        return ScaleModel.of(read(
-                """
+        return ScaleModel.of(
+                read("""
                 duration: 30s
                 topology: {%s}
                 tables: {product: {key: [1..20000]}, stock: {key: [1..%d]}, orders: {}}
@@ -155,8 +151,7 @@ class ScaleModelTest {
                     transactions:
                       - {name: browse, weight: 850, steps: [{read: "product(random(1, 20000))"}]}
                       - {name: order, weight: 150, steps: [%s]}
-                """
-                        .formatted(topology, rows, steps.replace("ROW", "'stock(random(1, " + rows + "))'"))));
+                """.formatted(topology, rows, steps.replace("ROW", "'stock(random(1, " + rows + "))'"))));
     }
 
     @Test
@@ -177,8 +172,7 @@ class ScaleModelTest {
 
     @Test
     void aLastingFailureBesideRepeatingFaultsRunsAtFullSize() throws InvalidScenario {
-        String system =
-                """
+        String system = """
                 duration: 60s
                 topology: {architecture: aurora-multi-az, regions: [us-east-1]}
                 workload: [{arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
@@ -195,9 +189,7 @@ class ScaleModelTest {
 
     @Test
     void rareTypesHaveMoreRequestsInAWatch() throws InvalidScenario {
-        ScaleModel model = ScaleModel.of(
-                read(
-                        """
+        ScaleModel model = ScaleModel.of(read("""
                 duration: 60s
                 topology: {architecture: dsql-single-region, regions: [us-east-1]}
                 workload:
@@ -214,8 +206,7 @@ class ScaleModelTest {
 
     @Test
     void aFoldedTableStaysOnEveryShard() throws InvalidScenario {
-        Scenario scenario = read(
-                """
+        Scenario scenario = read("""
                 duration: 60s
                 topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 8}
                 tables: {counter: {key: [1..16]}}

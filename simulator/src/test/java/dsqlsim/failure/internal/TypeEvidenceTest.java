@@ -77,18 +77,14 @@ class TypeEvidenceTest {
 
     private static Optional<TypeEvidence> evidence(String disruption, String place, RunFidelity form)
             throws InvalidScenario {
-        Scenario real = ScenarioReader.read(
-                "system.yaml",
-                """
+        Scenario real = ScenarioReader.read("system.yaml", """
                 dsqlsim: 1
                 duration: 1m
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
                 workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
                 faults: [{at: 15s, %1$s-outage: %2$s}]
                 objectives: {%1$s: {rto: 60s}}
-                """
-                        .formatted(disruption, place),
-                List.of());
+                """.formatted(disruption, place), List.of());
         Scenario smaller = ScaleModel.of(real).apply(real, form);
         return TypeEvidence.of(smaller, smaller.settings().scale(), form != RunFidelity.FULL);
     }
