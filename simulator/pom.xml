@@ -75,10 +75,9 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most tests use one thread. Each JVM keeps its own record of failed properties. -->
+          <!-- Most tests use one thread. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
-            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <jqwik.tries.default>${tests.tries}</jqwik.tries.default>
           </systemPropertyVariables>
           <!-- As in the launcher. Without a UTF-8 locale, Java cannot open a file whose name is not ASCII. -->

@@ -7,6 +7,8 @@
   <description>Runs an application's JDBC code against the simulated cluster, from JUnit 5 or jqwik. Built only with -Pserve.</description>
   <properties>
     <api.packages>dsqlsim.apptest.**</api.packages>
+    <!-- Application tests run in JUnit's thread, as they do for users. -->
+    <tests.thread>SAME_THREAD</tests.thread>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -34,6 +36,10 @@
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.dsqlsim</groupId><artifactId>dsqlsim-reports</artifactId><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>

@@ -107,6 +107,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${project.basedir}/try-platform.sh</executable>
+              <timeout>${dsqlsim.time-limit}000</timeout>
               <arguments><argument>${portable.archive}</argument></arguments>
             </configuration>
           </execution>
@@ -116,6 +117,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${project.basedir}/try.sh</executable>
+              <timeout>${dsqlsim.time-limit}000</timeout>
               <arguments><argument>${portable.archive}</argument></arguments>
             </configuration>
           </execution>

@@ -53,7 +53,7 @@ expect_nothing_left() {
 }
 
 expect_status 0 run adjudicator-leader-crash --html run.html
-expect_status 1 assess shop --html shop.html
+expect_status 1 assess shop --set measure.pass-share=75% --html shop.html
 [ -s run.html ] && [ -s shop.html ] || fail "a page was not written"
 
 expect_status 0 serve --fast --isolate --init schema.sql -- npm test

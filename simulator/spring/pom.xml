@@ -7,6 +7,8 @@
   <description>Runs a Spring Boot application against the simulated cluster. Built only with -Pserve.</description>
   <properties>
     <api.packages>dsqlsim.spring.**</api.packages>
+    <!-- Application tests run in JUnit's thread, as they do for users. -->
+    <tests.thread>SAME_THREAD</tests.thread>
     <skipTests>false</skipTests>
     <spring-boot.version>3.5.3</spring-boot.version>
     <spring.version>6.2.8</spring.version>
@@ -21,6 +23,10 @@
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>6.0.0</version><scope>provided</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.dsqlsim</groupId><artifactId>dsqlsim-reports</artifactId><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
@@ -47,6 +53,7 @@
             <maven.test.failure.ignore>true</maven.test.failure.ignore>
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           </properties>
+          <timeoutInSeconds>${dsqlsim.time-limit}</timeoutInSeconds>
           <streamLogsOnFailures>true</streamLogsOnFailures>
         </configuration>
         <executions><execution><goals><goal>install</goal><goal>run</goal></goals></execution></executions>
@@ -69,6 +76,11 @@
     <profile>
       <id>full</id>
       <activation><property><name>dsqlsim.full</name></property></activation>
+      <properties><example.runs>100</example.runs></properties>
+    </profile>
+    <profile>
+      <id>large</id>
+      <activation><property><name>dsqlsim.large</name></property></activation>
       <properties><example.runs>500</example.runs></properties>
     </profile>
     <!-- Only the benchmarks repay the optimising compiler. -->

@@ -2,6 +2,8 @@ package dsqlsim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import com.google.common.hash.Hashing;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
@@ -44,7 +46,6 @@ import org.junit.jupiter.api.TestFactory;
  * new values.
  */
 @Tag("slow")
-@Tag("campaign")
 class ScenarioSuiteTest {
     private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");
     private static final Path DIGESTS = Path.of("src/test/resources/result-digests.txt");
@@ -77,6 +78,8 @@ class ScenarioSuiteTest {
             "witness-then-region");
 
     @TestFactory
+    @Tag("campaign")
+    @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> everyScenarioHolds() {
         return Library.NAMES.stream()
                 .filter(name -> UPDATE || Campaign.isFull() || !LONG.contains(name))

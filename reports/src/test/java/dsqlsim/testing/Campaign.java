@@ -1,8 +1,14 @@
 package dsqlsim.testing;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** The size of broad searches. A normal build runs a fixed sample of each, and {@code -Ddsqlsim.full} runs all of it. */
+/**
+ * The size and progress of a broad search.
+ *
+ * <p>A normal build runs a small sample. {@code .ci/full} sets {@code -Ddsqlsim.full}, and {@code .ci/full --large} adds
+ * {@code -Ddsqlsim.large}. Both run only the tests with the tag {@code campaign}.
+ */
 public final class Campaign {
     /** One light bundled scenario for each architecture. */
     public static final List<String> SCENARIO_SAMPLE = List.of(
@@ -16,10 +22,33 @@ public final class Campaign {
     private Campaign() {}
 
     public static boolean isFull() {
-        return Boolean.getBoolean("dsqlsim.full");
+        return isLarge() || Boolean.getBoolean("dsqlsim.full");
+    }
+
+    public static boolean isLarge() {
+        TestWatchdog.requireCampaignTag();
+        return Boolean.getBoolean("dsqlsim.large");
     }
 
     public static int size(int sample, int full) {
+        return size(sample, full, full);
+    }
+
+    public static int size(int sample, int full, int large) {
+        if (isLarge()) {
+            return large;
+        }
         return isFull() ? full : sample;
+    }
+
+    /** Records what this thread is running, such as "seed 7". It is printed if the test fails or reaches its time limit. */
+    public static void running(String seed) {
+        TestWatchdog.recordSeed(seed);
+    }
+
+    /** Returns the seeds from 0 to {@code count - 1}, and records each as {@link #running} when a loop takes it. */
+    public static Iterable<Integer> seeds(int count) {
+        return () ->
+                IntStream.range(0, count).peek(seed -> running("seed " + seed)).iterator();
     }
 }

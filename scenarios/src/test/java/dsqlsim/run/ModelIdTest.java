@@ -22,7 +22,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The model identifier changes whenever simulated behaviour or a measured figure changes. */
 @Tag("slow")
-@Tag("campaign")
 class ModelIdTest {
     private static final Path SOURCE = Path.of("../simulator/src/main/java/dsqlsim/run/ModelId.java");
     private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");
@@ -43,6 +42,7 @@ class ModelIdTest {
      */
     @Test
     @EnabledIf("isWanted")
+    @Tag("campaign")
     void theDigestMatchesTheReferenceRuns() throws IOException, InvalidScenario {
         StringBuilder evidence = new StringBuilder(String.join("\n", Files.readAllLines(FINGERPRINTS)));
         List<Scenario> scenarios = new ArrayList<>();
@@ -55,6 +55,7 @@ class ModelIdTest {
             scenarios.add(ScenarioReader.read("generated.yaml", Exploration.drawn(1, number, Budget.ANY), List.of()));
         }
         for (Scenario scenario : scenarios) {
+Campaign.running("reference run " + scenarios.indexOf(scenario) + ", seed " + scenario.seed());
             RunResult result =
                     Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD);
             assertThat(result.run().model()).isEqualTo(ModelId.current());

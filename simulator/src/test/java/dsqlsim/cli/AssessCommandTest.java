@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("campaign")
 class AssessCommandTest {
     private static final String MARKUP = "<script>alert(1)</script> | *why*";
 
@@ -77,6 +76,7 @@ class AssessCommandTest {
     }
 
     @Test
+    @Tag("campaign")
     void aFolderIsTheSameForAnyThreadsAndAfterAnInterruption() throws IOException {
         Path one = folder.resolve("one");
         Path several = folder.resolve("several");

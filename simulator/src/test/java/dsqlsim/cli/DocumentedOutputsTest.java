@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Commands of the documentation print what stands beside them. {@code -Ddsqlsim.update=true} writes the outputs anew; what takes long
  * is run with {@code -Pdocs} or by {@code .ci/full}. {@code -Ddsqlsim.pages=A.md,B.md} runs all commands of only those pages.
  */
-@Tag("campaign")
+@Tag("slow")
 class DocumentedOutputsTest {
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     private static final List<String> PAGES =
@@ -38,6 +38,7 @@ class DocumentedOutputsTest {
     private final Map<List<String>, List<String>> printed = new LinkedHashMap<>();
 
     @Test
+    @Tag("campaign")
     void commandsPrintWhatStandsBesideThem() throws IOException {
         List<String> problems = new ArrayList<>();
         try (CommandSession session = new CommandSession(folder)) {
@@ -76,6 +77,7 @@ class DocumentedOutputsTest {
             }
             List<String> arguments = shown.command().arguments();
             if (!printed.containsKey(arguments)) {
+Campaign.running(shown.command().toString());
                 printed.put(arguments, session.run(arguments).printed().lines().toList());
             }
             List<String> now = excerpt(printed.get(arguments), page.lines(shown));

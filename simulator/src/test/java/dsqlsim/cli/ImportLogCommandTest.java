@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("campaign")
 class ImportLogCommandTest {
     private static final String SCHEMA = "../docs/import-sample/schema.sql";
     private static final String LOG = "../docs/import-sample/postgresql.csv.gz";
@@ -57,6 +56,7 @@ class ImportLogCommandTest {
     }
 
     @Test
+    @Tag("campaign")
     void theThreeCommandsOfTheManualLeadToAnAssessment() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/IMPORT.md"));
         List<String> commands = page.stream()

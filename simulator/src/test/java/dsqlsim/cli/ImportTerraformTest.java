@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The fixtures are the output of the real Terraform; their folder has the sources. */
-@Tag("campaign")
 @Tag("slow")
 class ImportTerraformTest {
     private static final List<String> PLANS = List.of(
@@ -274,9 +273,10 @@ class ImportTerraformTest {
     }
 
     @Test
+    @Tag("campaign")
     void everyMergeLoadsKeepsTheTransactionsAndCanBeRepeated() throws Exception {
         Random random = new Random(1);
-        for (int i = 0; i < Campaign.size(8, 150); i++) {
+        for (int i : Campaign.seeds(Campaign.size(8, 150))) {
             String base = Library.NAMES.get(random.nextInt(Library.NAMES.size()));
             Path plan = plan(PLANS.get(i % PLANS.size()));
             InfrastructureRun run = run(plan, "--into", base);
@@ -310,10 +310,11 @@ class ImportTerraformTest {
 
     /** A value of any form in any place must give a scenario or a question, and must not be printed. */
     @Test
+    @Tag("campaign")
     void aDamagedPlanNeverCrashesOrLeaks() throws IOException {
         Random random = new Random(2);
         List<String> damage = List.of("\"SECRET-value\"", "null", "[]", "{}", "-1", "true", "[{\"key\": 1}]");
-        for (int i = 0; i < Campaign.size(40, 600); i++) {
+        for (int i : Campaign.seeds(Campaign.size(40, 600))) {
             JsonNode value = new ObjectMapper().readTree(damage.get(Math.max(0, random.nextInt(12) - 5)));
             InfrastructureRun run = run(edited(PLANS.get(i % PLANS.size()), root -> {
                 List<JsonNode> resources = root.path(root.has("values") ? "values" : "planned_values")

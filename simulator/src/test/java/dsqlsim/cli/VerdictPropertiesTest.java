@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Properties of verdicts on generated scenarios of every architecture. {@code -Ddsqlsim.scenarios=N} sets their number. */
 @Tag("campaign")
 class VerdictPropertiesTest {
-    private static final int SCENARIOS = Integer.getInteger("dsqlsim.scenarios", Campaign.size(24, 2000));
+    private static final int SCENARIOS = Integer.getInteger("dsqlsim.scenarios", Campaign.size(24, 200, 2000));
     /** Not a multiple of the number of architectures, so that each is compared in turn. */
     private static final int COMPARE_EVERY = 5;
 
@@ -67,7 +67,7 @@ class VerdictPropertiesTest {
     @FullOnly
     void theBadgeTheRowsTheRecommendationTheFilesAndTheExitStatusAgree() throws Exception {
         Set<PassStatus> seen = EnumSet.noneOf(PassStatus.class);
-        for (int seed = 0; seed < SCENARIOS; seed++) {
+        for (int seed : Campaign.seeds(SCENARIOS)) {
             GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
             String faults =
                     generated.event(8) + generated.any("", "", ", " + generated.event(25), ", " + generated.event(47));
@@ -193,7 +193,7 @@ class VerdictPropertiesTest {
     @Test
     void anRpoOfZeroDoesNotPassByLuck() throws InvalidScenario {
         int lucky = 0;
-        for (int seed = 0; seed < SCENARIOS; seed++) {
+        for (int seed : Campaign.seeds(SCENARIOS)) {
             GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
             String faults = generated.failure(15);
             String text = generated.text(1, faults, RPO_ZERO);
@@ -218,7 +218,7 @@ class VerdictPropertiesTest {
     @Test
     void theVerdictOnABackupDoesNotDependOnTheMomentOfTheFault() throws InvalidScenario {
         Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
-        for (int seed = 0; seed < Math.max(BACKUP_SCENARIOS_MIN, SCENARIOS / 8); seed++) {
+        for (int seed : Campaign.seeds(Math.max(BACKUP_SCENARIOS_MIN, SCENARIOS / 8))) {
             GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
             boolean diskLoss = generated.architecture.equals("self-managed")
                     && generated.any("disk", "table").equals("disk");

@@ -20,12 +20,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The range of an RTO covers the seeds, every parameter behind the outage, and the public reports. */
-@Tag("campaign")
+@Tag("slow")
 class RecoveryRangesTest {
     private static final String AURORA = "aurora-multi-az, regions: [us-east-1]";
     private static final String GLOBAL = "aurora-global, regions: [us-east-1, us-west-2]";
@@ -45,7 +44,6 @@ class RecoveryRangesTest {
             new SampleFailure("dsql-multi-region, regions: [us-east-1, us-east-2]", "region-outage: us-east-1", ""));
 
     @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aScenarioWithOnlyAnOperationEnds() throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("switchover.yaml", """
                 dsqlsim: 1
@@ -61,6 +59,7 @@ class RecoveryRangesTest {
     }
 
     @Test
+    @Tag("campaign")
     void theMedianStaysInsideTheRangeWhenOneParameterMoves() throws InvalidScenario {
         List<String> outside = new ArrayList<>();
         for (SampleFailure failure : FAILURES.subList(0, Campaign.size(2, FAILURES.size()))) {
@@ -136,6 +135,7 @@ class RecoveryRangesTest {
     private static double median(Scenario scenario) {
         int runs = Campaign.size(3, 7);
         return IntStream.range(100, 100 + runs)
+.peek(i -> Campaign.running(scenario.topology().design().name() + ", replication " + i))
                 .mapToDouble(i -> run(scenario, i).seconds())
                 .sorted()
                 .toArray()[runs / 2];

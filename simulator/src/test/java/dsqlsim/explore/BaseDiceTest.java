@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-@Tag("campaign")
 class BaseDiceTest {
     private static Request request(Scenario base, int runs, int threads) {
         return new Request(1, runs, 0, Budget.ANY, PlantedBug.NONE, base, null, false, false, threads);
     }
 
     @Test
+    @Tag("campaign")
     void everyBundledScenarioCanBeVaried() throws Exception {
         for (String name : Library.NAMES) {
             Scenario base = Library.load(name, List.of());
             if (base.durationNanos() < Scenario.UNBOUNDED) {
                 ScenarioDice dice = new ScenarioDice(request(base, 1, 1));
-                for (int number = 0; number < Campaign.size(3, 20); number++) {
+                for (int number : Campaign.seeds(Campaign.size(3, 20))) {
                     String text = dice.draw(number).text();
                     Scenario varied = ScenarioReader.read("varied.yaml", text, List.of());
                     assertThat(varied.faults())

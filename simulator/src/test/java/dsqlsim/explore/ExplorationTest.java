@@ -28,15 +28,17 @@ class ExplorationTest {
         return new Request(1, runs, 0, budget, bug, null, null, untilFound, false, threads);
     }
 
-    private static Totals explore(Request request) throws InterruptedException {
-        return new Exploration(request, new Totals(), each -> {}).run();
+    static Totals explore(Request request) throws InterruptedException {
+        Campaign.running("seed " + request.seed());
+return new Exploration(request, new Totals(), each -> Campaign.running("after run " + each.runs())).run();
     }
 
     @Test
+    @Tag("campaign")
     void everyDrawnScenarioIsARightOne() throws Exception {
         for (Budget budget : Budget.values()) {
             ScenarioDice dice = new ScenarioDice(request(1, budget, PlantedBug.NONE, false, 1));
-            for (int number = 0; number < Campaign.size(100, 500); number++) {
+            for (int number : Campaign.seeds(Campaign.size(100, 500))) {
                 String text = dice.draw(number).text();
                 assertThat(ScenarioReader.read("drawn.yaml", text, List.of()).durationNanos())
                         .as(text)
@@ -70,6 +72,7 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("campaign")
     void everyDesignCanBeExplored() throws Exception {
         for (Architecture each : Architectures.all()) {
             for (Budget budget : Budget.values()) {
@@ -136,9 +139,10 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("campaign")
     void aLostDiskAndAnEvictionElsewhereAreNotDrawnTogetherWithinTheBudget() {
         ScenarioDice dice = new ScenarioDice(request(1, Budget.SURVIVABLE, PlantedBug.NONE, false, 1));
-        for (int number = 0; number < Campaign.size(600, 3_000); number++) {
+        for (int number : Campaign.seeds(Campaign.size(600, 3_000))) {
             Draft draft = dice.draw(number);
             boolean multi = draft.block("topology").get("architecture").equals("dsql-multi-region");
             List<String> faults =
@@ -155,10 +159,11 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("campaign")
     void clocksOutsideTheBudgetOfLiesDriftNoFasterThanTheirBoundGrows() {
         for (Budget budget : List.of(Budget.SURVIVABLE, Budget.ANY)) {
             ScenarioDice dice = new ScenarioDice(request(1, budget, PlantedBug.NONE, false, 1));
-            for (int number = 0; number < Campaign.size(200, 1_000); number++) {
+            for (int number : Campaign.seeds(Campaign.size(200, 1_000))) {
                 Draft draft = dice.draw(number);
                 boolean drifts = draft.list("faults").stream()
                         .anyMatch(each -> each.toString().contains("drift="));

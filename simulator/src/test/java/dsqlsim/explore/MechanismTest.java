@@ -35,6 +35,7 @@ class MechanismTest {
         "adoption, journal.adoption=entrywise, journal.adoption=whole",
         "lease, adjudicator.lease-on-promises=off, adjudicator.lease-on-promises=on",
     })
+    @Tag("campaign")
     void withoutItSomethingIsWrong(String name, String off, String on) throws Exception {
         assertThat(isViolated(name, on, Campaign.size(6, SEEDS)))
                 .as("with %s", on)
@@ -315,6 +316,7 @@ class MechanismTest {
 
     private static boolean isViolated(String name, String setting, int seeds) throws Exception {
         for (int seed = 1; seed <= seeds; seed++) {
+Campaign.running("seed " + seed);
             Scenario scenario = read(name, List.of(setting, "seed=" + seed));
             boolean wrong = Checked.run(scenario, Budget.ANY).violations().stream()
                     .anyMatch(each -> !each.check().equals(Violation.STUCK));

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** A protocol that stays safe but serves only some clients during a survivable fault is a liveness violation. */
 @Tag("slow")
-@Tag("campaign")
 class PartialServiceTest {
     private static final String SCENARIO = """
             dsqlsim: 1
@@ -106,10 +105,11 @@ class PartialServiceTest {
 
     /** {@code -Ddsqlsim.partial=N} checks N generated scenarios for false alarms. */
     @Test
+    @Tag("campaign")
     void raisesNoFalseAlarmOnGeneratedScenarios() throws InterruptedException {
         int runs = Integer.getInteger("dsqlsim.partial", Campaign.size(5, 20));
         Request request = new Request(30, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, null, null, false, false, 1);
-        assertThat(new Exploration(request, new Totals(), each -> {}).run().findings())
+        assertThat(ExplorationTest.explore(request).findings())
                 .isEmpty();
     }
 }

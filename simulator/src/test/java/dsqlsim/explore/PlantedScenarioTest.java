@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What a model is changed in may move a moment by a little, so the scenario may show it under any of a few seeds.
  */
 @Tag("slow")
-@Tag("campaign")
 class PlantedScenarioTest {
     private static final int SEEDS = 200;
 
@@ -95,6 +94,7 @@ class PlantedScenarioTest {
         String check = CAUGHT_BY.get(scenario);
         Set<String> caught = new TreeSet<>();
         for (int seed = 0; seed < SEEDS && !caught.contains(check); seed++) {
+Campaign.running("seed " + seed);
             caught.addAll(checks(seeded(draft, seed)));
         }
         assertThat(caught).contains(check);
@@ -102,10 +102,11 @@ class PlantedScenarioTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
+    @Tag("campaign")
     void holdsWithoutTheBug(String scenario) throws Exception {
         Draft draft = draft(scenario);
         draft.block("settings").remove(Reductions.BUG);
-        for (int seed = 0; seed < Campaign.size(2, 10); seed++) {
+        for (int seed : Campaign.seeds(Campaign.size(2, 10))) {
             assertThat(checks(seeded(draft, seed))).isEmpty();
         }
     }

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 /** Idle periods skip closed timestamps unless a tracer is attached. Skipping, listening and tracing must not change a run. */
 @Tag("campaign")
 class QuietTimeTest {
-    private static final int SCENARIOS = Integer.getInteger("dsqlsim.quiet", Campaign.size(3, 30));
+    private static final int SCENARIOS = Integer.getInteger("dsqlsim.quiet", Campaign.size(3, 12, 30));
     private static final List<String> WITHOUT_DURATION =
             List.of("bad-write", "drop-table", "restore", "upgrade", "blue-green", "schema-change");
 
     @Test
     void whatIsLeftOutChangesNothing() throws Exception {
         int shortened = 0;
-        for (int number = 0; number < SCENARIOS; number++) {
+        for (int number : Campaign.seeds(SCENARIOS)) {
             Scenario scenario = Checked.read(seldom(Exploration.drawn(12, number, Budget.ANY)));
             RunResult all = run(scenario, Options.STANDARD.tracing(List.of(new Follower())));
             RunResult some = run(scenario, Options.STANDARD);
@@ -44,7 +44,7 @@ class QuietTimeTest {
 
     @Test
     void listenersAndTracersChangeNothing() throws Exception {
-        for (int number = 0; number < SCENARIOS; number++) {
+        for (int number : Campaign.seeds(SCENARIOS)) {
             Scenario scenario = Checked.read(Exploration.drawn(13, number, number % 3 == 0 ? Budget.LIES : Budget.ANY));
             OutOfTurn order = new OutOfTurn();
             RunResult expected = run(scenario, Options.STANDARD.observing(order));

@@ -22,7 +22,7 @@ class ShardSplitCampaignTest {
     @ParameterizedTest(name = "{0} peers")
     @ValueSource(ints = {1, 2, 3})
     void everySplitIsSafeAndFinishes(int peers) throws Exception {
-        for (int seed = 0; seed < Campaign.size(1, 8); seed++) {
+        for (int seed : Campaign.seeds(Campaign.size(1, 3, 8))) {
             ShardSplitTrial trial = new ShardSplitTrial(10L * seed + peers, peers);
             SplitLog control = check(trial.cluster(trial.undisturbedMillis()));
             assertThat(control.names).startsWith(STEPS.toArray(String[]::new)).hasSize(12);

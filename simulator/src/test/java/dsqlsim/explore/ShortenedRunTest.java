@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.Campaign;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Decisions;
@@ -77,7 +78,7 @@ class ShortenedRunTest {
         for (Architecture architecture : Architectures.all()) {
             ScenarioDice dice = new ScenarioDice(new Request(
                     1, 0, 0, Budget.values()[0], PlantedBug.NONE, null, architecture.name(), false, false, 1));
-            for (int number = 0; number < Math.max(1, CAMPAIGN); number++) {
+            for (int number : Campaign.seeds(Math.max(1, CAMPAIGN))) {
                 Scenario scenario =
                         ScenarioReader.read("generated.yaml", dice.draw(number).text(), List.of());
                 compare(

@@ -2,6 +2,10 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
 import java.io.File;
@@ -32,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>By default, the test runs one quickly found mutant of each mutated class. {@code -Ddsqlsim.wrong} takes {@code all}, {@code soon}
  * (every quickly found mutant) or a list of names. {@code -Ddsqlsim.update=true} records the number of runs that each mutant needs.
  */
-@Tag("campaign")
+@Tag("slow")
 public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
     private static final Path PACKAGES = Path.of("src/main/java/dsqlsim");
@@ -51,6 +55,8 @@ public class WrongProtocolTest {
     private static final long SEED = 1;
 
     @TestFactory
+    @Tag("campaign")
+    @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
         return all().filter(each -> switch (WANTED) {
                     case "all" -> true;
@@ -100,14 +106,17 @@ public class WrongProtocolTest {
                     assertThat((String[]) broken).contains(foundBy);
                     return;
                 }
-                int found = (int) loader.loadClass(WrongProtocolTest.class.getName())
-                        .getMethod("find", String.class, int.class)
-                        .invoke(null, foundBy, UPDATE ? MOST : Math.min(MOST, runs * LUCK));
+                IntConsumer started = run -> Campaign.running(name + ": seed " + SEED + ", run " + run);
+int found = (int) loader.loadClass(WrongProtocolTest.class.getName())
+                        .getMethod("find", String.class, int.class, int.class, IntConsumer.class)
+                        .invoke(null, foundBy, UPDATE ? 1 : runs, UPDATE ? MOST : Math.min(MOST, runs * LUCK), started);
                 assertThat(found).as("runs until " + foundBy + " fails").isPositive();
                 if (UPDATE) {
                     String all = Files.readString(ALL);
                     Files.writeString(ALL, all.replace(head(runs), head(found)));
-                }
+                } else if (found != runs) {
+System.out.print("The recorded run no longer finds the mutant. It is now " + head(found));
+}
             }
         }
 
@@ -195,11 +204,12 @@ public class WrongProtocolTest {
                 .toArray(String[]::new);
     }
 
-    /** How many runs it takes until a rule or check fails, or -1. Called in the changed program. */
-    public static int find(String rule, int runs) throws Exception {
+    /** Returns a run in which a rule or check fails, or -1. The recorded run is tried first. Called in the changed program. */
+    public static int find(String rule, int recorded, int runs, IntConsumer started) throws Exception {
         Request request = new Request(SEED, runs, 0, Budget.ANY, PlantedBug.NONE, null, null, true, false, 1);
         Exploration exploration = new Exploration(request, new Totals(), each -> {});
-        for (int run = 1; run <= runs; run++) {
+        for (int run : IntStream.concat(IntStream.of(recorded), IntStream.rangeClosed(1, runs)).distinct().toArray()) {
+started.accept(run);
             for (Violation each : exploration.explore(run - 1).violations()) {
                 if (each.anomaly().equals(rule) || each.check().equals(rule)) {
                     return run;

@@ -1,5 +1,6 @@
 package dsqlsim.kit;
 
+import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.Random;
 import net.jqwik.api.ForAll;
@@ -19,7 +20,10 @@ class DrawnPropertyTest {
     @Test
     @FullOnly
     void nothingBreaksInALargerSample() {
-        new Random(1).ints(15, 0, 100_001).forEach(this::nothingThatMustHoldBreaks);
+        for (int number : new Random(1).ints(15, 0, 100_001).toArray()) {
+Campaign.running("seed 1, scenario " + number);
+nothingThatMustHoldBreaks(number);
+}
     }
 
     @Property(tries = 15)

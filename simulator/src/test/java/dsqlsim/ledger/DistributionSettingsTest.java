@@ -33,7 +33,7 @@ import org.junit.jupiter.api.TestFactory;
  * A distribution that a user sets must come out as the distribution of the quantity that it describes, at low and at high load. Each row
  * of {@code distributions.txt} sets one parameter under {@code preset: ideal}, in which every other delay is zero.
  */
-@Tag("campaign")
+@Tag("slow")
 class DistributionSettingsTest {
     /** The Kolmogorov-Smirnov coefficient for a false alarm in about one of 10,000 independent samples. */
     private static final double KS_COEFFICIENT = 2.2;
@@ -76,6 +76,7 @@ class DistributionSettingsTest {
     }
 
     @TestFactory
+    @Tag("campaign")
     Stream<DynamicTest> theQuantityHasTheDistribution() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (Probe probe : probes()) {
@@ -99,6 +100,7 @@ class DistributionSettingsTest {
         List<Long> samples = new ArrayList<>();
         int runs = probe.isTimer() ? Campaign.size(3, 100) : Campaign.size(1, 5);
         for (int seed = 1; seed <= runs; seed++) {
+Campaign.running("seed " + seed);
             Options options = Options.STANDARD.observing(new Sampler(probe.quantity, samples));
             Experiment.check(scenario, scenario.topology().design(), seed, options);
         }

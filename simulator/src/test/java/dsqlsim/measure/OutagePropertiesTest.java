@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("campaign")
 class OutagePropertiesTest {
     private static final int FROM = Integer.getInteger("dsqlsim.outage.from", 0);
-    private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(36, 2_000));
+    private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(36, 300, 2_000));
     private static final long FAULT = GeneratedOutage.FIRST_AT * 1_000 * MS;
     private static final long END = 75_000 * MS;
     /** Two measurements of one outage differ by the latency margin and the gaps between requests. */
@@ -57,6 +57,7 @@ class OutagePropertiesTest {
     void holdOnGeneratedScenarios() throws InvalidScenario {
         List<String> failures = new ArrayList<>();
         for (int seed = FROM; seed < FROM + RUNS; seed++) {
+Campaign.running("seed " + seed);
             GeneratedOutage scenario = new GeneratedOutage(seed);
             ObservedRun one = new ObservedRun(scenario.withFirstFault());
             ObservedRun both = new ObservedRun(scenario.withBothFaults());

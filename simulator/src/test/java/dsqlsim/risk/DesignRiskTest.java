@@ -90,7 +90,7 @@ class DesignRiskTest {
         double mean = 0;
         double low = 0;
         double high = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : Campaign.seeds(SEEDS)) {
             Estimate found = figure.apply(year(hazards, system, seed, longer));
             held += found.low() <= truth && truth <= found.high() ? 1 : 0;
             mean += found.mean() / SEEDS;

@@ -47,7 +47,7 @@ class RateTimesRecoveryTest {
     static IntStream cases() {
         // In two cases the pool is idle for minutes after the recovery. In the third, a recovery ends as its run does.
         IntStream regressions = IntStream.of(34, 46, 96);
-        return IntStream.concat(regressions, IntStream.range(0, Campaign.size(SHAPES, 12 * SHAPES)))
+        return IntStream.concat(regressions, IntStream.range(0, Campaign.size(SHAPES, 3 * SHAPES, 12 * SHAPES)))
                 .distinct();
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-@Tag("campaign")
+@Tag("slow")
 class ApplicationTierTest {
     private static final String TEXT = """
             dsqlsim: 1
@@ -68,6 +68,7 @@ class ApplicationTierTest {
     }
 
     @TestFactory
+    @Tag("campaign")
     Stream<DynamicTest> theRtoAgreesWithAHandCalculation() {
         return IntStream.range(0, Campaign.size(12, 240))
                 .mapToObj(i -> DynamicTest.dynamicTest(

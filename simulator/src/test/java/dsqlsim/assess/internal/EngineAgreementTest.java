@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands give one answer to one failure, or name the reason for a difference. */
-@Tag("campaign")
+@Tag("slow")
 class EngineAgreementTest {
     private static final String SHARE = Campaign.isFull() ? "measure.pass-share=95%" : Assessments.FEW_RUNS;
 
@@ -106,6 +106,7 @@ class EngineAgreementTest {
     }
 
     @Test
+    @Tag("campaign")
     void clientsOfASingleRegionGetTheSameEndpointsOnAnotherArchitecture() throws InterruptedException {
         String text =
                 SYSTEM.formatted(1, "dsql-single-region", "us-east-2", 3, "", "backup.copy-to: us-east-2", "30s", "0s");
@@ -113,6 +114,7 @@ class EngineAgreementTest {
     }
 
     @Test
+    @Tag("campaign")
     void everyCommandFollowsARestoreToItsEnd() throws InterruptedException {
         String text = SYSTEM.formatted(
                 1,
@@ -139,6 +141,7 @@ class EngineAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"'', MISSED", "', compare.decision-time: 30s', MET"})
+    @Tag("campaign")
     void assessAndRiskHaveOneOperator(String setting, Verdict expected) throws InterruptedException {
         String text = """
                 dsqlsim: 1
@@ -163,10 +166,11 @@ class EngineAgreementTest {
     }
 
     @Test
+    @Tag("campaign")
     void compareAndAssessAgreeOnGeneratedSystems() throws InterruptedException {
         List<Architecture> all = Architectures.all();
         Random random = new Random(54);
-        for (int i = 0; i < Campaign.size(all.size(), 8 * all.size()); i++) {
+        for (int i : Campaign.seeds(Campaign.size(all.size(), 2 * all.size(), 8 * all.size()))) {
             String region = pick(random, "us-east-1", "us-east-2");
             String routing =
                     ", routing: {failover: [" + (region.equals("us-east-1") ? "us-east-2" : "us-east-1") + "]}";

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("campaign")
+@Tag("slow")
 class ImportedFactsTest {
     private static final String SYSTEM = """
             dsqlsim: 1

@@ -2,6 +2,9 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.Campaign;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
@@ -14,7 +17,6 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Systems of every kind, each with a known fault and a known remedy. */
 @Tag("slow")
-@Tag("campaign")
 class KnownFaultsTest {
     private record Known(String system, String kind, List<String> changes) {}
 
@@ -39,14 +41,18 @@ class KnownFaultsTest {
 
     @TestFactory
     @FullOnly
+    @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> theCauseIsNamedAndTheRemediedFilePasses() {
         return SYSTEMS.stream().map(each -> DynamicTest.dynamicTest(each.system, () -> check(each)));
     }
 
+    /** A pool keeps read-only connections in only some failovers, so one run cannot show that fault. */
+    private static String fewRuns(Known known) {
+        return known.system.equals("read-only-pool") ? "measure.pass-share=90%" : Assessments.FEW_RUNS;
+    }
+
     private static void checkLightChanges(Known known) {
-        // A pool keeps read-only connections in only some failovers, so one run cannot show that fault.
-        String share = known.system.equals("read-only-pool") ? "measure.pass-share=90%" : Assessments.FEW_RUNS;
-        SystemFile system = Assessments.system(Assessments.resource(known.system), share);
+        SystemFile system = Assessments.system(Assessments.resource(known.system), fewRuns(known));
         Trials trials = Assessments.trials();
         List<SymptomGroup> findings = Assessments.findings(trials, system);
         ChangeSet remedy = Assessments.lightChanges(trials, system, findings);
@@ -58,7 +64,7 @@ class KnownFaultsTest {
     }
 
     private static void check(Known known) {
-        String share = "measure.pass-share=95%";
+        String share = Campaign.isLarge() ? "measure.pass-share=95%" : fewRuns(known);
         AssessmentFiles files = Assessments.assess(Assessments.resource(known.system), share);
         AssessmentResult result = files.result();
         assertThat(result.findings().get(0).kind()).isEqualTo(known.kind);

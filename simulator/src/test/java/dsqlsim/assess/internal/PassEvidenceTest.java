@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A pass needs enough runs and enough requests of every type, and names the facts that it assumes. */
-@Tag("campaign")
+@Tag("slow")
 class PassEvidenceTest {
     /** DNS caching groups the RTOs of this system, so a few runs can show almost no spread. */
     private static final String AURORA = """
@@ -45,6 +44,7 @@ class PassEvidenceTest {
             """;
 
     private static SystemFile aurora(int seed, double rtoSeconds, String... overrides) {
+Campaign.running("seed " + seed);
         return Assessments.system(AURORA.formatted(seed, Math.round(1e3 * rtoSeconds)), overrides);
     }
 
@@ -80,11 +80,13 @@ class PassEvidenceTest {
                 """;
 
     @Test
+    @Tag("campaign")
     void theVerdictFollowsTheShareOfFailuresThatMiss() {
         SystemFile system = aurora(1_000, 60);
         FailureRow row = Assessments.row(system, "zone");
         SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
         List<Double> rto = IntStream.range(0, Campaign.size(20, 600))
+.peek(each -> Campaign.running("replication " + each))
                 .mapToObj(each -> target.run(each, false, RunFidelity.FULL)
                         .simulate()
                         .effect()
@@ -101,6 +103,7 @@ class PassEvidenceTest {
     }
 
     @Test
+    @Tag("campaign")
     void theLimitOfAMarginPassesWithNewSeeds() {
         TargetTrial trial = Assessments.firstTarget(aurora(4, 35), "zone");
         FoundMargin margin =
@@ -116,6 +119,7 @@ class PassEvidenceTest {
     }
 
     @Test
+    @Tag("campaign")
     void unrelatedLoadDoesNotHideAHotRow() {
         for (int unrelated : List.of(30, 1, 300, 1_200).subList(0, Campaign.size(1, 4))) {
             TargetTrial trial =
@@ -128,7 +132,6 @@ class PassEvidenceTest {
 
     @Test
     @FullOnly
-    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void unrelatedLoadDoesNotHideATypeThatSometimesTimesOut() {
         SystemFile system = Assessments.system(SLOW_TAIL);
         TargetTrial trial = Assessments.firstTarget(system, "region");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("campaign")
 class ScaleAgreementTest {
-    private static final int CELLS = 200;
+    private static final int CELLS = Campaign.isLarge() ? 200 : 40;
     private static final String SAMPLE = "6,9,19";
     private static final String POOL = "connections: {pool: 200}";
     private static final String PATRONI = "self-managed.standby: async, self-managed.failover: automatic";
@@ -134,6 +134,7 @@ class ScaleAgreementTest {
         List<String> falsePasses = new ArrayList<>();
         List<String> different = new ArrayList<>();
         for (int number : numbers) {
+Campaign.running("-Ddsqlsim.cells=" + number);
             ScaleCell cell = number < DESIGNED.size() ? DESIGNED.get(number) : ScaleCell.generated(number);
             long began = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             SystemTarget place = place(cell, "on");

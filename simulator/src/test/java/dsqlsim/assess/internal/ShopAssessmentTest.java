@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.run.Parallel;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
@@ -11,21 +12,20 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Library;
-import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The bundled shop has one hot row, which fails only when a region is lost. {@link ShopHotRowTest} is the check of a normal build. */
+/** The bundled shop has one hot row, which fails only when a region is lost. It is assessed once, at the default pass share. */
 @Tag("slow")
-@FullOnly
 class ShopAssessmentTest {
     private static AssessmentFiles files;
     private static AssessmentResult result;
 
     @BeforeAll
     static void assess() {
-        files = Assessments.assess(Library.bundled("shop"), "measure.pass-share=95%");
+        AssessmentRequest request = AssessmentRequest.of(Assessments.read(Library.bundled("shop")));
+files = new Assessor(request, CellRun::simulate, Parallel.on(2), new AssessmentListener() {}).run();
         result = files.result();
     }
 
@@ -38,6 +38,7 @@ class ShopAssessmentTest {
         assertThat(result.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(result.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.kind()).isEqualTo("contention");
+assertThat(finding.title()).contains("promotion");
             assertThat(finding.failures()).contains("partition", "region");
         });
     }

@@ -1,0 +1,160 @@
+package dsqlsim.testing;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Prints the seed of a failed campaign, and ends a JVM whose tests hang. JUnit loads this listener as a service.
+ *
+ * <p>Jupiter's default timeout fails a test method and continues. It does not cover dynamic tests, argument sources, static
+ * initialisers or other engines. So if no test starts or ends for longer than that timeout, this class names the running tests and
+ * halts the JVM.
+ */
+public final class TestWatchdog implements TestExecutionListener {
+    static final String LIMIT_SECONDS = "junit.jupiter.execution.timeout.default";
+
+    /** Time for Jupiter to report its own timeout first. */
+    static final String GRACE_SECONDS = "dsqlsim.time-limit-grace";
+
+    /** The listener of the outermost launcher. Some tests start a launcher of their own, whose listener does nothing. */
+    private static final AtomicReference<TestWatchdog> ACTIVE = new AtomicReference<>();
+
+    private final long limitSeconds = Long.getLong(LIMIT_SECONDS, 0);
+    private final List<TestIdentifier> running = new ArrayList<>();
+    private final Map<Thread, String> seeds = new LinkedHashMap<>();
+    private TestPlan plan;
+    private Timer timer;
+    private TimerTask alarm;
+
+    static void recordSeed(String seed) {
+        TestWatchdog active = ACTIVE.get();
+        if (active != null) {
+            synchronized (active) {
+                active.seeds.put(Thread.currentThread(), seed);
+            }
+        }
+    }
+
+    /** Fails a running test that lacks the tag, because no part of {@code .ci/full} would run it at its full size. */
+    static void requireCampaignTag() {
+        TestWatchdog active = ACTIVE.get();
+        if (active != null) {
+            synchronized (active) {
+                for (TestIdentifier each : active.running) {
+                    if (each.isTest() && !active.isCampaign(each)) {
+                        throw new AssertionError(active.name(each) + " uses Campaign, so it needs the tag 'campaign'");
+                    }
+                }
+            }
+        }
+    }
+
+    @Override
+    public synchronized void testPlanExecutionStarted(TestPlan started) {
+        if (ACTIVE.compareAndSet(null, this)) {
+            plan = started;
+            timer = new Timer("test-watchdog", true);
+        }
+    }
+
+    @Override
+    public synchronized void testPlanExecutionFinished(TestPlan finished) {
+        if (ACTIVE.compareAndSet(this, null)) {
+            timer.cancel();
+        }
+    }
+
+    @Override
+    public synchronized void executionStarted(TestIdentifier test) {
+        if (ACTIVE.get() == this) {
+            running.add(test);
+            restartAlarm();
+        }
+    }
+
+    @Override
+    public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (!running.remove(test)) {
+            return;
+        }
+        if (result.getStatus() == TestExecutionResult.Status.FAILED && !seeds.isEmpty()) {
+            System.err.println("[ERROR] " + name(test) + " failed." + lastSeeds());
+        }
+        if (result.getThrowable().orElse(null) instanceof TimeoutException) {
+            Runtime.getRuntime().addShutdownHook(new Thread(TestWatchdog::killChildProcesses));
+        }
+        seeds.remove(Thread.currentThread());
+        if (running.stream().noneMatch(TestIdentifier::isTest)) {
+            seeds.clear();
+        }
+        restartAlarm();
+    }
+
+    private void restartAlarm() {
+        if (alarm != null) {
+            alarm.cancel();
+        }
+        if (limitSeconds > 0) {
+            alarm = new TimerTask() {
+                @Override
+                public void run() {
+                    halt();
+                }
+            };
+            timer.schedule(alarm, 1_000 * (limitSeconds + Long.getLong(GRACE_SECONDS, 30)));
+        }
+    }
+
+    private synchronized void halt() {
+        // Surefire buffers System.err, and a halt would lose that buffer.
+        PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        Thread.getAllStackTraces().forEach((thread, frames) -> {
+            err.println("Thread " + thread.getName());
+            List.of(frames).stream().limit(25).forEach(frame -> err.println("    at " + frame));
+        });
+        for (TestIdentifier each : running) {
+            if (plan.getChildren(each).stream().noneMatch(running::contains)) {
+                err.println("[ERROR] " + name(each) + " reached the time limit of " + limitSeconds + " s." + lastSeeds());
+            }
+        }
+        killChildProcesses();
+        Runtime.getRuntime().halt(1);
+    }
+
+    /** An abandoned test leaves its processes running, and Maven would wait for their output. */
+    private static void killChildProcesses() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private boolean isCampaign(TestIdentifier test) {
+        return test.getTags().contains(TestTag.create("campaign"))
+                || plan.getParent(test).filter(this::isCampaign).isPresent();
+    }
+
+    private String name(TestIdentifier test) {
+        return plan.getParent(test)
+                        .filter(parent -> parent.getParentId().isPresent())
+                        .map(parent -> name(parent) + " > ")
+                        .orElse("")
+                + test.getDisplayName();
+    }
+
+    private String lastSeeds() {
+        return seeds.isEmpty() ? "" : " Last started: " + String.join("; ", seeds.values());
+    }
+}

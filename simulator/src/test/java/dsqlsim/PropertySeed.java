@@ -1,0 +1,32 @@
+package dsqlsim;
+
+import dsqlsim.testing.Campaign;
+import java.util.Random;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+
+/**
+ * Chooses the seed of each jqwik property before it runs, so that a property that hangs can print it. {@code -Ddsqlsim.property-seed=N}
+ * repeats a seed. jqwik loads this hook as a service.
+ */
+public final class PropertySeed implements AroundPropertyHook {
+    private static final String OPTION = "dsqlsim.property-seed";
+
+    @Override
+    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        String seed = context.attributes()
+                .seed()
+                .orElseGet(() -> System.getProperty(OPTION, Long.toString(new Random().nextLong())));
+        context.attributes().setSeed(seed);
+        Campaign.running("-D" + OPTION + "=" + seed);
+        return property.execute();
+    }
+
+    @Override
+    public PropagationMode propagateTo() {
+        return PropagationMode.ALL_DESCENDANTS;
+    }
+}
