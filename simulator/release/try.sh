@@ -24,7 +24,7 @@ done
 
 tar -xzf "$archive" -C "$place"
 release="$(echo "$place"/dsqlsim-*)"
-for file in README.md docs/SCENARIOS.md scenarios/region-loss.yaml THIRD-PARTY.txt licenses Dockerfile completion.sh; do
+for file in README.md docs/quickstart.yaml docs/SCENARIOS.md scenarios/region-loss.yaml THIRD-PARTY.txt licenses Dockerfile completion.sh; do
     [ -e "$release/$file" ] || fail "$file is missing"
 done
 run() { # with nothing on the path but the runtime

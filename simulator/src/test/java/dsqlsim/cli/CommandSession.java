@@ -41,6 +41,7 @@ final class CommandSession implements AutoCloseable {
         for (String each : List.of("schema.sql", "postgresql.csv.gz", "plan.json")) {
             Files.copy(Path.of("../docs/import-sample", each), samples.resolve(each));
         }
+        Files.copy(Path.of("../docs/quickstart.yaml"), folder.resolve("docs/quickstart.yaml"));
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",

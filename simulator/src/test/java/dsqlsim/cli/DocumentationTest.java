@@ -32,6 +32,8 @@ class DocumentationTest {
 
     private static final Pattern FIGURE = Pattern.compile("\\$[0-9][0-9.,]*[0-9]|[0-9][0-9.,]* (?:us|ms|s|%|min|h)\\b");
 
+    private static final Path README = Path.of("../README.md");
+    private static final int README_WORDS_MAX = 850;
     private static final int GUIDE_WORDS_MAX = 24_000;
     private static final int CELL_WORDS_MAX = 50;
     private static final Pattern WORD = Pattern.compile("\\S+");
@@ -149,6 +151,47 @@ class DocumentationTest {
             }
         }
         assertThat(problems).isEmpty();
+    }
+
+    // ---- README
+
+    @Test
+    void theReadmeStaysWithinItsWordLimit() throws IOException {
+        assertThat(words(Files.readString(README))).as("words in README.md").isLessThanOrEqualTo(README_WORDS_MAX);
+    }
+
+    @Test
+    void theFirstCommandRunsTheScenarioThatTheReadmeShows(@TempDir Path clone) throws IOException {
+        DocumentedCommand first =
+                DocumentedCommand.all("README.md", firstReadmeBlock("sh")).get(0);
+        assertThat(first.name()).isEqualTo("run");
+        assertThat(README.resolveSibling(first.arguments().get(1))).hasContent(firstReadmeBlock("yaml"));
+        try (CommandSession session = new CommandSession(clone)) {
+            CommandSession.Outcome outcome = session.run(first.arguments());
+            assertThat(outcome.status()).as(outcome.beside()).isZero();
+            assertThat(outcome.printed())
+                    .containsPattern("RTO \\(downtime\\) +[1-9]")
+                    .contains("RPO (data loss)")
+                    .containsPattern("Abort rate +[1-9]");
+        }
+        assertThat(clone.resolve(first.valuesOf("--html").get(0))).isNotEmptyFile();
+    }
+
+    @Test
+    void theReadmeShowsATestedProperty() throws IOException {
+        assertThat(Files.readString(Path.of("src/test/java/dsqlsim/kit/ReadmePropertyTest.java")))
+                .containsIgnoringWhitespaces(firstReadmeBlock("java"));
+    }
+
+    @Test
+    void theReadmeShowsTheDiagramOfTheModel() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/MODEL.md"))).contains(firstReadmeBlock("mermaid"));
+    }
+
+    private static String firstReadmeBlock(String language) throws IOException {
+        Matcher block = Pattern.compile("(?s)```" + language + "\n(.+?)```").matcher(Files.readString(README));
+        assertThat(block.find()).as("README.md has a block of %s", language).isTrue();
+        return block.group(1);
     }
 
     // ---- guides
