@@ -60,10 +60,10 @@ class TestSelectionTest {
 
     @Test
     void campaignsHaveTheirTag() {
-        assertThat(containing("Campaign[.#](size|isFull)|\"dsqlsim\\.full\""))
-                .as("The developer loop leaves out @Tag(\"campaign\")")
+        assertThat(containing("Campaign[.#](size|isFull|isLarge)|\"dsqlsim\\.full\""))
+                .as(".ci/full runs only tests with @Tag(\"campaign\") or @FullOnly")
                 .isNotEmpty()
-                .isSubsetOf(containing("Tag\\(\"campaign\"\\)"));
+                .isSubsetOf(containing("@Tag\\(\"campaign\"\\)|@FullOnly"));
     }
 
     @Test

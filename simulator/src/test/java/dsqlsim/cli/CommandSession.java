@@ -1,7 +1,6 @@
 package dsqlsim.cli;
 
 import dsqlsim.scenario.Library;
-import dsqlsim.testing.Campaign;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -45,7 +44,7 @@ final class CommandSession implements AutoCloseable {
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
-                        Campaign.isFull() ? "-XX:MaxInlineLevel=6" : "-XX:TieredStopAtLevel=1",
+                        Boolean.getBoolean("dsqlsim.full") ? "-XX:MaxInlineLevel=6" : "-XX:TieredStopAtLevel=1",
                         "-Xmx1g",
                         "-Ddsqlsim.command=./dsqlsim",
                         "-Ddsqlsim.terminals=",
