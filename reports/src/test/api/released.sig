@@ -36,9 +36,14 @@ fld public final static java.lang.String STORAGE_READS = "storage reads"
 supr java.lang.Object
 
 CLSS public final dsqlsim.event.EventTypes
+fld public final static java.lang.String AGENT_PROMOTED = "agent-promoted"
 fld public final static java.lang.String ALARM_CLEARED = "alarm-cleared"
 fld public final static java.lang.String ALARM_RAISED = "alarm-raised"
 fld public final static java.lang.String ALARM_WITHOUT_DATA = "alarm-without-data"
+fld public final static java.lang.String APPLICATION_DOWN = "application-down"
+fld public final static java.lang.String APPLICATION_HEALTHY = "application-healthy"
+fld public final static java.lang.String APPLICATION_UNHEALTHY = "application-unhealthy"
+fld public final static java.lang.String APPLICATION_UP = "application-up"
 fld public final static java.lang.String BACKUP_STORED = "backup-stored"
 fld public final static java.lang.String BACKUP_UNUSABLE = "backup-unusable"
 fld public final static java.lang.String BLUE_GREEN_DONE = "blue-green-done"
@@ -76,11 +81,14 @@ fld public final static java.lang.String INSTANCE_ORDERED = "instance-ordered"
 fld public final static java.lang.String LEADER_ELECTED = "leader-elected"
 fld public final static java.lang.String LEADER_LOST = "leader-lost"
 fld public final static java.lang.String LEADER_LOST_CRASH = "leader-lost-crash"
+fld public final static java.lang.String LEASE_RELEASED = "lease-released"
 fld public final static java.lang.String MARKER_REACHED = "marker-reached"
 fld public final static java.lang.String MISTAKE_NOTICED = "mistake-noticed"
 fld public final static java.lang.String OPERATION_REFUSED = "operation-refused"
 fld public final static java.lang.String OPERATOR_DECIDED = "operator-decided"
+fld public final static java.lang.String PRIMARY_STOPPED = "primary-stopped"
 fld public final static java.lang.String PROMISE_EXPIRED = "promise-expired"
+fld public final static java.lang.String PROXY_MARKED_UP = "proxy-marked-up"
 fld public final static java.lang.String READER_MISSED = "reader-missed"
 fld public final static java.lang.String READER_RESTARTED = "reader-restarted"
 fld public final static java.lang.String READMITTED = "readmitted"
@@ -97,10 +105,13 @@ fld public final static java.lang.String REPLICA_STARTED = "replica-started"
 fld public final static java.lang.String REPLICA_STEP = "replica-step"
 fld public final static java.lang.String REROUTED = "rerouted"
 fld public final static java.lang.String RESTARTED = "restarted"
+fld public final static java.lang.String RESTART_BEGUN = "restart-begun"
 fld public final static java.lang.String RESTORED = "restored"
 fld public final static java.lang.String RESTORE_BEGUN = "restore-begun"
 fld public final static java.lang.String RESTORE_INTERRUPTED = "restore-interrupted"
 fld public final static java.lang.String RESTORE_ORDERED = "restore-ordered"
+fld public final static java.lang.String SCALED_UP = "scaled-up"
+fld public final static java.lang.String SCALE_UP_STARTED = "scale-up-started"
 fld public final static java.lang.String SNAPSHOT_KEPT = "snapshot-kept"
 fld public final static java.lang.String SPLIT_DONE = "split-done"
 fld public final static java.lang.String SPLIT_ROLLED_BACK = "split-rolled-back"
@@ -112,6 +123,11 @@ fld public final static java.lang.String STEPPED_DOWN = "stepped-down"
 fld public final static java.lang.String SWITCHOVER_ABANDONED = "switchover-abandoned"
 fld public final static java.lang.String SWITCHOVER_DONE = "switchover-done"
 fld public final static java.lang.String SWITCHOVER_ORDERED = "switchover-ordered"
+fld public final static java.lang.String TABLE_LOCK_RELEASED = "table-lock-released"
+fld public final static java.lang.String TABLE_LOCK_REQUESTED = "table-lock-requested"
+fld public final static java.lang.String TABLE_LOCK_TIMED_OUT = "table-lock-timed-out"
+fld public final static java.lang.String TRAFFIC_SWITCHED = "traffic-switched"
+fld public final static java.lang.String TRAFFIC_SWITCH_STARTED = "traffic-switch-started"
 fld public final static java.lang.String UPGRADE_DONE = "upgrade-done"
 fld public final static java.lang.String UPGRADE_ROLLED_BACK = "upgrade-rolled-back"
 fld public final static java.lang.String UPGRADE_STARTED = "upgrade-started"
@@ -120,6 +136,7 @@ fld public final static java.lang.String WRITER_PROMOTED = "writer-promoted"
 fld public final static java.lang.String WRITER_STEPPED_DOWN = "writer-stepped-down"
 fld public final static java.lang.String WRITES_RESUMED = "writes-resumed"
 fld public final static java.lang.String WRITES_STOPPED = "writes-stopped"
+fld public final static java.lang.String ZONE_REMOVED = "zone-removed"
 fld public final static java.util.List<java.lang.String> ALL
 supr java.lang.Object
 
@@ -145,21 +162,98 @@ hfds serialVersionUID
 
 CLSS abstract interface dsqlsim.json.package-info
 
+CLSS public final dsqlsim.report.AssessmentAdvice
+cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>)
+innr public final static !enum OptionMerit
+innr public final static AttainableObjective
+innr public final static RemedyOption
+innr public final static UnjudgedRisk
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String reason()
+meth public java.lang.String rule()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective> attainable()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption> options()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk> risks()
+meth public java.util.List<java.lang.String> considered()
+supr java.lang.Record
+hfds attainable,considered,options,reason,risks,rule
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$AttainableObjective
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(java.lang.String,java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.String disruption()
+meth public java.util.List<java.lang.String> impossible()
+supr java.lang.Record
+hfds disruption,impossible,rpo,rto
+
+CLSS public final static !enum dsqlsim.report.AssessmentAdvice$OptionMerit
+ outer dsqlsim.report.AssessmentAdvice
+fld public final static dsqlsim.report.AssessmentAdvice$OptionMerit BEST_RECOVERY
+fld public final static dsqlsim.report.AssessmentAdvice$OptionMerit LEAST_CHANGE
+fld public final static dsqlsim.report.AssessmentAdvice$OptionMerit LOWEST_COST
+meth public static dsqlsim.report.AssessmentAdvice$OptionMerit valueOf(java.lang.String)
+meth public static dsqlsim.report.AssessmentAdvice$OptionMerit[] values()
+supr java.lang.Enum<dsqlsim.report.AssessmentAdvice$OptionMerit>
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$RemedyOption
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges)
+meth public dsqlsim.report.AssessmentResult$RecommendedChanges changed()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit> merits()
+meth public java.util.List<java.lang.String> caveats()
+meth public java.util.List<java.lang.String> edits()
+meth public java.util.List<java.lang.String> summary()
+supr java.lang.Record
+hfds caveats,changed,edits,merits,summary
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$UnjudgedRisk
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect)
+meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
+meth public dsqlsim.report.AssessmentResult$FailureEffect remedied()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String kind()
+meth public java.lang.String objective()
+meth public java.lang.String remedy()
+meth public java.lang.String title()
+meth public java.util.List<java.lang.String> failures()
+supr java.lang.Record
+hfds effect,failures,kind,objective,remedied,remedy,title
+
 CLSS public final dsqlsim.report.AssessmentReport
 meth public static dsqlsim.report.ComposedReport summary(dsqlsim.report.AssessmentResult)
+meth public static java.lang.String brief(dsqlsim.report.AssessmentResult$MatrixCell)
 meth public static java.lang.String html(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String junit(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String line(dsqlsim.report.AssessmentResult$MatrixCell,boolean)
 meth public static java.lang.String markdown(dsqlsim.report.AssessmentResult)
+meth public static java.lang.String title(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentAdvice$RemedyOption)
+meth public static java.lang.String title(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentResult$MatrixCell)
+meth public static java.util.Map<java.lang.String,dsqlsim.report.ComposedReport$ReportText> facts(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentAdvice$RemedyOption)
 supr java.lang.Object
 hfds FAILURE_WIDTH
 
 CLSS public final dsqlsim.report.AssessmentResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.util.List<dsqlsim.report.StatedObjective>,java.util.List<dsqlsim.report.AssessmentResult$AssessedArchitecture>,java.util.List<dsqlsim.report.AssessmentResult$MatrixCell>,java.util.List<dsqlsim.report.AssessmentResult$AssessmentFinding>,dsqlsim.report.AssessmentResult$RecommendedChanges,java.util.List<dsqlsim.report.AssessmentResult$ParameterMargin>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,int,java.lang.String)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.util.List<dsqlsim.report.StatedObjective>,java.util.List<dsqlsim.report.AssessmentResult$AssessedArchitecture>,java.util.List<dsqlsim.report.AssessmentResult$MatrixCell>,java.util.List<dsqlsim.report.AssessmentResult$AssessmentFinding>,dsqlsim.report.AssessmentResult$RecommendedChanges,java.util.List<dsqlsim.report.AssessmentResult$ParameterMargin>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,int,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.CellDrill>,dsqlsim.report.AssessmentAdvice,dsqlsim.report.AssessmentResult$AssessmentCover,dsqlsim.report.BaselineChanges)
 fld public final static int FORMAT = 1
 innr public final static AssessedArchitecture
+innr public final static AssessmentCover
 innr public final static AssessmentFinding
 innr public final static ClientGroup
+innr public final static DecidingFact
 innr public final static FailureEffect
 innr public final static MatrixCell
 innr public final static ParameterMargin
@@ -167,9 +261,15 @@ innr public final static RecommendedChanges
 innr public final static ServiceCurve
 innr public final static TestedRemedy
 innr public final static TransactionType
+meth public dsqlsim.report.AssessmentAdvice advice()
+meth public dsqlsim.report.AssessmentResult forReview(dsqlsim.report.AssessmentResult$AssessmentCover,dsqlsim.report.BaselineChanges)
+meth public dsqlsim.report.AssessmentResult withDrills(java.util.List<dsqlsim.report.CellDrill>)
+meth public dsqlsim.report.AssessmentResult withDrills(java.util.List<dsqlsim.report.CellDrill>,java.lang.String)
 meth public dsqlsim.report.AssessmentResult withRisk(dsqlsim.report.RiskResult)
 meth public dsqlsim.report.AssessmentResult$AssessedArchitecture own()
+meth public dsqlsim.report.AssessmentResult$AssessmentCover cover()
 meth public dsqlsim.report.AssessmentResult$RecommendedChanges recommendation()
+meth public dsqlsim.report.BaselineChanges baseline()
 meth public dsqlsim.report.RunResult$ScenarioSource scenario()
 meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
@@ -186,16 +286,19 @@ meth public java.util.List<dsqlsim.report.AssessmentResult$AssessmentFinding> fi
 meth public java.util.List<dsqlsim.report.AssessmentResult$MatrixCell> cells()
 meth public java.util.List<dsqlsim.report.AssessmentResult$MatrixCell> column(java.lang.String)
 meth public java.util.List<dsqlsim.report.AssessmentResult$ParameterMargin> margins()
+meth public java.util.List<dsqlsim.report.CellDrill> drills()
 meth public java.util.List<dsqlsim.report.StatedObjective> objectives()
 meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> notTested()
+meth public java.util.List<java.lang.String> qualifications()
 meth public long seed()
 supr java.lang.Record
-hfds architectures,assumptions,cells,findings,format,margins,model,notTested,objectives,recommendation,reproduce,runs,scenario,seed,verdict,version
+hfds advice,architectures,assumptions,baseline,cells,cover,drills,findings,format,margins,model,notTested,objectives,qualifications,recommendation,reproduce,runs,scenario,seed,verdict,version
 
 CLSS public final static dsqlsim.report.AssessmentResult$AssessedArchitecture
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,dsqlsim.report.Verdict,java.util.List<java.lang.String>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentResult$ClientGroup>,java.util.List<dsqlsim.report.AssessmentResult$TransactionType>,java.lang.Double,java.lang.Double,dsqlsim.report.RiskResult$BoundedFigure)
+cons public init(java.lang.String,dsqlsim.report.Verdict,java.util.List<java.lang.String>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentResult$ClientGroup>,java.util.List<dsqlsim.report.AssessmentResult$TransactionType>,java.lang.Double,java.lang.Double,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.AssessmentResult$DecidingFact>)
 meth public dsqlsim.report.RiskResult$BoundedFigure annualDowntime()
 meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
@@ -206,11 +309,23 @@ meth public java.lang.Double cost()
 meth public java.lang.String name()
 meth public java.lang.String witness()
 meth public java.util.List<dsqlsim.report.AssessmentResult$ClientGroup> clients()
+meth public java.util.List<dsqlsim.report.AssessmentResult$DecidingFact> facts()
 meth public java.util.List<dsqlsim.report.AssessmentResult$TransactionType> transactions()
 meth public java.util.List<java.lang.String> changes()
 meth public java.util.List<java.lang.String> regions()
 supr java.lang.Record
-hfds annualDowntime,changes,clients,commitP50,cost,name,regions,transactions,verdict,witness
+hfds annualDowntime,changes,clients,commitP50,cost,facts,name,regions,transactions,verdict,witness
+
+CLSS public final static dsqlsim.report.AssessmentResult$AssessmentCover
+ outer dsqlsim.report.AssessmentResult
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String date()
+meth public java.lang.String owner()
+supr java.lang.Record
+hfds date,owner
 
 CLSS public final static dsqlsim.report.AssessmentResult$AssessmentFinding
  outer dsqlsim.report.AssessmentResult
@@ -247,11 +362,27 @@ meth public java.util.List<java.lang.String> libraries()
 supr java.lang.Record
 hfds attempts,endpoints,libraries,name,pool,region,timeout
 
+CLSS public final static dsqlsim.report.AssessmentResult$DecidingFact
+ outer dsqlsim.report.AssessmentResult
+cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>)
+meth public boolean stated()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String value()
+meth public java.util.List<java.lang.String> failures()
+supr java.lang.Record
+hfds failures,name,stated,value
+
 CLSS public final static dsqlsim.report.AssessmentResult$FailureEffect
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.Double,java.lang.Double,java.lang.String,double,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,java.lang.String,dsqlsim.report.AssessmentResult$ServiceCurve)
+cons public init(java.lang.Double,java.lang.Double,java.lang.String,double,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,java.lang.String,dsqlsim.report.AssessmentResult$ServiceCurve,dsqlsim.report.EffectDetail)
 meth public double observed()
+meth public dsqlsim.report.AssessmentResult$FailureEffect with(java.lang.Double,java.lang.String,dsqlsim.report.EffectDetail)
 meth public dsqlsim.report.AssessmentResult$ServiceCurve service()
+meth public dsqlsim.report.EffectDetail detail()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -262,12 +393,15 @@ meth public java.lang.String degradation()
 meth public java.lang.String unknown()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 supr java.lang.Record
-hfds back,degradation,observed,parts,rpo,rto,service,unknown
+hfds back,degradation,detail,observed,parts,rpo,rto,service,unknown
 
 CLSS public final static dsqlsim.report.AssessmentResult$MatrixCell
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$FailureEffect,int,int)
+cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$FailureEffect,int,int,dsqlsim.report.RunShare,dsqlsim.report.FaultResult$RecoveryRange,java.util.List<java.lang.String>)
 meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
+meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.RunShare share()
 meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -279,9 +413,10 @@ meth public java.lang.String disruption()
 meth public java.lang.String failure()
 meth public java.lang.String scenario()
 meth public java.lang.String target()
+meth public java.util.List<java.lang.String> assumed()
 meth public java.util.List<java.lang.String> targets()
 supr java.lang.Record
-hfds architecture,disruption,effect,failure,runs,runsMet,scenario,target,targets,verdict
+hfds architecture,assumed,disruption,effect,failure,range,runs,runsMet,scenario,share,target,targets,verdict
 
 CLSS public final static dsqlsim.report.AssessmentResult$ParameterMargin
  outer dsqlsim.report.AssessmentResult
@@ -365,17 +500,63 @@ meth public java.lang.String workload()
 supr java.lang.Record
 hfds aborted,failed,name,p50,p99,rate,workload
 
+CLSS public final dsqlsim.report.BaselineChanges
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String version()
+meth public java.util.List<java.lang.String> others()
+meth public java.util.List<java.lang.String> regressions()
+meth public static dsqlsim.report.BaselineChanges between(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentResult)
+supr java.lang.Record
+hfds others,regressions,version
+
 CLSS public final dsqlsim.report.CaseFindings
 cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn)
+cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn,dsqlsim.report.RunShare)
 fld public final static dsqlsim.report.CaseFindings NONE
 meth public dsqlsim.report.RpoExposure exposure()
+meth public dsqlsim.report.RunShare share()
 meth public dsqlsim.report.ServiceReturn service()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public static dsqlsim.report.CaseFindings of(java.util.List<dsqlsim.report.FaultResult>)
 supr java.lang.Record
-hfds exposure,service
+hfds exposure,service,share
+
+CLSS public final dsqlsim.report.CellDrill
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,dsqlsim.report.CellDrill$DrillOutcome)
+innr public final static DrillOutcome
+meth public boolean missed()
+meth public dsqlsim.report.CellDrill$DrillOutcome measured()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double high()
+meth public java.lang.Double low()
+meth public java.lang.String failure()
+meth public java.lang.String method()
+meth public java.lang.String template()
+supr java.lang.Record
+hfds failure,high,low,measured,method,template
+
+CLSS public final static dsqlsim.report.CellDrill$DrillOutcome
+ outer dsqlsim.report.CellDrill
+cons public init(java.lang.Double,java.lang.Double,long,dsqlsim.report.Verdict,java.lang.String,boolean,java.util.Map<java.lang.String,java.lang.String>)
+meth public boolean outside()
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.String unverified()
+meth public java.util.Map<java.lang.String,java.lang.String> settings()
+meth public long lost()
+supr java.lang.Record
+hfds lost,outside,rpo,rto,settings,unverified,verdict
 
 CLSS public final dsqlsim.report.Comparison
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>)
@@ -562,6 +743,7 @@ meth public java.util.List<java.lang.String> untested()
 meth public static boolean knowsOutages(dsqlsim.report.RunResult)
 meth public static double longestOutage(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult,dsqlsim.report.FaultResult,dsqlsim.report.FaultResult$RecoveryTime)
 supr java.lang.Object
 hfds NOTABLE_ABORT_RATE,columns,comparison,whole,worst
 
@@ -1066,6 +1248,63 @@ meth public java.util.Map<java.lang.String,java.lang.String> timers()
 supr java.lang.Record
 hfds NEARLY_ALL,clients,count,evidence,failed,first,hungClients,service,sharedWith,timers,total,transaction,unserved
 
+CLSS public final dsqlsim.report.DrillFacts
+cons public init(boolean,double,boolean,double,dsqlsim.report.DrillFacts$CommitAudit)
+innr public final static CommitAudit
+meth public boolean interrupted()
+meth public boolean onSchedule()
+meth public double loadScale()
+meth public double longestDelay()
+meth public dsqlsim.report.DrillFacts$CommitAudit audit()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String whyUnverified()
+supr java.lang.Record
+hfds audit,interrupted,loadScale,longestDelay,onSchedule
+
+CLSS public final static dsqlsim.report.DrillFacts$CommitAudit
+ outer dsqlsim.report.DrillFacts
+cons public init(long,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long acknowledged()
+meth public long missing()
+meth public long unknownAbsent()
+meth public long unknownCommitted()
+supr java.lang.Record
+hfds acknowledged,missing,unknownAbsent,unknownCommitted
+
+CLSS public final dsqlsim.report.EffectDetail
+cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long)
+fld public final static dsqlsim.report.EffectDetail NONE
+fld public final static java.lang.String UNPLACED = "the file does not say where the application runs"
+innr public final static TransactionToll
+meth public boolean permanent()
+meth public dsqlsim.report.EffectDetail ofCell(dsqlsim.report.ServiceRecovery,dsqlsim.report.EffectDetail$TransactionToll)
+meth public dsqlsim.report.EffectDetail$TransactionToll transactions()
+meth public dsqlsim.report.ServiceRecovery application()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double failback()
+meth public java.lang.Long scale()
+supr java.lang.Record
+hfds application,failback,permanent,scale,transactions
+
+CLSS public final static dsqlsim.report.EffectDetail$TransactionToll
+ outer dsqlsim.report.EffectDetail
+cons public init(java.lang.Long,java.lang.Long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Long failed()
+meth public java.lang.Long lost()
+meth public long inDoubt()
+supr java.lang.Record
+hfds failed,inDoubt,lost
+
 CLSS public final dsqlsim.report.ErrorTable
 meth public static java.lang.String label(dsqlsim.report.WorkloadResult$ErrorCount)
 meth public static java.lang.String sqlState(dsqlsim.report.WorkloadResult$ErrorCount)
@@ -1201,10 +1440,13 @@ hfds found,line,text,unit,value,verdict,worst
 
 CLSS public final dsqlsim.report.FaultDetail
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad)
+cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery)
 fld public final static dsqlsim.report.FaultDetail NONE
 innr public final static FailingLoad
+meth public dsqlsim.report.FaultDetail withApplication(dsqlsim.report.ServiceRecovery)
 meth public dsqlsim.report.FaultDetail$FailingLoad failingLoad()
 meth public dsqlsim.report.RpoExposure exposure()
+meth public dsqlsim.report.ServiceRecovery application()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -1212,7 +1454,7 @@ meth public java.lang.String notCompleted()
 meth public java.lang.String whyUnverified()
 meth public java.lang.String whyUnverifiedBriefly()
 supr java.lang.Record
-hfds exposure,failingLoad,notCompleted
+hfds application,exposure,failingLoad,notCompleted
 
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
@@ -1341,15 +1583,19 @@ hfds allUnavailable,diverged,lost,lostSeconds,overwritten,seconds,stillUnavailab
 CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double high()
 meth public java.lang.Double low()
+meth public java.lang.Integer seeds()
+meth public java.lang.String coverage()
 meth public java.lang.String text()
 meth public java.util.List<java.lang.String> restsOn()
+meth public java.util.List<java.lang.String> varied()
 supr java.lang.Record
-hfds high,low,restsOn
+hfds high,low,restsOn,seeds,varied
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
@@ -1587,6 +1833,7 @@ CLSS public final dsqlsim.report.Judge
 meth public static dsqlsim.report.ExpectationResult unverified(dsqlsim.report.ExpectationResult,java.lang.String)
 meth public static dsqlsim.report.FaultResult neverRecovers(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult qualified(dsqlsim.report.FaultResult)
+meth public static dsqlsim.report.FaultResult unaudited(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult untested(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult$ObjectiveResult objective(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.MeasuredRange,dsqlsim.report.MeasuredRange)
 meth public static dsqlsim.report.Ruling of(dsqlsim.report.Comparison)
@@ -1934,6 +2181,7 @@ CLSS public final dsqlsim.report.ResultJson
 fld public final static java.util.List<java.lang.String> FORMATS
 innr public final static UnreadableResultException
 meth public static byte[] bytes(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.AssessmentResult readAssessment(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RiskResult readRisk(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RunResult read(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static java.lang.String schema()
@@ -2033,6 +2281,8 @@ hfds assumed,lasts,mean,perYear,what
 CLSS public final static dsqlsim.report.RiskResult$JudgedObjective
  outer dsqlsim.report.RiskResult
 cons public init(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+cons public init(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.RunShare)
+meth public dsqlsim.report.RunShare share()
 meth public dsqlsim.report.StatedObjective objective()
 meth public dsqlsim.report.Verdict rpoVerdict()
 meth public dsqlsim.report.Verdict rtoVerdict()
@@ -2043,7 +2293,7 @@ meth public final java.lang.String toString()
 meth public java.lang.Double rpo()
 meth public java.lang.Double rto()
 supr java.lang.Record
-hfds objective,rpo,rpoVerdict,rto,rtoVerdict
+hfds objective,rpo,rpoVerdict,rto,rtoVerdict,share
 
 CLSS public final static dsqlsim.report.RiskResult$LongerAway
  outer dsqlsim.report.RiskResult
@@ -2315,9 +2565,12 @@ CLSS public final static dsqlsim.report.RunResult$RunSummary
  outer dsqlsim.report.RunResult
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String,dsqlsim.report.DrillFacts)
 meth public boolean selfOperated()
 meth public double simulated()
 meth public double warmup()
+meth public dsqlsim.report.DrillFacts measured()
+meth public dsqlsim.report.RunResult$RunSummary measuredBy(dsqlsim.report.DrillFacts,java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary reproducedBy(java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary striking(java.lang.String)
 meth public final boolean equals(java.lang.Object)
@@ -2326,6 +2579,7 @@ meth public final java.lang.String toString()
 meth public java.lang.String architecture()
 meth public java.lang.String fingerprint()
 meth public java.lang.String model()
+meth public java.lang.String origin()
 meth public java.lang.String reproduce()
 meth public java.lang.String struck()
 meth public java.lang.String version()
@@ -2334,7 +2588,7 @@ meth public long events()
 meth public long messages()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,events,fingerprint,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+hfds architecture,events,fingerprint,measured,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
 
 CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
  outer dsqlsim.report.RunResult
@@ -2404,6 +2658,22 @@ meth public dsqlsim.report.RunResultBuilder warnings(java.util.List<java.lang.St
 meth public dsqlsim.report.RunResultBuilder workloads(java.util.List<dsqlsim.report.WorkloadResult>)
 supr java.lang.Object
 hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
+
+CLSS public final dsqlsim.report.RunShare
+cons public init(int,int,double,java.lang.String)
+fld public final static java.lang.String MARGINAL = "marginal"
+meth public boolean marginal()
+meth public double required()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int met()
+meth public int runs()
+meth public java.lang.String reason()
+meth public java.lang.String rule()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds met,reason,required,runs
 
 CLSS public final !enum dsqlsim.report.RunStatus
 fld public final static dsqlsim.report.RunStatus FAIL
@@ -2500,6 +2770,20 @@ meth public java.lang.String fault()
 supr java.lang.Record
 hfds at,catchUp,fault
 
+CLSS public final dsqlsim.report.ServiceRecovery
+cons public init(java.util.List<java.lang.String>,java.lang.Double,java.lang.Double,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double database()
+meth public java.lang.Double service()
+meth public java.lang.String databaseUnknown()
+meth public java.lang.String sentences()
+meth public java.lang.String serviceUnknown()
+meth public java.util.List<java.lang.String> strategies()
+supr java.lang.Record
+hfds database,databaseUnknown,service,serviceUnknown,strategies
+
 CLSS public final dsqlsim.report.ServiceReturn
 cons public init(java.lang.Double,dsqlsim.report.Degradation)
 meth public double weightedSeconds(double)
@@ -2548,7 +2832,7 @@ meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.R
 meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
 meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
 supr java.lang.Object
-hfds LATER_SECONDS,MAINTENANCE,OPERATIONS,STILL_DEGRADED
+hfds FAILED_WHILE_SLOW,LATER_SECONDS,MAINTENANCE,OPERATIONS,SAME_LENGTH,STILL_DEGRADED
 
 CLSS public final dsqlsim.report.StudyPlan
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)

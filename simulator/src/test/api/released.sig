@@ -207,11 +207,14 @@ hfds byRegion,world
 CLSS public final static dsqlsim.architecture.ClientSites$ClientSite
  outer dsqlsim.architecture.ClientSites
 cons public init(dsqlsim.world.World,java.lang.String,int,int)
+cons public init(dsqlsim.world.World,java.lang.String,int,int,boolean)
 meth protected void onCrash()
 meth protected void onRestart()
+meth public boolean failsWithPlace()
 meth public boolean hosts(dsqlsim.architecture.Connection)
 meth public boolean outside()
 supr dsqlsim.world.Node
+hfds instance
 
 CLSS public final dsqlsim.architecture.Connection
 cons public init(long,int,int,int,int,boolean,dsqlsim.architecture.Client)
@@ -219,6 +222,7 @@ cons public init(long,int,int,int,int,dsqlsim.architecture.Client)
 fld public boolean keptWhenReadOnly
 fld public boolean refusedWrite
 fld public boolean silent
+fld public dsqlsim.architecture.ClientSites$ClientSite instance
 fld public dsqlsim.txn.Attempt attempt
 fld public final boolean readers
 fld public final dsqlsim.architecture.Client client
@@ -227,6 +231,7 @@ fld public final int clientZone
 fld public final int endpoint
 fld public final int workload
 fld public final long id
+fld public int servingRegion
 fld public int siteRegion
 fld public java.lang.Object front
 fld public java.lang.Object server
@@ -256,7 +261,9 @@ meth public abstract dsqlsim.architecture.Injections injections()
 meth public abstract dsqlsim.txn.Survivors survivors()
 meth public abstract void dropConnections(boolean[],double,long)
 meth public abstract void loseDisk(dsqlsim.world.Node)
+meth public boolean ignores(java.lang.String)
 meth public boolean plays(dsqlsim.world.Node,java.lang.String)
+meth public boolean waitsForStandby()
 meth public dsqlsim.architecture.Deployment$Waiting waiting()
 meth public dsqlsim.architecture.Outlook outlook(long)
 meth public java.util.List<dsqlsim.architecture.Deployment$Belief> beliefs()
@@ -759,7 +766,7 @@ CLSS public final dsqlsim.cli.Main
 meth public !varargs static int run(dsqlsim.run.Workers,java.lang.String[])
 meth public static void main(java.lang.String[])
 supr java.lang.Object
-hfds BAD_INPUT,COMMANDS,INTERNAL_ERROR,NARROWEST
+hfds BAD_INPUT,COMMANDS,EXIT_STATUS,INTERNAL_ERROR,NARROWEST
 hcls Commands
 
 CLSS public final dsqlsim.cli.MetricsCommand
@@ -827,7 +834,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds DIGIT_GROUP,FOLDER_REPORTS,RUNS_MAX,VIOLATED,argument,csv,files,latinHypercube,metrics,options,out,repeat,sobol,spec,state,studies,vary
+hfds DIGIT_GROUP,RUNS_MAX,VIOLATED,argument,csv,files,latinHypercube,metrics,options,out,repeat,sobol,spec,state,studies,vary
 
 CLSS public final dsqlsim.cli.ValidateCommand
 cons public init()
@@ -865,20 +872,22 @@ meth public java.util.List<java.lang.String> notes()
 meth public static dsqlsim.compare.Decisions in(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
 meth public static long outcomeNanos(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
 supr java.lang.Record
-hfds COPY_TO,OUTCOME_NANOS,RESTORE_NANOS,notes,scenario
+hfds notes,scenario
 
 CLSS public final dsqlsim.compare.DesignComparison
 cons public init(dsqlsim.scenario.Scenario,java.util.List<dsqlsim.compare.Fit>,long,int,boolean,dsqlsim.run.Options)
 innr public final static !enum Depth
+meth public double estimatedSeconds()
 meth public dsqlsim.compare.DesignComparison at(dsqlsim.compare.DesignComparison$Depth)
 meth public dsqlsim.compare.DesignComparison followingLongRecoveries()
+meth public dsqlsim.compare.DesignComparison judgedByShare()
+meth public dsqlsim.report.Comparison ranged(dsqlsim.report.Comparison,dsqlsim.run.Tasks) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison ranged(dsqlsim.report.Comparison,int) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison run(dsqlsim.run.Tasks,java.util.function.DoubleConsumer,java.util.function.Consumer<dsqlsim.report.Comparison>) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison run(int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 meth public dsqlsim.report.Comparison run(int,java.util.function.DoubleConsumer,java.util.function.Consumer<dsqlsim.report.Comparison>) throws java.lang.InterruptedException
 supr java.lang.Object
-hfds asWritten,depth,extend,fits,longest,options,repeat,scenario,seed
-hcls Guess
+hfds asWritten,byShare,depth,fits,longest,models,options,repeat,scenario,seed
 
 CLSS public final static !enum dsqlsim.compare.DesignComparison$Depth
  outer dsqlsim.compare.DesignComparison
@@ -926,15 +935,15 @@ CLSS public final dsqlsim.compare.OwnWorkload
 cons public init(dsqlsim.scenario.Scenario,java.lang.Double)
 meth public double perSecond()
 supr java.lang.Object
-hfds POOL_MAX,POOL_MIN,ROUND_TRIP_NANOS,STATEMENTS_COVERED,TIMEOUT_NANOS,load,source
+hfds CLIENT_ID,CLIENT_KEYS,POOL_MAX,POOL_MIN,ROUND_TRIP_NANOS,STATEMENTS_COVERED,TIMEOUT_NANOS,TRANSACTION_KEYS,file,load,source
 
 CLSS public final dsqlsim.compare.RecoveryRanges
 meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,int) throws java.lang.InterruptedException
 meth public static java.util.List<java.lang.String> coupled(java.lang.String)
 supr java.lang.Object
-hfds COUPLED,WORTH_A_RUN
-hcls Extreme
+hfds runs,scenario,seed
+hcls RunKey
 
 CLSS public final dsqlsim.compare.Regressions
 meth public int compared()
@@ -1023,6 +1032,7 @@ meth protected final void drop(dsqlsim.engine.SqlSession)
 meth protected final void dropAll()
 meth protected final void install(dsqlsim.engine.Redo)
 meth protected final void refuseWrite(dsqlsim.engine.SqlSession,boolean)
+meth protected final void resetForgottenSessions()
 meth protected final void send(dsqlsim.engine.SqlMessages$SqlReply,dsqlsim.world.Node,long)
 meth protected final void write(dsqlsim.engine.Redo)
 meth protected long nextTimestamp()
@@ -1036,7 +1046,7 @@ meth protected void turnAway(dsqlsim.engine.SqlSession)
 meth public final long now()
 meth public final void drop(double,long,boolean[])
 supr dsqlsim.world.Node
-hfds RETRANSMITTED_AFTER,deadlockLane,dependencies,forgotten,keepAliveLane,lockLane,locks,processors,sessions
+hfds RETRANSMITTED_AFTER,deadlockLane,dependencies,forgotten,keepAliveLane,lockLane,locks,processors,sessions,tableLocks
 
 CLSS public final dsqlsim.engine.Redo
 fld public dsqlsim.txn.Version[] versions
@@ -1079,13 +1089,14 @@ meth public void begin(dsqlsim.architecture.Connection)
 meth public void close(dsqlsim.architecture.Connection)
 meth public void connect(dsqlsim.architecture.Connection)
 supr dsqlsim.architecture.SessionGateway
-hfds AT_ONCE,directory,injections
+hfds AT_ONCE,RETRY_KIND,directory,injections
 hcls ClientEnd
 
 CLSS public abstract interface static dsqlsim.engine.SqlGateway$Directory
  outer dsqlsim.engine.SqlGateway
 meth public abstract dsqlsim.engine.Instance forConnection(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
 meth public abstract dsqlsim.engine.Instance forReading(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
+meth public long retryAfterNanos(dsqlsim.engine.Instance,int)
 
 CLSS public final dsqlsim.engine.SqlMessages
 innr public final static SqlReply
@@ -1121,7 +1132,7 @@ meth public void brokeOff()
 meth public void goOn(int)
 meth public void reject(dsqlsim.txn.Outcome)
 supr dsqlsim.engine.RowLocks$Locker
-hfds REFUSED_AFTER,access,attempt,committing,config,dead,execute,hasSnapshot,holds,keepAlive,lockWait,plan,readOnly,repeatableRead,rules,snapshot,start,statement,tracked,turn
+hfds REFUSED_AFTER,access,attempt,committing,config,dead,execute,hasSnapshot,holds,keepAlive,lockWait,plan,readOnly,repeatableRead,rules,snapshot,start,statement,tracked,turn,usedAccesses,usedPlan
 hcls Execute,IdleCheck,SessionEvent
 
 CLSS abstract interface dsqlsim.engine.package-info
@@ -1138,9 +1149,14 @@ fld public final static java.lang.String STORAGE_READS = "storage reads"
 supr java.lang.Object
 
 CLSS public final dsqlsim.event.EventTypes
+fld public final static java.lang.String AGENT_PROMOTED = "agent-promoted"
 fld public final static java.lang.String ALARM_CLEARED = "alarm-cleared"
 fld public final static java.lang.String ALARM_RAISED = "alarm-raised"
 fld public final static java.lang.String ALARM_WITHOUT_DATA = "alarm-without-data"
+fld public final static java.lang.String APPLICATION_DOWN = "application-down"
+fld public final static java.lang.String APPLICATION_HEALTHY = "application-healthy"
+fld public final static java.lang.String APPLICATION_UNHEALTHY = "application-unhealthy"
+fld public final static java.lang.String APPLICATION_UP = "application-up"
 fld public final static java.lang.String BACKUP_STORED = "backup-stored"
 fld public final static java.lang.String BACKUP_UNUSABLE = "backup-unusable"
 fld public final static java.lang.String BLUE_GREEN_DONE = "blue-green-done"
@@ -1178,11 +1194,14 @@ fld public final static java.lang.String INSTANCE_ORDERED = "instance-ordered"
 fld public final static java.lang.String LEADER_ELECTED = "leader-elected"
 fld public final static java.lang.String LEADER_LOST = "leader-lost"
 fld public final static java.lang.String LEADER_LOST_CRASH = "leader-lost-crash"
+fld public final static java.lang.String LEASE_RELEASED = "lease-released"
 fld public final static java.lang.String MARKER_REACHED = "marker-reached"
 fld public final static java.lang.String MISTAKE_NOTICED = "mistake-noticed"
 fld public final static java.lang.String OPERATION_REFUSED = "operation-refused"
 fld public final static java.lang.String OPERATOR_DECIDED = "operator-decided"
+fld public final static java.lang.String PRIMARY_STOPPED = "primary-stopped"
 fld public final static java.lang.String PROMISE_EXPIRED = "promise-expired"
+fld public final static java.lang.String PROXY_MARKED_UP = "proxy-marked-up"
 fld public final static java.lang.String READER_MISSED = "reader-missed"
 fld public final static java.lang.String READER_RESTARTED = "reader-restarted"
 fld public final static java.lang.String READMITTED = "readmitted"
@@ -1199,10 +1218,13 @@ fld public final static java.lang.String REPLICA_STARTED = "replica-started"
 fld public final static java.lang.String REPLICA_STEP = "replica-step"
 fld public final static java.lang.String REROUTED = "rerouted"
 fld public final static java.lang.String RESTARTED = "restarted"
+fld public final static java.lang.String RESTART_BEGUN = "restart-begun"
 fld public final static java.lang.String RESTORED = "restored"
 fld public final static java.lang.String RESTORE_BEGUN = "restore-begun"
 fld public final static java.lang.String RESTORE_INTERRUPTED = "restore-interrupted"
 fld public final static java.lang.String RESTORE_ORDERED = "restore-ordered"
+fld public final static java.lang.String SCALED_UP = "scaled-up"
+fld public final static java.lang.String SCALE_UP_STARTED = "scale-up-started"
 fld public final static java.lang.String SNAPSHOT_KEPT = "snapshot-kept"
 fld public final static java.lang.String SPLIT_DONE = "split-done"
 fld public final static java.lang.String SPLIT_ROLLED_BACK = "split-rolled-back"
@@ -1214,6 +1236,11 @@ fld public final static java.lang.String STEPPED_DOWN = "stepped-down"
 fld public final static java.lang.String SWITCHOVER_ABANDONED = "switchover-abandoned"
 fld public final static java.lang.String SWITCHOVER_DONE = "switchover-done"
 fld public final static java.lang.String SWITCHOVER_ORDERED = "switchover-ordered"
+fld public final static java.lang.String TABLE_LOCK_RELEASED = "table-lock-released"
+fld public final static java.lang.String TABLE_LOCK_REQUESTED = "table-lock-requested"
+fld public final static java.lang.String TABLE_LOCK_TIMED_OUT = "table-lock-timed-out"
+fld public final static java.lang.String TRAFFIC_SWITCHED = "traffic-switched"
+fld public final static java.lang.String TRAFFIC_SWITCH_STARTED = "traffic-switch-started"
 fld public final static java.lang.String UPGRADE_DONE = "upgrade-done"
 fld public final static java.lang.String UPGRADE_ROLLED_BACK = "upgrade-rolled-back"
 fld public final static java.lang.String UPGRADE_STARTED = "upgrade-started"
@@ -1222,6 +1249,7 @@ fld public final static java.lang.String WRITER_PROMOTED = "writer-promoted"
 fld public final static java.lang.String WRITER_STEPPED_DOWN = "writer-stepped-down"
 fld public final static java.lang.String WRITES_RESUMED = "writes-resumed"
 fld public final static java.lang.String WRITES_STOPPED = "writes-stopped"
+fld public final static java.lang.String ZONE_REMOVED = "zone-removed"
 fld public final static java.util.List<java.lang.String> ALL
 supr java.lang.Object
 
@@ -2069,16 +2097,32 @@ meth public abstract void give(long,java.lang.String,java.util.Map<java.lang.Str
 
 CLSS public final dsqlsim.fault.SchemaChange
 cons public init(double)
+cons public init(double,dsqlsim.fault.SchemaChange$Locking)
+innr public final static Locking
 intf dsqlsim.fault.Action
 meth public double share()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.fault.SchemaChange$Locking locking()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String describe()
 supr java.lang.Record
-hfds KIND,share
+hfds DEFAULT_HOLD_NANOS,DEFAULT_RETRY_NANOS,KIND,LOCKS,locking,share
+
+CLSS public final static dsqlsim.fault.SchemaChange$Locking
+ outer dsqlsim.fault.SchemaChange
+cons public init(java.lang.String,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String table()
+meth public long holdNanos()
+meth public long retryNanos()
+meth public long timeoutNanos()
+supr java.lang.Record
+hfds holdNanos,retryNanos,table,timeoutNanos
 
 CLSS public final dsqlsim.fault.Slow
 cons public init(java.util.List<dsqlsim.fault.Target>,double)
@@ -2511,6 +2555,7 @@ meth public long aheadUntil()
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public long fired()
 meth public long idleUntil()
+meth public long nextEventNanos()
 meth public long now()
 meth public long pendingCount()
 meth public long seed()
@@ -2554,10 +2599,12 @@ meth public java.math.BigInteger stayNanos()
 meth public long admit(long,long)
 meth public long admitted()
 meth public long backlog(long)
+meth public long omittedWaitNanos(double)
 meth public static dsqlsim.kernel.Station withBooks(int)
+meth public void charge(long,long,int)
 meth public void clear(long)
 supr java.lang.Object
-hfds admitted,bookedUntil,busy,departures,freeAt,keepsBooks,present,servers,stays
+hfds AVERAGED_NANOS,MAX_SLACK_NANOS,MAX_STEADY_UTILIZATION,SCALED_SURCHARGE,SLACK_JOBS,admitted,bookedUntil,busy,chargedUntil,departures,freeAt,keepsBooks,lastChargedAt,present,realWork,realWorkSquared,servers,simulatedWork,slackNanos,stays
 hcls LongHeap
 
 CLSS public final dsqlsim.kernel.TimerLane
@@ -2902,7 +2949,7 @@ meth public long[] range(java.lang.String)
 meth public static dsqlsim.ledger.Settings of(dsqlsim.ledger.Preset,boolean,java.util.Map<java.lang.String,java.lang.String>)
 meth public void unasked(java.lang.Runnable)
 supr java.lang.Object
-hfds ELECTION_TIMEOUT,KEEPALIVE,SIGNS_PER_TIMEOUT,asked,closed,settings,values
+hfds ELECTION_TIMEOUT,KEEPALIVE,SIGNS_PER_TIMEOUT,asked,closed,scale,settings,values
 
 CLSS public final static dsqlsim.ledger.Settings$Setting
  outer dsqlsim.ledger.Settings
@@ -3186,6 +3233,7 @@ meth public void connecting(int,int,int,long,long)
 meth public void counted(dsqlsim.txn.Incident,int,long)
 meth public void delivered(int,int,long,long,long,int[],long)
 meth public void ended(dsqlsim.txn.Attempt)
+meth public void faultsChanged(long)
 meth public void finish(long)
 meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
 meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
@@ -3381,21 +3429,25 @@ hfds clients,defines,maxTries,rate,replacesAttempts,replacesLoad,scale,seconds
 CLSS public final dsqlsim.pgbench.LogImport
 cons public init(java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,java.lang.String)
 meth public boolean isEmpty()
+meth public dsqlsim.pgbench.LogImport withoutSimulation()
 meth public dsqlsim.pgbench.LogReport report()
 meth public java.lang.String scenario(java.lang.String,java.lang.String,boolean) throws dsqlsim.scenario.InvalidScenario
 meth public java.util.List<java.lang.String> incompleteness()
+meth public java.util.List<java.lang.String> obstacles()
 meth public void read(java.lang.String,java.io.InputStream) throws java.io.IOException
 supr java.lang.Object
-hfds OVERLAP_MICROS,SECONDS_MAX,SECONDS_MIN,SIMULATED_TRANSACTIONS,STATEMENT_CAVEATS_MAX,atStartOfFile,isolation,reader,schemaItems,selectsDatabase,traffic,warnings,workload
+hfds OVERLAP_MICROS,SECONDS_MAX,SECONDS_MIN,SIMULATED_TRANSACTIONS,STATEMENT_CAVEATS_MAX,atStartOfFile,isolation,misfits,reader,schemaItems,selectsDatabase,simulates,traffic,warnings,workload
 
 CLSS public final dsqlsim.pgbench.LogReport
 cons public init(double,long,long,double,double,java.lang.String,java.util.List<dsqlsim.pgbench.LogReport$LoggedType>,java.util.List<dsqlsim.pgbench.LogReport$LoggedItem>,java.util.List<dsqlsim.pgbench.LogReport$ExceededLimit>,java.util.List<java.lang.String>)
+cons public init(double,long,long,double,double,java.lang.String,java.util.List<dsqlsim.pgbench.LogReport$LoggedType>,java.util.List<dsqlsim.pgbench.LogReport$LoggedItem>,java.util.List<dsqlsim.pgbench.LogReport$ExceededLimit>,java.util.List<java.lang.String>,dsqlsim.pgbench.MigrationReport)
 innr public final static ExceededLimit
 innr public final static LoggedItem
 innr public final static LoggedType
 meth public double modelledAttemptShare()
 meth public double modelledStatementShare()
 meth public double seconds()
+meth public dsqlsim.pgbench.MigrationReport dsql()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3407,7 +3459,7 @@ meth public java.util.List<java.lang.String> warnings()
 meth public long attempts()
 meth public long cutOff()
 supr java.lang.Record
-hfds attempts,cutOff,isolation,items,limits,modelledAttemptShare,modelledStatementShare,seconds,types,warnings
+hfds attempts,cutOff,dsql,isolation,items,limits,modelledAttemptShare,modelledStatementShare,seconds,types,warnings
 
 CLSS public final static dsqlsim.pgbench.LogReport$ExceededLimit
  outer dsqlsim.pgbench.LogReport
@@ -3453,6 +3505,70 @@ meth public long attempts()
 supr java.lang.Record
 hfds abortRate,attempts,attemptsPerSecond,name
 
+CLSS public final dsqlsim.pgbench.MigrationReport
+cons public init(java.util.List<dsqlsim.pgbench.MigrationReport$RefusedRule>,java.util.List<dsqlsim.pgbench.MigrationReport$RefusedRule>,double,java.util.List<dsqlsim.pgbench.MigrationReport$TypeAborts>,boolean,dsqlsim.pgbench.MigrationReport$UserOutcome,dsqlsim.pgbench.MigrationReport$UserOutcome,dsqlsim.pgbench.MigrationReport$UserOutcome,double,java.util.List<java.lang.String>)
+innr public final static RefusedRule
+innr public final static TypeAborts
+innr public final static UserOutcome
+meth public boolean showsRetries()
+meth public double modelledShare()
+meth public double refusedShare()
+meth public dsqlsim.pgbench.MigrationReport$UserOutcome logged()
+meth public dsqlsim.pgbench.MigrationReport$UserOutcome withRetries()
+meth public dsqlsim.pgbench.MigrationReport$UserOutcome withoutRetries()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.pgbench.MigrationReport$RefusedRule> logRefusals()
+meth public java.util.List<dsqlsim.pgbench.MigrationReport$RefusedRule> schemaRefusals()
+meth public java.util.List<dsqlsim.pgbench.MigrationReport$TypeAborts> aborts()
+meth public java.util.List<java.lang.String> uncheckedWrites()
+supr java.lang.Record
+hfds aborts,logRefusals,logged,modelledShare,refusedShare,schemaRefusals,showsRetries,uncheckedWrites,withRetries,withoutRetries
+
+CLSS public final static dsqlsim.pgbench.MigrationReport$RefusedRule
+ outer dsqlsim.pgbench.MigrationReport
+cons public init(java.lang.String,java.lang.String,java.lang.String,int,long,double,java.lang.String)
+meth public double share()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int line()
+meth public java.lang.String file()
+meth public java.lang.String instead()
+meth public java.lang.String message()
+meth public java.lang.String rule()
+meth public long statements()
+supr java.lang.Record
+hfds file,instead,line,message,rule,share,statements
+
+CLSS public final static dsqlsim.pgbench.MigrationReport$TypeAborts
+ outer dsqlsim.pgbench.MigrationReport
+cons public init(java.lang.String,double,double,java.util.Map<java.lang.String,java.lang.Double>,boolean,boolean)
+meth public boolean mayBeHigher()
+meth public boolean mayBeLower()
+meth public double abortRate()
+meth public double abortRateWithoutRetries()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String transaction()
+meth public java.util.Map<java.lang.String,java.lang.Double> tables()
+supr java.lang.Record
+hfds abortRate,abortRateWithoutRetries,mayBeHigher,mayBeLower,tables,transaction
+
+CLSS public final static dsqlsim.pgbench.MigrationReport$UserOutcome
+ outer dsqlsim.pgbench.MigrationReport
+cons public init(double,java.lang.Double,java.lang.Double)
+meth public double failedShare()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double p50Seconds()
+meth public java.lang.Double p99Seconds()
+supr java.lang.Record
+hfds failedShare,p50Seconds,p99Seconds
+
 CLSS public final dsqlsim.pgbench.PgbenchImport
 cons public init(java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,dsqlsim.pgbench.ImportOptions)
 fld public final static java.util.List<java.lang.String> BUILTIN_SCRIPTS
@@ -3478,21 +3594,98 @@ hfds name,text,weight
 
 CLSS abstract interface dsqlsim.pgbench.package-info
 
+CLSS public final dsqlsim.report.AssessmentAdvice
+cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>)
+innr public final static !enum OptionMerit
+innr public final static AttainableObjective
+innr public final static RemedyOption
+innr public final static UnjudgedRisk
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String reason()
+meth public java.lang.String rule()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective> attainable()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption> options()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk> risks()
+meth public java.util.List<java.lang.String> considered()
+supr java.lang.Record
+hfds attainable,considered,options,reason,risks,rule
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$AttainableObjective
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(java.lang.String,java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.String disruption()
+meth public java.util.List<java.lang.String> impossible()
+supr java.lang.Record
+hfds disruption,impossible,rpo,rto
+
+CLSS public final static !enum dsqlsim.report.AssessmentAdvice$OptionMerit
+ outer dsqlsim.report.AssessmentAdvice
+fld public final static dsqlsim.report.AssessmentAdvice$OptionMerit BEST_RECOVERY
+fld public final static dsqlsim.report.AssessmentAdvice$OptionMerit LEAST_CHANGE
+fld public final static dsqlsim.report.AssessmentAdvice$OptionMerit LOWEST_COST
+meth public static dsqlsim.report.AssessmentAdvice$OptionMerit valueOf(java.lang.String)
+meth public static dsqlsim.report.AssessmentAdvice$OptionMerit[] values()
+supr java.lang.Enum<dsqlsim.report.AssessmentAdvice$OptionMerit>
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$RemedyOption
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges)
+meth public dsqlsim.report.AssessmentResult$RecommendedChanges changed()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit> merits()
+meth public java.util.List<java.lang.String> caveats()
+meth public java.util.List<java.lang.String> edits()
+meth public java.util.List<java.lang.String> summary()
+supr java.lang.Record
+hfds caveats,changed,edits,merits,summary
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$UnjudgedRisk
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect)
+meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
+meth public dsqlsim.report.AssessmentResult$FailureEffect remedied()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String kind()
+meth public java.lang.String objective()
+meth public java.lang.String remedy()
+meth public java.lang.String title()
+meth public java.util.List<java.lang.String> failures()
+supr java.lang.Record
+hfds effect,failures,kind,objective,remedied,remedy,title
+
 CLSS public final dsqlsim.report.AssessmentReport
 meth public static dsqlsim.report.ComposedReport summary(dsqlsim.report.AssessmentResult)
+meth public static java.lang.String brief(dsqlsim.report.AssessmentResult$MatrixCell)
 meth public static java.lang.String html(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String junit(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String line(dsqlsim.report.AssessmentResult$MatrixCell,boolean)
 meth public static java.lang.String markdown(dsqlsim.report.AssessmentResult)
+meth public static java.lang.String title(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentAdvice$RemedyOption)
+meth public static java.lang.String title(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentResult$MatrixCell)
+meth public static java.util.Map<java.lang.String,dsqlsim.report.ComposedReport$ReportText> facts(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentAdvice$RemedyOption)
 supr java.lang.Object
 hfds FAILURE_WIDTH
 
 CLSS public final dsqlsim.report.AssessmentResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.util.List<dsqlsim.report.StatedObjective>,java.util.List<dsqlsim.report.AssessmentResult$AssessedArchitecture>,java.util.List<dsqlsim.report.AssessmentResult$MatrixCell>,java.util.List<dsqlsim.report.AssessmentResult$AssessmentFinding>,dsqlsim.report.AssessmentResult$RecommendedChanges,java.util.List<dsqlsim.report.AssessmentResult$ParameterMargin>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,int,java.lang.String)
+cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.util.List<dsqlsim.report.StatedObjective>,java.util.List<dsqlsim.report.AssessmentResult$AssessedArchitecture>,java.util.List<dsqlsim.report.AssessmentResult$MatrixCell>,java.util.List<dsqlsim.report.AssessmentResult$AssessmentFinding>,dsqlsim.report.AssessmentResult$RecommendedChanges,java.util.List<dsqlsim.report.AssessmentResult$ParameterMargin>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,int,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.CellDrill>,dsqlsim.report.AssessmentAdvice,dsqlsim.report.AssessmentResult$AssessmentCover,dsqlsim.report.BaselineChanges)
 fld public final static int FORMAT = 1
 innr public final static AssessedArchitecture
+innr public final static AssessmentCover
 innr public final static AssessmentFinding
 innr public final static ClientGroup
+innr public final static DecidingFact
 innr public final static FailureEffect
 innr public final static MatrixCell
 innr public final static ParameterMargin
@@ -3500,9 +3693,15 @@ innr public final static RecommendedChanges
 innr public final static ServiceCurve
 innr public final static TestedRemedy
 innr public final static TransactionType
+meth public dsqlsim.report.AssessmentAdvice advice()
+meth public dsqlsim.report.AssessmentResult forReview(dsqlsim.report.AssessmentResult$AssessmentCover,dsqlsim.report.BaselineChanges)
+meth public dsqlsim.report.AssessmentResult withDrills(java.util.List<dsqlsim.report.CellDrill>)
+meth public dsqlsim.report.AssessmentResult withDrills(java.util.List<dsqlsim.report.CellDrill>,java.lang.String)
 meth public dsqlsim.report.AssessmentResult withRisk(dsqlsim.report.RiskResult)
 meth public dsqlsim.report.AssessmentResult$AssessedArchitecture own()
+meth public dsqlsim.report.AssessmentResult$AssessmentCover cover()
 meth public dsqlsim.report.AssessmentResult$RecommendedChanges recommendation()
+meth public dsqlsim.report.BaselineChanges baseline()
 meth public dsqlsim.report.RunResult$ScenarioSource scenario()
 meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
@@ -3519,16 +3718,19 @@ meth public java.util.List<dsqlsim.report.AssessmentResult$AssessmentFinding> fi
 meth public java.util.List<dsqlsim.report.AssessmentResult$MatrixCell> cells()
 meth public java.util.List<dsqlsim.report.AssessmentResult$MatrixCell> column(java.lang.String)
 meth public java.util.List<dsqlsim.report.AssessmentResult$ParameterMargin> margins()
+meth public java.util.List<dsqlsim.report.CellDrill> drills()
 meth public java.util.List<dsqlsim.report.StatedObjective> objectives()
 meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> notTested()
+meth public java.util.List<java.lang.String> qualifications()
 meth public long seed()
 supr java.lang.Record
-hfds architectures,assumptions,cells,findings,format,margins,model,notTested,objectives,recommendation,reproduce,runs,scenario,seed,verdict,version
+hfds advice,architectures,assumptions,baseline,cells,cover,drills,findings,format,margins,model,notTested,objectives,qualifications,recommendation,reproduce,runs,scenario,seed,verdict,version
 
 CLSS public final static dsqlsim.report.AssessmentResult$AssessedArchitecture
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,dsqlsim.report.Verdict,java.util.List<java.lang.String>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentResult$ClientGroup>,java.util.List<dsqlsim.report.AssessmentResult$TransactionType>,java.lang.Double,java.lang.Double,dsqlsim.report.RiskResult$BoundedFigure)
+cons public init(java.lang.String,dsqlsim.report.Verdict,java.util.List<java.lang.String>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentResult$ClientGroup>,java.util.List<dsqlsim.report.AssessmentResult$TransactionType>,java.lang.Double,java.lang.Double,dsqlsim.report.RiskResult$BoundedFigure,java.util.List<dsqlsim.report.AssessmentResult$DecidingFact>)
 meth public dsqlsim.report.RiskResult$BoundedFigure annualDowntime()
 meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
@@ -3539,11 +3741,23 @@ meth public java.lang.Double cost()
 meth public java.lang.String name()
 meth public java.lang.String witness()
 meth public java.util.List<dsqlsim.report.AssessmentResult$ClientGroup> clients()
+meth public java.util.List<dsqlsim.report.AssessmentResult$DecidingFact> facts()
 meth public java.util.List<dsqlsim.report.AssessmentResult$TransactionType> transactions()
 meth public java.util.List<java.lang.String> changes()
 meth public java.util.List<java.lang.String> regions()
 supr java.lang.Record
-hfds annualDowntime,changes,clients,commitP50,cost,name,regions,transactions,verdict,witness
+hfds annualDowntime,changes,clients,commitP50,cost,facts,name,regions,transactions,verdict,witness
+
+CLSS public final static dsqlsim.report.AssessmentResult$AssessmentCover
+ outer dsqlsim.report.AssessmentResult
+cons public init(java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String date()
+meth public java.lang.String owner()
+supr java.lang.Record
+hfds date,owner
 
 CLSS public final static dsqlsim.report.AssessmentResult$AssessmentFinding
  outer dsqlsim.report.AssessmentResult
@@ -3580,11 +3794,27 @@ meth public java.util.List<java.lang.String> libraries()
 supr java.lang.Record
 hfds attempts,endpoints,libraries,name,pool,region,timeout
 
+CLSS public final static dsqlsim.report.AssessmentResult$DecidingFact
+ outer dsqlsim.report.AssessmentResult
+cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>)
+meth public boolean stated()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String name()
+meth public java.lang.String value()
+meth public java.util.List<java.lang.String> failures()
+supr java.lang.Record
+hfds failures,name,stated,value
+
 CLSS public final static dsqlsim.report.AssessmentResult$FailureEffect
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.Double,java.lang.Double,java.lang.String,double,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,java.lang.String,dsqlsim.report.AssessmentResult$ServiceCurve)
+cons public init(java.lang.Double,java.lang.Double,java.lang.String,double,java.lang.Double,java.util.Map<java.lang.String,java.lang.Double>,java.lang.String,dsqlsim.report.AssessmentResult$ServiceCurve,dsqlsim.report.EffectDetail)
 meth public double observed()
+meth public dsqlsim.report.AssessmentResult$FailureEffect with(java.lang.Double,java.lang.String,dsqlsim.report.EffectDetail)
 meth public dsqlsim.report.AssessmentResult$ServiceCurve service()
+meth public dsqlsim.report.EffectDetail detail()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3595,12 +3825,15 @@ meth public java.lang.String degradation()
 meth public java.lang.String unknown()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 supr java.lang.Record
-hfds back,degradation,observed,parts,rpo,rto,service,unknown
+hfds back,degradation,detail,observed,parts,rpo,rto,service,unknown
 
 CLSS public final static dsqlsim.report.AssessmentResult$MatrixCell
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$FailureEffect,int,int)
+cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$FailureEffect,int,int,dsqlsim.report.RunShare,dsqlsim.report.FaultResult$RecoveryRange,java.util.List<java.lang.String>)
 meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
+meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.RunShare share()
 meth public dsqlsim.report.Verdict verdict()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -3612,9 +3845,10 @@ meth public java.lang.String disruption()
 meth public java.lang.String failure()
 meth public java.lang.String scenario()
 meth public java.lang.String target()
+meth public java.util.List<java.lang.String> assumed()
 meth public java.util.List<java.lang.String> targets()
 supr java.lang.Record
-hfds architecture,disruption,effect,failure,runs,runsMet,scenario,target,targets,verdict
+hfds architecture,assumed,disruption,effect,failure,range,runs,runsMet,scenario,share,target,targets,verdict
 
 CLSS public final static dsqlsim.report.AssessmentResult$ParameterMargin
  outer dsqlsim.report.AssessmentResult
@@ -3698,17 +3932,63 @@ meth public java.lang.String workload()
 supr java.lang.Record
 hfds aborted,failed,name,p50,p99,rate,workload
 
+CLSS public final dsqlsim.report.BaselineChanges
+cons public init(java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String version()
+meth public java.util.List<java.lang.String> others()
+meth public java.util.List<java.lang.String> regressions()
+meth public static dsqlsim.report.BaselineChanges between(dsqlsim.report.AssessmentResult,dsqlsim.report.AssessmentResult)
+supr java.lang.Record
+hfds others,regressions,version
+
 CLSS public final dsqlsim.report.CaseFindings
 cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn)
+cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn,dsqlsim.report.RunShare)
 fld public final static dsqlsim.report.CaseFindings NONE
 meth public dsqlsim.report.RpoExposure exposure()
+meth public dsqlsim.report.RunShare share()
 meth public dsqlsim.report.ServiceReturn service()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public static dsqlsim.report.CaseFindings of(java.util.List<dsqlsim.report.FaultResult>)
 supr java.lang.Record
-hfds exposure,service
+hfds exposure,service,share
+
+CLSS public final dsqlsim.report.CellDrill
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,dsqlsim.report.CellDrill$DrillOutcome)
+innr public final static DrillOutcome
+meth public boolean missed()
+meth public dsqlsim.report.CellDrill$DrillOutcome measured()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double high()
+meth public java.lang.Double low()
+meth public java.lang.String failure()
+meth public java.lang.String method()
+meth public java.lang.String template()
+supr java.lang.Record
+hfds failure,high,low,measured,method,template
+
+CLSS public final static dsqlsim.report.CellDrill$DrillOutcome
+ outer dsqlsim.report.CellDrill
+cons public init(java.lang.Double,java.lang.Double,long,dsqlsim.report.Verdict,java.lang.String,boolean,java.util.Map<java.lang.String,java.lang.String>)
+meth public boolean outside()
+meth public dsqlsim.report.Verdict verdict()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double rpo()
+meth public java.lang.Double rto()
+meth public java.lang.String unverified()
+meth public java.util.Map<java.lang.String,java.lang.String> settings()
+meth public long lost()
+supr java.lang.Record
+hfds lost,outside,rpo,rto,settings,unverified,verdict
 
 CLSS public final dsqlsim.report.Comparison
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,long,int,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.WorstCase>,java.util.List<dsqlsim.report.Comparison$ComparedDesign>,java.util.List<dsqlsim.report.Comparison$LeftOut>,java.util.List<dsqlsim.report.Comparison$ComparisonRow>,java.util.List<dsqlsim.report.Comparison$PromiseResult>,java.util.List<dsqlsim.report.MetricDifference>,java.util.List<java.lang.String>,java.lang.String,java.util.List<dsqlsim.report.RunResult>)
@@ -3895,6 +4175,7 @@ meth public java.util.List<java.lang.String> untested()
 meth public static boolean knowsOutages(dsqlsim.report.RunResult)
 meth public static double longestOutage(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult)
+meth public static java.util.List<java.lang.Double> outages(dsqlsim.report.RunResult,dsqlsim.report.FaultResult,dsqlsim.report.FaultResult$RecoveryTime)
 supr java.lang.Object
 hfds NOTABLE_ABORT_RATE,columns,comparison,whole,worst
 
@@ -4399,6 +4680,63 @@ meth public java.util.Map<java.lang.String,java.lang.String> timers()
 supr java.lang.Record
 hfds NEARLY_ALL,clients,count,evidence,failed,first,hungClients,service,sharedWith,timers,total,transaction,unserved
 
+CLSS public final dsqlsim.report.DrillFacts
+cons public init(boolean,double,boolean,double,dsqlsim.report.DrillFacts$CommitAudit)
+innr public final static CommitAudit
+meth public boolean interrupted()
+meth public boolean onSchedule()
+meth public double loadScale()
+meth public double longestDelay()
+meth public dsqlsim.report.DrillFacts$CommitAudit audit()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String whyUnverified()
+supr java.lang.Record
+hfds audit,interrupted,loadScale,longestDelay,onSchedule
+
+CLSS public final static dsqlsim.report.DrillFacts$CommitAudit
+ outer dsqlsim.report.DrillFacts
+cons public init(long,long,long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long acknowledged()
+meth public long missing()
+meth public long unknownAbsent()
+meth public long unknownCommitted()
+supr java.lang.Record
+hfds acknowledged,missing,unknownAbsent,unknownCommitted
+
+CLSS public final dsqlsim.report.EffectDetail
+cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long)
+fld public final static dsqlsim.report.EffectDetail NONE
+fld public final static java.lang.String UNPLACED = "the file does not say where the application runs"
+innr public final static TransactionToll
+meth public boolean permanent()
+meth public dsqlsim.report.EffectDetail ofCell(dsqlsim.report.ServiceRecovery,dsqlsim.report.EffectDetail$TransactionToll)
+meth public dsqlsim.report.EffectDetail$TransactionToll transactions()
+meth public dsqlsim.report.ServiceRecovery application()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double failback()
+meth public java.lang.Long scale()
+supr java.lang.Record
+hfds application,failback,permanent,scale,transactions
+
+CLSS public final static dsqlsim.report.EffectDetail$TransactionToll
+ outer dsqlsim.report.EffectDetail
+cons public init(java.lang.Long,java.lang.Long,long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Long failed()
+meth public java.lang.Long lost()
+meth public long inDoubt()
+supr java.lang.Record
+hfds failed,inDoubt,lost
+
 CLSS public final dsqlsim.report.ErrorTable
 meth public static java.lang.String label(dsqlsim.report.WorkloadResult$ErrorCount)
 meth public static java.lang.String sqlState(dsqlsim.report.WorkloadResult$ErrorCount)
@@ -4534,10 +4872,13 @@ hfds found,line,text,unit,value,verdict,worst
 
 CLSS public final dsqlsim.report.FaultDetail
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad)
+cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery)
 fld public final static dsqlsim.report.FaultDetail NONE
 innr public final static FailingLoad
+meth public dsqlsim.report.FaultDetail withApplication(dsqlsim.report.ServiceRecovery)
 meth public dsqlsim.report.FaultDetail$FailingLoad failingLoad()
 meth public dsqlsim.report.RpoExposure exposure()
+meth public dsqlsim.report.ServiceRecovery application()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -4545,7 +4886,7 @@ meth public java.lang.String notCompleted()
 meth public java.lang.String whyUnverified()
 meth public java.lang.String whyUnverifiedBriefly()
 supr java.lang.Record
-hfds exposure,failingLoad,notCompleted
+hfds application,exposure,failingLoad,notCompleted
 
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
@@ -4674,15 +5015,19 @@ hfds allUnavailable,diverged,lost,lostSeconds,overwritten,seconds,stillUnavailab
 CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double high()
 meth public java.lang.Double low()
+meth public java.lang.Integer seeds()
+meth public java.lang.String coverage()
 meth public java.lang.String text()
 meth public java.util.List<java.lang.String> restsOn()
+meth public java.util.List<java.lang.String> varied()
 supr java.lang.Record
-hfds high,low,restsOn
+hfds high,low,restsOn,seeds,varied
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
@@ -4920,6 +5265,7 @@ CLSS public final dsqlsim.report.Judge
 meth public static dsqlsim.report.ExpectationResult unverified(dsqlsim.report.ExpectationResult,java.lang.String)
 meth public static dsqlsim.report.FaultResult neverRecovers(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult qualified(dsqlsim.report.FaultResult)
+meth public static dsqlsim.report.FaultResult unaudited(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult untested(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult$ObjectiveResult objective(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.MeasuredRange,dsqlsim.report.MeasuredRange)
 meth public static dsqlsim.report.Ruling of(dsqlsim.report.Comparison)
@@ -5267,6 +5613,7 @@ CLSS public final dsqlsim.report.ResultJson
 fld public final static java.util.List<java.lang.String> FORMATS
 innr public final static UnreadableResultException
 meth public static byte[] bytes(dsqlsim.report.RunResult)
+meth public static dsqlsim.report.AssessmentResult readAssessment(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RiskResult readRisk(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RunResult read(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static java.lang.String schema()
@@ -5366,6 +5713,8 @@ hfds assumed,lasts,mean,perYear,what
 CLSS public final static dsqlsim.report.RiskResult$JudgedObjective
  outer dsqlsim.report.RiskResult
 cons public init(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict)
+cons public init(dsqlsim.report.StatedObjective,java.lang.Double,java.lang.Double,dsqlsim.report.Verdict,dsqlsim.report.Verdict,dsqlsim.report.RunShare)
+meth public dsqlsim.report.RunShare share()
 meth public dsqlsim.report.StatedObjective objective()
 meth public dsqlsim.report.Verdict rpoVerdict()
 meth public dsqlsim.report.Verdict rtoVerdict()
@@ -5376,7 +5725,7 @@ meth public final java.lang.String toString()
 meth public java.lang.Double rpo()
 meth public java.lang.Double rto()
 supr java.lang.Record
-hfds objective,rpo,rpoVerdict,rto,rtoVerdict
+hfds objective,rpo,rpoVerdict,rto,rtoVerdict,share
 
 CLSS public final static dsqlsim.report.RiskResult$LongerAway
  outer dsqlsim.report.RiskResult
@@ -5648,9 +5997,12 @@ CLSS public final static dsqlsim.report.RunResult$RunSummary
  outer dsqlsim.report.RunResult
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String,dsqlsim.report.DrillFacts)
 meth public boolean selfOperated()
 meth public double simulated()
 meth public double warmup()
+meth public dsqlsim.report.DrillFacts measured()
+meth public dsqlsim.report.RunResult$RunSummary measuredBy(dsqlsim.report.DrillFacts,java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary reproducedBy(java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary striking(java.lang.String)
 meth public final boolean equals(java.lang.Object)
@@ -5659,6 +6011,7 @@ meth public final java.lang.String toString()
 meth public java.lang.String architecture()
 meth public java.lang.String fingerprint()
 meth public java.lang.String model()
+meth public java.lang.String origin()
 meth public java.lang.String reproduce()
 meth public java.lang.String struck()
 meth public java.lang.String version()
@@ -5667,7 +6020,7 @@ meth public long events()
 meth public long messages()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,events,fingerprint,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+hfds architecture,events,fingerprint,measured,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
 
 CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
  outer dsqlsim.report.RunResult
@@ -5737,6 +6090,22 @@ meth public dsqlsim.report.RunResultBuilder warnings(java.util.List<java.lang.St
 meth public dsqlsim.report.RunResultBuilder workloads(java.util.List<dsqlsim.report.WorkloadResult>)
 supr java.lang.Object
 hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
+
+CLSS public final dsqlsim.report.RunShare
+cons public init(int,int,double,java.lang.String)
+fld public final static java.lang.String MARGINAL = "marginal"
+meth public boolean marginal()
+meth public double required()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int met()
+meth public int runs()
+meth public java.lang.String reason()
+meth public java.lang.String rule()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds met,reason,required,runs
 
 CLSS public final !enum dsqlsim.report.RunStatus
 fld public final static dsqlsim.report.RunStatus FAIL
@@ -5833,6 +6202,20 @@ meth public java.lang.String fault()
 supr java.lang.Record
 hfds at,catchUp,fault
 
+CLSS public final dsqlsim.report.ServiceRecovery
+cons public init(java.util.List<java.lang.String>,java.lang.Double,java.lang.Double,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double database()
+meth public java.lang.Double service()
+meth public java.lang.String databaseUnknown()
+meth public java.lang.String sentences()
+meth public java.lang.String serviceUnknown()
+meth public java.util.List<java.lang.String> strategies()
+supr java.lang.Record
+hfds database,databaseUnknown,service,serviceUnknown,strategies
+
 CLSS public final dsqlsim.report.ServiceReturn
 cons public init(java.lang.Double,dsqlsim.report.Degradation)
 meth public double weightedSeconds(double)
@@ -5881,7 +6264,7 @@ meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.R
 meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
 meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
 supr java.lang.Object
-hfds LATER_SECONDS,MAINTENANCE,OPERATIONS,STILL_DEGRADED
+hfds FAILED_WHILE_SLOW,LATER_SECONDS,MAINTENANCE,OPERATIONS,SAME_LENGTH,STILL_DEGRADED
 
 CLSS public final dsqlsim.report.StudyPlan
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
@@ -6578,7 +6961,7 @@ meth public static dsqlsim.risk.RiskFolder open(java.nio.file.Path,dsqlsim.risk.
 meth public static java.util.Optional<dsqlsim.report.RiskResult> finishedByAnotherModel(java.nio.file.Path,dsqlsim.risk.RiskFolder$RiskPlan)
 meth public static java.util.Optional<java.lang.String> refusal(java.nio.file.Path,dsqlsim.risk.RiskFolder$RiskPlan)
 supr java.lang.Object
-hfds JSON,PLAN,RESULT,RUNS,STUDY_PLAN,runs
+hfds PLAN,RESULT,RUNS,STUDY_PLAN,folder
 
 CLSS public final static dsqlsim.risk.RiskFolder$RiskPlan
  outer dsqlsim.risk.RiskFolder
@@ -6599,6 +6982,7 @@ hfds architectures,full,model,runs,scenario,seed,set,version
 
 CLSS public final dsqlsim.risk.RiskStudy
 cons public init(dsqlsim.scenario.Scenario,long,int,java.util.List<java.lang.Double>)
+meth public double estimatedSeconds(java.util.List<dsqlsim.compare.Fit>)
 meth public dsqlsim.report.RiskResult run(java.util.List<dsqlsim.compare.Fit>,java.lang.String,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 meth public dsqlsim.risk.RiskFolder$RiskPlan plan(java.util.List<dsqlsim.compare.Fit>)
 meth public dsqlsim.risk.RiskStudy by(dsqlsim.run.Workers)
@@ -6612,7 +6996,7 @@ CLSS abstract interface dsqlsim.risk.package-info
 CLSS public final dsqlsim.run.Bill
 meth public static dsqlsim.report.CostEstimate of(dsqlsim.architecture.Deployment$Footprint,dsqlsim.measure.Usage,long,dsqlsim.ledger.Settings)
 supr java.lang.Object
-hfds GB,HOUR,IO_BYTES,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,footprint,items,month,prices,rows,settings,times,usage
+hfds GB,HOUR,IO_BYTES,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,footprint,items,month,prices,rows,settings,times,usage
 
 CLSS public final dsqlsim.run.Experiment
 innr public abstract interface static EarlyEnd
@@ -6621,6 +7005,7 @@ meth public static dsqlsim.architecture.Guarantees guarantees(dsqlsim.scenario.S
 meth public static dsqlsim.report.RunResult run(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
 meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
 meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options,dsqlsim.run.Experiment$EarlyEnd)
+meth public static dsqlsim.run.Trial driven(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options,java.util.function.BiConsumer<dsqlsim.kernel.Simulation,dsqlsim.workload.Clients>)
 meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
 meth public static long seedOf(long,int)
 supr java.lang.Object
@@ -6677,6 +7062,7 @@ meth public long skippedNanos()
 meth public long unavailableCommits()
 meth public static boolean supports(dsqlsim.fault.Fault)
 meth public static dsqlsim.measure.MeasurePlan$FaultEntry measured(dsqlsim.scenario.Scenario,java.lang.String,dsqlsim.fault.Fault)
+meth public void afterRoutine(long,java.lang.Runnable)
 meth public void finish()
 meth public void healAll()
 meth public void inject(dsqlsim.fault.Fault,long,java.lang.Runnable)
@@ -6870,6 +7256,7 @@ fld public final static dsqlsim.run.Shortening NONE
 fld public final static dsqlsim.run.Shortening SETTLED
 fld public final static dsqlsim.run.Shortening UNTIL_RECOVERED
 fld public final static dsqlsim.run.Shortening WAITS
+fld public final static dsqlsim.run.Shortening WHILE_DOWN
 meth public static dsqlsim.run.Shortening valueOf(java.lang.String)
 meth public static dsqlsim.run.Shortening[] values()
 supr java.lang.Enum<dsqlsim.run.Shortening>
@@ -7064,6 +7451,20 @@ meth public static dsqlsim.fault.Fault read(java.lang.String,dsqlsim.architectur
 supr java.lang.Object
 hfds LABEL
 
+CLSS public final dsqlsim.scenario.ImportFindings
+cons public init(double,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+fld public final static double REPRESENTATIVE_SHARE = 0.8
+fld public final static dsqlsim.scenario.ImportFindings NONE
+meth public boolean isPartial()
+meth public double modelledShare()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> ranOnce()
+meth public java.util.List<java.lang.String> refusals()
+supr java.lang.Record
+hfds modelledShare,ranOnce,refusals
+
 CLSS public final dsqlsim.scenario.InvalidScenario
 cons public init(java.util.List<dsqlsim.yaml.Problem>)
 meth public java.util.List<dsqlsim.yaml.Problem> problems()
@@ -7118,6 +7519,8 @@ CLSS public final dsqlsim.scenario.Scenario
 cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source)
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source,java.util.List<java.lang.String>)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
+cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source,java.util.List<java.lang.String>,dsqlsim.scenario.ImportFindings)
 fld public final static long UNBOUNDED = 2305843009213693951
 innr public final static !enum Isolation
 innr public final static ClockSpec
@@ -7132,6 +7535,7 @@ meth public boolean follows(java.lang.String)
 meth public dsqlsim.architecture.Topology topology()
 meth public dsqlsim.ledger.Preset preset()
 meth public dsqlsim.ledger.Settings settings()
+meth public dsqlsim.scenario.ImportFindings imported()
 meth public dsqlsim.scenario.Precision precision()
 meth public dsqlsim.scenario.Scenario answered(java.util.List<dsqlsim.surroundings.Order$ScheduledOrder>)
 meth public dsqlsim.scenario.Scenario assuming(java.lang.String,java.lang.String)
@@ -7169,7 +7573,7 @@ meth public long stopAttempts()
 meth public long warmupNanos()
 meth public static dsqlsim.scenario.ScenarioBuilder builder()
 supr java.lang.Record
-hfds around,caveats,clocks,durationNanos,expectations,faults,format,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
+hfds around,caveats,clocks,durationNanos,expectations,faults,format,imported,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
 
 CLSS public final static dsqlsim.scenario.Scenario$ClockSpec
  outer dsqlsim.scenario.Scenario
@@ -7343,6 +7747,7 @@ meth public dsqlsim.scenario.ScenarioBuilder durationNanos(long)
 meth public dsqlsim.scenario.ScenarioBuilder expectations(java.util.List<dsqlsim.scenario.Scenario$Expectation>)
 meth public dsqlsim.scenario.ScenarioBuilder faults(java.util.List<dsqlsim.fault.Fault>)
 meth public dsqlsim.scenario.ScenarioBuilder format(int)
+meth public dsqlsim.scenario.ScenarioBuilder imported(dsqlsim.scenario.ImportFindings)
 meth public dsqlsim.scenario.ScenarioBuilder isolation(dsqlsim.scenario.Scenario$Isolation)
 meth public dsqlsim.scenario.ScenarioBuilder name(java.lang.String)
 meth public dsqlsim.scenario.ScenarioBuilder network(java.util.List<dsqlsim.scenario.Scenario$LinkDelay>)
@@ -7361,7 +7766,7 @@ meth public dsqlsim.scenario.ScenarioBuilder topology(dsqlsim.architecture.Topol
 meth public dsqlsim.scenario.ScenarioBuilder warmupNanos(long)
 meth public dsqlsim.scenario.ScenarioBuilder workloads(java.util.List<dsqlsim.workload.WorkloadSpec>)
 supr java.lang.Object
-hfds around,caveats,clocks,durationNanos,expectations,faults,format,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
+hfds around,caveats,clocks,durationNanos,expectations,faults,format,imported,isolation,name,network,objectives,precision,preset,question,repeat,risk,seed,settings,source,stopAttempts,sweep,topology,warmupNanos,workloads
 
 CLSS public final dsqlsim.scenario.ScenarioReader
 meth public static dsqlsim.json.JsonObject schema()
@@ -7433,7 +7838,7 @@ meth public static java.util.Optional<java.lang.String> refusal(dsqlsim.report.S
 meth public static java.util.Optional<java.lang.String> refusal(java.nio.file.Path,dsqlsim.report.StudyPlan)
 meth public void write(int,byte[]) throws java.io.IOException
 supr java.lang.Object
-hfds ABANDONED_MILLIS,PART,RUNS,folder,plan
+hfds RUNS,folder,plan
 
 CLSS public final dsqlsim.study.StudyRun
 cons public init(int,int,long,java.util.List<dsqlsim.study.StudyRun$RunFinding>)
@@ -7565,12 +7970,21 @@ hfds primary,secondaries
 
 CLSS public final dsqlsim.surroundings.HealthPage
 cons public init(dsqlsim.world.World,int,dsqlsim.architecture.Gateway)
+cons public init(dsqlsim.world.World,int,dsqlsim.architecture.Gateway,java.lang.String,dsqlsim.surroundings.HealthPage$ProbedApplication)
 fld public final static java.lang.String ROLE = "health-page"
+innr public abstract interface static ProbedApplication
 meth protected void onCrash()
 meth protected void onRestart()
+meth public boolean outside()
 supr dsqlsim.surroundings.Inquiry$Respondent
-hfds ONE_READ,checks,gateway,open
+hfds ONE_READ,application,checks,gateway,open
 hcls Check
+
+CLSS public abstract interface static dsqlsim.surroundings.HealthPage$ProbedApplication
+ outer dsqlsim.surroundings.HealthPage
+meth public abstract boolean isServing()
+meth public abstract dsqlsim.architecture.Connection probeConnection(long,dsqlsim.architecture.Client)
+meth public abstract void probed(boolean)
 
 CLSS public final dsqlsim.surroundings.Inquiry
 innr public abstract interface static ProbeListener
@@ -7724,6 +8138,8 @@ hfds after,atNanos,delayNanos,id,line,order
 
 CLSS public final dsqlsim.surroundings.Route53
 cons public init(dsqlsim.world.World,dsqlsim.ledger.Settings,dsqlsim.surroundings.Inquiry$Respondent[],boolean[])
+cons public init(dsqlsim.world.World,dsqlsim.ledger.Settings,dsqlsim.surroundings.Inquiry$Respondent[],boolean[],java.lang.String,dsqlsim.surroundings.Route53$HealthListener)
+innr public abstract interface static HealthListener
 meth public int answer(int[])
 meth public int weightedAnswer(int[],java.util.List<java.lang.Integer>,double)
 meth public int[] byLatency(int,int[])
@@ -7733,8 +8149,12 @@ meth public static int[] failover(int,int[])
 meth public void begin()
 meth public void takeOut(int,boolean)
 supr java.lang.Object
-hfds MISSED_MAX,checked,checkers,healthyShare,interval,pages,patience,probe,propagation,propagationKey,servers,stale,suspended,takenOut,threshold,world
+hfds MISSED_MAX,checked,checkers,healthyShare,interval,listener,pages,patience,prefix,probe,propagation,propagationKey,servers,stale,suspended,takenOut,threshold,world
 hcls HealthChecker
+
+CLSS public abstract interface static dsqlsim.surroundings.Route53$HealthListener
+ outer dsqlsim.surroundings.Route53
+meth public abstract void published(int,boolean)
 
 CLSS abstract interface dsqlsim.surroundings.package-info
 
@@ -8230,8 +8650,9 @@ CLSS abstract interface dsqlsim.txn.package-info
 CLSS public final dsqlsim.validate.Campaign
 cons public init(boolean,long,int)
 meth public dsqlsim.validate.Case$CaseOutcome run(dsqlsim.validate.Case) throws java.lang.InterruptedException
+meth public java.util.Optional<dsqlsim.report.FaultResult$RecoveryRange> range(dsqlsim.validate.Case,dsqlsim.validate.Case$Measure) throws java.lang.InterruptedException
 supr java.lang.Object
-hfds JSON,LISTED_VALUES,full,seed,threads
+hfds DOWNTIME,JSON,LISTED_VALUES,full,seed,threads
 
 CLSS public final dsqlsim.validate.Case
 cons public init(java.lang.String,java.lang.String,java.lang.String,dsqlsim.validate.Case$NumberOrigin,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,java.lang.String,java.util.Map<java.lang.String,java.lang.String>,long,dsqlsim.validate.Case$Small,java.util.List<dsqlsim.validate.Case$Measure>)
@@ -8372,6 +8793,33 @@ hcls Measured,ResultPath
 
 CLSS abstract interface dsqlsim.validate.package-info
 
+CLSS public final dsqlsim.workload.ApplicationSpec
+cons public init(boolean,java.lang.String,double,long,dsqlsim.workload.ApplicationSpec$SwitchKind,boolean,dsqlsim.kernel.Distribution,boolean)
+fld public final static dsqlsim.workload.ApplicationSpec EXTERNAL
+innr public final static !enum SwitchKind
+meth public boolean deepProbe()
+meth public boolean external()
+meth public boolean ownEndpoint()
+meth public double capacity()
+meth public dsqlsim.kernel.Distribution decision()
+meth public dsqlsim.workload.ApplicationSpec$SwitchKind switchKind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String standby()
+meth public long scaleUpNanos()
+supr java.lang.Record
+hfds capacity,decision,deepProbe,external,ownEndpoint,scaleUpNanos,standby,switchKind
+
+CLSS public final static !enum dsqlsim.workload.ApplicationSpec$SwitchKind
+ outer dsqlsim.workload.ApplicationSpec
+fld public final static dsqlsim.workload.ApplicationSpec$SwitchKind ACCELERATOR
+fld public final static dsqlsim.workload.ApplicationSpec$SwitchKind DNS
+fld public final static dsqlsim.workload.ApplicationSpec$SwitchKind OPERATOR
+meth public static dsqlsim.workload.ApplicationSpec$SwitchKind valueOf(java.lang.String)
+meth public static dsqlsim.workload.ApplicationSpec$SwitchKind[] values()
+supr java.lang.Enum<dsqlsim.workload.ApplicationSpec$SwitchKind>
+
 CLSS public abstract interface dsqlsim.workload.ArrivalsSpec
 innr public final static Closed
 innr public final static OpenLoop
@@ -8459,17 +8907,20 @@ meth public java.lang.Runnable scaleLoad(java.lang.String,double)
 meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> names()
 meth public java.util.List<java.lang.String> warnings()
+meth public java.util.function.IntPredicate rowsOf(java.lang.String)
 meth public long attempts()
 meth public long fingerprint()
 meth public long offered()
 meth public long open()
 meth public static dsqlsim.workload.Clients start(dsqlsim.kernel.Simulation,dsqlsim.architecture.Gateway,dsqlsim.txn.Observer,java.util.List<dsqlsim.workload.WorkloadSpec>,dsqlsim.workload.Keyspace,dsqlsim.world.Geography,java.util.function.IntUnaryOperator,java.util.function.IntFunction<dsqlsim.workload.Clients$NameResolver>,dsqlsim.ledger.PlantedBug)
+meth public static java.util.List<dsqlsim.txn.Plan> samplePlans(java.util.List<dsqlsim.workload.WorkloadSpec>,int,int,int,int)
 meth public static java.util.List<java.util.List<dsqlsim.txn.Plan>> samplePlans(java.util.List<dsqlsim.workload.WorkloadSpec>,int,int)
+meth public void scalePools(int,double)
 meth public void stopOffering()
 meth public void throttle(double)
 meth public void whenAttempts(long,long,java.lang.Runnable)
 supr java.lang.Object
-hfds attempts,attemptsCountFrom,attemptsWanted,names,simulation,whenAttemptsReached,workloads
+hfds attempts,attemptsCountFrom,attemptsWanted,keyspace,names,simulation,whenAttemptsReached,workloads
 
 CLSS public abstract interface static dsqlsim.workload.Clients$NameResolver
  outer dsqlsim.workload.Clients
@@ -8661,11 +9112,14 @@ supr java.lang.Enum<dsqlsim.workload.RoutingSpec$Reads>
 
 CLSS public final dsqlsim.workload.Script
 cons public init(java.util.List<dsqlsim.workload.Script$Binding>,java.util.List<dsqlsim.workload.Script$StepSpec>,int)
+cons public init(java.util.List<dsqlsim.workload.Script$Binding>,java.util.List<dsqlsim.workload.Script$StepSpec>,int,dsqlsim.workload.Script$BurstSpec)
 fld public final static java.lang.String CLIENT_ID = "client_id"
 innr public final static Binding
+innr public final static BurstSpec
 innr public final static KeyPart
 innr public final static RowReference
 innr public final static StepSpec
+meth public dsqlsim.workload.Script$BurstSpec burst()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -8673,7 +9127,7 @@ meth public int limitedWritesMax()
 meth public java.util.List<dsqlsim.workload.Script$Binding> let()
 meth public java.util.List<dsqlsim.workload.Script$StepSpec> steps()
 supr java.lang.Record
-hfds let,limitedWritesMax,steps
+hfds burst,let,limitedWritesMax,steps
 
 CLSS public final static dsqlsim.workload.Script$Binding
  outer dsqlsim.workload.Script
@@ -8685,6 +9139,17 @@ meth public final java.lang.String toString()
 meth public java.lang.String name()
 supr java.lang.Record
 hfds name,value
+
+CLSS public final static dsqlsim.workload.Script$BurstSpec
+ outer dsqlsim.workload.Script
+cons public init(double,long)
+meth public double size()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public long gapNanos()
+supr java.lang.Record
+hfds gapNanos,size
 
 CLSS public final static dsqlsim.workload.Script$KeyPart
  outer dsqlsim.workload.Script
@@ -8758,17 +9223,24 @@ cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec
 cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>,boolean)
 cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>,boolean,dsqlsim.workload.ClientSpec)
 cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>,boolean,dsqlsim.workload.ClientSpec,java.lang.String)
+cons public init(java.lang.String,java.lang.String,dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,long,long,dsqlsim.workload.WorkloadSpec$ConnectionsSpec,dsqlsim.workload.RoutingSpec,java.util.List<dsqlsim.workload.TableSpec>,boolean,dsqlsim.workload.ClientSpec,java.lang.String,dsqlsim.workload.ApplicationSpec)
 fld public final static long NONE = 9223372036854775807
 innr public final static ConnectionsSpec
 innr public final static KeysSpec
 innr public final static TransactionSpec
 meth public boolean autocommit()
+meth public boolean hosted()
+meth public boolean runsOutside(java.lang.String)
 meth public boolean usesKeys()
+meth public dsqlsim.workload.ApplicationSpec application()
 meth public dsqlsim.workload.ArrivalsSpec arrivals()
 meth public dsqlsim.workload.ClientSpec client()
 meth public dsqlsim.workload.RetrySpec retry()
 meth public dsqlsim.workload.RoutingSpec routing()
+meth public dsqlsim.workload.WorkloadSpec atStandby(boolean)
 meth public dsqlsim.workload.WorkloadSpec routed(dsqlsim.workload.RoutingSpec)
+meth public dsqlsim.workload.WorkloadSpec withApplication(dsqlsim.workload.ApplicationSpec)
+meth public dsqlsim.workload.WorkloadSpec withLoad(dsqlsim.workload.ArrivalsSpec,java.util.List<dsqlsim.workload.WorkloadSpec$TransactionSpec>,dsqlsim.workload.WorkloadSpec$KeysSpec,dsqlsim.workload.RetrySpec,dsqlsim.workload.WorkloadSpec$ConnectionsSpec)
 meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec connections()
 meth public dsqlsim.workload.WorkloadSpec$KeysSpec keys()
 meth public final boolean equals(java.lang.Object)
@@ -8784,7 +9256,7 @@ meth public java.util.List<java.lang.String> keyedTablesUsed()
 meth public long deadlineNanos()
 meth public long timeoutNanos()
 supr java.lang.Record
-hfds arrivals,autocommit,client,connections,deadlineNanos,keys,name,region,retry,routing,tables,timeoutNanos,transactions,zone
+hfds application,arrivals,autocommit,client,connections,deadlineNanos,keys,name,region,retry,routing,tables,timeoutNanos,transactions,zone
 
 CLSS public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec
  outer dsqlsim.workload.WorkloadSpec
@@ -9017,8 +9489,10 @@ fld public final java.lang.String role
 meth protected abstract void onCrash()
 meth protected abstract void onRestart()
 meth protected final long doneAt(dsqlsim.kernel.Station,long)
+meth protected final long doneAt(dsqlsim.kernel.Station,long,long)
 meth protected final long slowed(long)
 meth protected final void dropUnsent()
+meth public boolean failsWithPlace()
 meth public boolean outside()
 meth public final boolean deferred(dsqlsim.kernel.Event)
 meth public final boolean deferredByDisk(dsqlsim.kernel.Event)
@@ -9099,6 +9573,7 @@ meth public dsqlsim.world.Geography geography()
 meth public dsqlsim.world.Node node(int)
 meth public int faultChanges()
 meth public int loadRises()
+meth public int weight(long)
 meth public java.lang.Runnable onAdmission(java.util.function.Consumer<dsqlsim.world.Node>)
 meth public java.util.List<dsqlsim.world.Node> nodes()
 meth public long addedDelay(dsqlsim.world.Node,dsqlsim.world.Node)
@@ -9126,8 +9601,9 @@ meth public void stallDisk(dsqlsim.world.Node)
 meth public void unslow(dsqlsim.world.Node,dsqlsim.world.Slowdown)
 meth public void unstallDisk(dsqlsim.world.Node)
 meth public void watch(dsqlsim.world.World$Traffic)
+meth public void weighAttempts(java.util.function.LongToIntFunction)
 supr java.lang.Object
-hfds alongside,bundles,clocks,delayedUntil,faultChanges,geography,holds,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,traffic
+hfds alongside,bundles,clocks,delayedUntil,faultChanges,geography,holds,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,traffic,weights
 
 CLSS public abstract interface static dsqlsim.world.World$Traffic
  outer dsqlsim.world.World

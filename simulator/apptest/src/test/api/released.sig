@@ -32,7 +32,7 @@ CLSS public final dsqlsim.apptest.AppFailure
 meth public dsqlsim.apptest.FaultPlan plan()
 meth public java.util.List<java.lang.String> history()
 supr java.lang.AssertionError
-hfds ESCAPE,FIRST_LINES,LAST_LINES,command,history,kind,plan,problem,serialVersionUID
+hfds ESCAPE,history,kind,plan,problem,replay,serialVersionUID,shown
 
 CLSS public final dsqlsim.apptest.AppInstance<%0 extends java.lang.Object>
 innr public abstract interface static InstanceCall
@@ -44,7 +44,7 @@ meth public void pause(java.time.Duration)
 meth public void run(dsqlsim.apptest.AppInstance$InstanceTask<? super {dsqlsim.apptest.AppInstance%0}>) throws java.lang.Exception
 meth public {dsqlsim.apptest.AppInstance%0} get()
 supr java.lang.Object
-hfds RESTART_NANOS,SHUTDOWN_NANOS,checks,crashes,job,monitor,name,scheduler,service,start,state,waiters
+hfds RESTART_NANOS,SHUTDOWN_NANOS,START_ROLE,UNEXPLAINED_FAILURES_MAX,checks,crashes,faultsBeforeStart,job,monitor,name,scheduler,service,start,state,unexplainedFailures,waiters
 hcls RequestResult,StartPhase
 
 CLSS public abstract interface static dsqlsim.apptest.AppInstance$InstanceCall<%0 extends java.lang.Object, %1 extends java.lang.Object>
@@ -64,9 +64,12 @@ CLSS public abstract interface !annotation dsqlsim.apptest.DsqlTest
  anno 0 org.junit.jupiter.api.Test()
  anno 0 org.junit.jupiter.api.extension.ExtendWith(java.lang.Class<? extends org.junit.jupiter.api.extension.Extension>[] value=[class dsqlsim.apptest.DsqlExtension])
 intf java.lang.annotation.Annotation
+meth public abstract !hasdefault boolean lateStarts()
 meth public abstract !hasdefault dsqlsim.apptest.FaultType[] faults()
 meth public abstract !hasdefault int maxFaults()
 meth public abstract !hasdefault int runs()
+meth public abstract !hasdefault int seconds()
+meth public abstract !hasdefault java.lang.String replay()
 
 CLSS public final dsqlsim.apptest.FaultPlan
 cons public init(long,java.util.List<dsqlsim.apptest.AimedFault>)
@@ -77,7 +80,7 @@ meth public java.util.List<dsqlsim.apptest.AimedFault> faults()
 meth public long seed()
 meth public static dsqlsim.apptest.FaultPlan parse(java.lang.String)
 supr java.lang.Record
-hfds FAULT,REPLAY,SEED,faults,seed
+hfds FAULT,REPLAY,SEED,faults,seed,start
 
 CLSS public final !enum dsqlsim.apptest.FaultType
 fld public final static dsqlsim.apptest.FaultType CONFLICT
@@ -188,11 +191,15 @@ CLSS public final dsqlsim.apptest.control.Actor
 fld public final static long FOREVER = -1
 meth public boolean hasCrashed()
 meth public boolean isAdopted()
+meth public boolean isHousekeeping()
 meth public boolean isTest()
+meth public boolean runsScheduledTask()
 meth public dsqlsim.apptest.control.ActorScheduler scheduler()
 meth public java.lang.String instance()
 meth public java.lang.String name()
 meth public java.lang.String role()
+meth public java.lang.String timer()
+meth public long roundStartedAt()
 meth public static <%0 extends java.lang.Object> {%%0} inRealTime(java.util.function.Supplier<{%%0}>)
 meth public static dsqlsim.apptest.control.Actor current()
 meth public void noteCommit()
@@ -202,7 +209,7 @@ meth public void pause(long)
 meth public void requireLive()
 meth public void wakeAfter(long)
 supr java.lang.Object
-hfds CLOCK_READS_PER_TEST_TURN,CLOCK_READS_PER_TURN,CURRENT,PAUSE_NANOS_MAX,SPINS_PER_TURN,STOPS_MAX,activity,clockReads,entered,finished,group,monitors,name,origin,permit,randoms,role,running,scheduler,simulating,spins,stopped,stops,subject,thread,turn,turnMonitor,waiting,wakeUp,wakesAt
+hfds CLOCK_READS_PER_TEST_TURN,CLOCK_READS_PER_TURN,CURRENT,PAUSE_NANOS_MAX,SPINS_PER_TURN,STOPS_MAX,activity,clockReads,entered,finished,group,housekeeping,monitors,name,origin,permit,randoms,role,running,scheduler,simulating,spins,stopped,stops,subject,surrendered,thread,turn,turnMonitor,waiting,wakeUp,wakesAt
 hcls ActorOrigin,RunEnded
 
 CLSS public final dsqlsim.apptest.control.ActorScheduler
@@ -210,6 +217,7 @@ cons public init(long,java.util.function.Supplier<dsqlsim.serve.session.ServedCl
 intf java.lang.AutoCloseable
 meth public boolean hasDeadlock()
 meth public boolean hasUnfinished()
+meth public boolean isInconclusive()
 meth public dsqlsim.kernel.Event after(long,java.lang.Runnable)
 meth public dsqlsim.serve.session.ServedCluster cluster()
 meth public java.lang.String describeWaits()
@@ -219,6 +227,7 @@ meth public java.util.List<java.lang.String> standingWork()
 meth public java.util.List<java.lang.String> undoneWork()
 meth public java.util.List<java.lang.String> unfinished()
 meth public java.util.Set<java.lang.String> adoptedRoles()
+meth public long lastTimerDue(long)
 meth public long now()
 meth public static void escapedAnywhere(java.lang.String)
 meth public void advanceWhile(java.util.function.BooleanSupplier,long)
@@ -235,11 +244,14 @@ meth public void startIn(java.lang.String,java.lang.String,long,java.util.concur
 meth public void stopActors()
 meth public void suspend(boolean)
 supr java.lang.Object
-hfds OPEN,TEST_WAIT_NANOS,WAKE_NANOS_MAX,actors,background,closed,cluster,deferred,escape,instances,monitors,seed,standIn,starter,stopped,suspended,test,testInterrupted,threads,turnEnded,woken
+hfds OPEN,TEST_WAIT_NANOS,WAKE_NANOS_MAX,actors,background,closed,cluster,deferred,escape,inconclusive,instances,monitors,seed,standIn,starter,stopped,suspended,test,testInterrupted,threads,turnEnded,woken
 
 CLSS public final dsqlsim.apptest.control.ThreadGuard
+meth public static <%0 extends java.lang.Object> java.util.concurrent.CompletableFuture<java.net.http.HttpResponse<{%%0}>> sendAsync(java.net.http.HttpClient,java.net.http.HttpRequest,java.net.http.HttpResponse$BodyHandler<{%%0}>)
 meth public static <%0 extends java.lang.Object> java.util.concurrent.CompletableFuture<{%%0}> completeOnTimeout(java.util.concurrent.CompletableFuture<{%%0}>,{%%0},long,java.util.concurrent.TimeUnit)
 meth public static <%0 extends java.lang.Object> java.util.concurrent.CompletableFuture<{%%0}> orTimeout(java.util.concurrent.CompletableFuture<{%%0}>,long,java.util.concurrent.TimeUnit)
+meth public static java.lang.Object ownSingleton(java.lang.Object)
+meth public static java.net.InetAddress getLocalHost() throws java.net.UnknownHostException
 meth public static java.util.concurrent.Executor delayedExecutor(long,java.util.concurrent.TimeUnit)
 meth public static java.util.concurrent.Executor delayedExecutor(long,java.util.concurrent.TimeUnit,java.util.concurrent.Executor)
 meth public static void beforeBlock(java.lang.Object)

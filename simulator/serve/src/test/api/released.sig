@@ -99,6 +99,7 @@ meth public dsqlsim.serve.engine.RowImage commit(dsqlsim.serve.engine.RowSlot,ds
 meth public dsqlsim.serve.engine.RowImage head(dsqlsim.serve.engine.RowSlot)
 meth public dsqlsim.serve.engine.RowSlot slot(java.lang.String)
 meth public int size()
+meth public void stopTracking()
 meth public void touch(dsqlsim.serve.engine.RowSlot,long)
 meth public void trim(long)
 supr java.lang.Object
@@ -151,7 +152,7 @@ meth public void reload(dsqlsim.serve.engine.SqlBackend)
 meth public void showCommitted()
 meth public void trackChanges()
 supr java.lang.Object
-hfds SET_CLOCK,catalog,defects,graph,mover,rows,views
+hfds SET_CLOCK,SET_CONTEXT,catalog,defects,graph,mover,rows,views
 
 CLSS public final static dsqlsim.serve.engine.SqlEngine$BoundStatement
  outer dsqlsim.serve.engine.SqlEngine
@@ -169,11 +170,12 @@ hfds binding,locks,sql,types
 CLSS public final static dsqlsim.serve.engine.SqlEngine$ClientBackend
  outer dsqlsim.serve.engine.SqlEngine
 cons public init(dsqlsim.serve.engine.SqlBackend)
+cons public init(dsqlsim.serve.engine.SqlBackend,java.lang.String)
 fld public final dsqlsim.serve.engine.SqlBackend sql
 meth public java.util.List<java.util.List<java.lang.String>> queryPrepared(java.lang.String,java.lang.String)
 meth public void invalidate()
 supr java.lang.Object
-hfds clockOf,prepared
+hfds clockOf,identity,prepared
 
 CLSS public abstract interface static dsqlsim.serve.engine.SqlEngine$TransactionView
  outer dsqlsim.serve.engine.SqlEngine
@@ -243,7 +245,7 @@ meth public static dsqlsim.serve.postgres.ScratchDatabase create(dsqlsim.serve.p
 meth public static java.lang.String engineDigest()
 meth public void close()
 supr java.lang.Object
-hfds DEFAULTS,MARK,ORPHANS,PARTS,PREFIX,VERSION_MIN,admin,client,closed,dropped
+hfds DEFAULTS,MARK,ORPHANS,PREFIX,VERSION_MIN,admin,client,closed,dropped
 
 CLSS abstract interface dsqlsim.serve.postgres.package-info
 
@@ -313,6 +315,7 @@ meth public void conflicted(int,java.lang.String,long)
 meth public void defect(java.lang.String)
 meth public void durable(int,long)
 meth public void failed(int,dsqlsim.serve.protocol.SqlError)
+meth public void initialStateReplaced()
 meth public void injected(dsqlsim.fault.Fault)
 meth public void refused(int,java.lang.String)
 meth public void resetting()
@@ -320,6 +323,7 @@ meth public void resolved(dsqlsim.serve.summary.UnknownCommit)
 meth public void ruleBroken(dsqlsim.serve.sql.SqlRule,java.lang.String,boolean)
 meth public void sending(int,long)
 meth public void statement(int,java.lang.String,java.util.function.Supplier<java.util.List<java.lang.String>>)
+meth public void writing(int,java.util.function.Supplier<java.util.List<java.lang.String>>)
 
 CLSS public final dsqlsim.serve.session.CommitFault
 cons public init(dsqlsim.serve.session.CommitFault$CommitEffect,dsqlsim.fault.Fault)
@@ -389,13 +393,14 @@ meth public long now()
 meth public long pauses()
 meth public void advanceTo(long)
 meth public void close()
+meth public void expectOnlyScheduledRequests()
 meth public void finish()
 meth public void inject(dsqlsim.fault.Fault)
 meth public void onNextCommit(dsqlsim.serve.session.CommitFault)
 meth public void setEpochMicros(long)
 meth public void storeCommitted()
 supr java.lang.Object
-hfds EPOCH_MICROS,FAULT_HORIZON_NANOS,SECOND,SETTLE_NANOS,TRIM_NANOS,ageLimitNanos,backends,byteLimit,cancelSalt,commitFaults,drafts,enforcer,engine,epochMicros,fast,faults,inspector,jobs,lastAttempt,limits,listener,log,originNanos,plans,recording,rowLimit,run,scenario,schema,sessionCount,sessions,snapshots
+hfds EPOCH_MICROS,FAULT_HORIZON_NANOS,SECOND,SETTLE_NANOS,TRIM_NANOS,ageLimitNanos,backends,byteLimit,cancelSalt,commitFaults,drafts,enforcer,engine,epochMicros,fast,faults,inspector,jobs,lastAttempt,limits,listener,log,originNanos,plans,recording,requestsAreEvents,rowLimit,run,scenario,schema,sessionCount,sessions,snapshots
 hcls SystemWatch
 
 CLSS public final dsqlsim.serve.session.WireSession
@@ -518,14 +523,18 @@ meth public java.lang.String source()
 meth public java.lang.String state()
 meth public java.util.regex.Pattern pattern()
 supr java.lang.Record
-hfds NAME,catalogCount,checked,fixed,id,lifted,message,pattern,source,state
+hfds catalogCount,checked,fixed,id,lifted,message,pattern,source,state
 
 CLSS public final dsqlsim.serve.sql.SqlRules
 meth public boolean enforces(java.lang.String)
+meth public boolean enforcesByName(java.lang.String)
 meth public boolean isEnforced(dsqlsim.serve.sql.SqlRule)
+meth public boolean needsStrict(dsqlsim.serve.sql.SqlRule)
 meth public boolean needsStrictLogin(dsqlsim.serve.sql.SqlRule)
 meth public dsqlsim.serve.sql.SqlRule get(java.lang.String)
 meth public dsqlsim.serve.sql.SqlRules with(java.util.Collection<java.lang.String>)
+meth public dsqlsim.serve.sql.SqlRules withIsolation()
+meth public dsqlsim.serve.sql.SqlRules withStrict()
 meth public dsqlsim.serve.sql.SqlRules withStrictLogin()
 meth public dsqlsim.serve.sql.SqlRules without(java.util.Collection<java.lang.String>)
 meth public dsqlsim.serve.sql.SqlStatement adapt(dsqlsim.serve.sql.SqlStatement)
@@ -533,11 +542,12 @@ meth public java.lang.String census()
 meth public java.util.List<dsqlsim.serve.sql.SqlRule> all()
 meth public java.util.List<dsqlsim.serve.sql.SqlRule> brokenBy(dsqlsim.serve.sql.SqlStatement)
 meth public java.util.List<dsqlsim.serve.sql.SqlRule> brokenBy(dsqlsim.serve.sql.SqlStatement,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+meth public java.util.List<dsqlsim.serve.sql.SqlRule> brokenByParameters(dsqlsim.serve.sql.SqlStatement,java.util.function.Supplier<java.util.List<java.lang.String>>)
 meth public java.util.Map<dsqlsim.serve.sql.SqlRule,java.lang.Long> newOffenders(dsqlsim.serve.sql.SqlStatement,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
 meth public static boolean hasBareNumeric(dsqlsim.serve.sql.SqlStatement)
 meth public static dsqlsim.serve.sql.SqlRules bundled()
 supr java.lang.Object
-hfds ALL,COMMON_COMMANDS,PRIMARY_KEY_INCLUDE,SPACE,byName,candidates,entries,off,strict,textEntries
+hfds ALL,BY_NAME,DIALECT,ENTRIES,PRIMARY_KEY_INCLUDE,RULES,SPACE,isolated,named,off,strict
 
 CLSS public final dsqlsim.serve.sql.SqlScript
 cons public init(java.lang.String)
@@ -568,7 +578,7 @@ meth public java.util.Set<java.lang.String> names()
 meth public static java.util.List<dsqlsim.serve.sql.SqlStatement> split(java.lang.String)
 meth public static java.util.List<dsqlsim.serve.sql.SqlStatement> split(java.lang.String,int)
 supr java.lang.Object
-hfds ASYNC,IAM,ROLE_DDL,WRITES_IN_WITH,edits,from,kind,normalized,source,to,tokens
+hfds ASYNC,AUDIT,IAM,ROLE_DDL,edits,from,kind,lexed,normalized,recognized,singleTable,source,to,tokens
 
 CLSS abstract interface dsqlsim.serve.sql.package-info
 
@@ -583,6 +593,7 @@ meth public dsqlsim.serve.summary.UnknownCommit unknown(long,int,java.lang.Strin
 meth public java.util.Collection<dsqlsim.serve.summary.UnknownCommit> unknownCommits()
 meth public java.util.List<java.lang.String> defects()
 meth public long errors(java.lang.String)
+meth public void accepted(java.lang.String,java.lang.String)
 meth public void acknowledged(boolean)
 meth public void connected()
 meth public void ended(long)
@@ -592,7 +603,7 @@ meth public void injected(dsqlsim.fault.Fault,long)
 meth public void lost(long)
 meth public void unavailable(long)
 supr java.lang.Object
-hfds DEFECTS_MAX,LISTED_MAX,NANOS_PER_MILLI,SEPARATE_FAULTS_MAX,connections,contention,defects,endNanos,errors,faults,firstLostNanos,lastLostNanos,lostCommits,measured,objectives,readOnlyCommits,regions,service,unavailableCommits,unknown,unknownCount,unknownTotals,writeCommits
+hfds DEFECTS_MAX,LISTED_MAX,NANOS_PER_MILLI,SEPARATE_FAULTS_MAX,acceptedByRule,connections,contention,defects,endNanos,errors,faults,firstLostNanos,lastLostNanos,lostCommits,measured,objectives,readOnlyCommits,regions,service,unavailableCommits,unknown,unknownCount,unknownTotals,writeCommits
 
 CLSS public final dsqlsim.serve.summary.ConflictTally
 cons public init()

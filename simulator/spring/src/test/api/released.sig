@@ -20,7 +20,7 @@ meth public dsqlsim.spring.SpringService addReplica(java.lang.String)
 meth public dsqlsim.spring.SpringService property(java.lang.String,java.lang.String)
 meth public dsqlsim.spring.SpringService region(java.lang.String)
 supr java.lang.Object
-hfds app,beans,instance,own,shared,sources,started,url
+hfds app,beanCount,beans,definition,instance,mocks,own,started,url
 
 CLSS abstract interface dsqlsim.spring.package-info
 
