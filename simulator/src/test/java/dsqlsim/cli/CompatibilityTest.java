@@ -7,16 +7,16 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.cli.CommandSession.Outcome;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.measure.MetricCatalog;
-import dsqlsim.report.ResultJson;
 import dsqlsim.run.ModelId;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,13 @@ import picocli.CommandLine;
 class CompatibilityTest {
     private static final String SWEEP = "sweep scenario.yaml --vary membership.detect=2s,3s --repeat 10 --out ";
 
+    /** The keys of this build's schemas, by format. */
+    private static final Map<String, SortedMap<String, Boolean>> currentSchemas = new HashMap<>();
+
     private static Release first;
     private static Release second;
     private static Release third;
+    private static Release fourth;
     /** All commands run in this release's folder. Every release has the same {@code scenario.yaml}. */
     private static Release latest;
 
@@ -49,6 +53,7 @@ class CompatibilityTest {
         first = new Release(Release.FIRST, folder);
         second = new Release(Release.SECOND, folder);
         third = new Release(Release.THIRD, folder);
+        fourth = new Release(Release.FOURTH, folder);
         latest = new Release(Release.LATEST, folder);
         for (Release each : releases()) {
             assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(latest.file("scenario.yaml"));
@@ -61,16 +66,27 @@ class CompatibilityTest {
     }
 
     static List<Release> releases() {
-        return List.of(first, second, third, latest);
+        return List.of(first, second, third, fourth, latest);
     }
 
     /** The releases that had study folders, links, and a schema for every format. */
     static List<Release> laterReleases() {
-        return List.of(second, third, latest);
+        return List.of(second, third, fourth, latest);
     }
 
     static List<Release> releasesWithRisk() {
-        return List.of(third, latest);
+        return List.of(third, fourth, latest);
+    }
+
+    static List<Release> releasesWithAssess() {
+        return List.of(fourth, latest);
+    }
+
+    private static Release release(String commit) {
+        return releases().stream()
+                .filter(each -> each.toString().equals(commit))
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest(autoCloseArguments = false)
@@ -92,25 +108,27 @@ class CompatibilityTest {
         assertThat(Ledger.ids()).containsAll(release.lines("settings.txt"));
     }
 
-    @Test
-    void metricsExist() throws IOException {
-        assertThat(MetricCatalog.names()).containsAll(latest.lines("metrics.txt"));
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("releasesWithAssess")
+    void metricsExist(Release release) throws IOException {
+        assertThat(MetricCatalog.names()).containsAll(release.lines("metrics.txt"));
     }
 
-    /** Most scenarios are the same in several releases, and each text is checked once. */
+    /** Most scenarios and histories are the same in several releases, and each text is checked once. */
     @Test
     void scenariosAndHistoriesOpen() throws IOException {
         Map<String, String> pathByText = new LinkedHashMap<>();
+        Map<String, String> historyByText = new LinkedHashMap<>();
         for (Release release : releases()) {
-            try (Stream<Path> files = Files.walk(release.file(""))) {
-                for (Path file : files.sorted().toList()) {
-                    String name = release.file("").relativize(file).toString();
-                    if (name.matches("(bundled|assess-finished)/.*\\.yaml")) {
-                        pathByText.putIfAbsent(Files.readString(file), release.path(name));
-                    }
+            for (String name : fileNames(release.file(""))) {
+                if (name.matches("(scenario|bundled/.*|assess-finished/.*)\\.yaml")) {
+                    pathByText.putIfAbsent(Files.readString(release.file(name)), release.path(name));
                 }
             }
-            assertThat(succeeds("history " + release.path("history.json"))).contains("ok");
+            historyByText.putIfAbsent(Files.readString(release.file("history.json")), release.path("history.json"));
+        }
+        for (String history : historyByText.values()) {
+            assertThat(succeeds("history " + history)).contains("ok");
         }
         succeeds("check " + String.join(" ", pathByText.values()));
     }
@@ -135,7 +153,6 @@ class CompatibilityTest {
                         .filter(each -> each.path("name").asText().equals("rto")))
                 .singleElement()
                 .satisfies(rto -> assertThat(rto.path("a").asDouble()).isBetween(2.9, 3.5));
-        assertThat(succeeds("diff now.json now.json")).doesNotContain("models");
         keepsKeys(release, "result.json", "now.json");
         keepsKeys(release, "history.json", "now-history.json");
     }
@@ -167,15 +184,11 @@ class CompatibilityTest {
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("laterReleases")
     void schemasKeepEveryKey(Release release) throws IOException {
-        for (String format : List.of("result", "comparison", "diff", "sweep", "study", "impact", "risk")) {
+        for (String format : List.of("scenario", "result", "comparison", "diff", "sweep", "study", "impact", "risk")) {
             assertThat(schema(format).keySet())
                     .as(format)
                     .containsAll(schema(release, format).keySet());
         }
-        succeeds("schema --json scenario.schema.json");
-        assertThat(JsonKeys.ofSchema(JsonKeys.read(latest.file("scenario.schema.json")))
-                        .keySet())
-                .containsAll(schema(release, "scenario").keySet());
     }
 
     /** A sample file lacks some parts of a result, so the schemas are compared too. */
@@ -248,22 +261,61 @@ class CompatibilityTest {
                 + release.path(folder);
     }
 
-    @Test
-    void theSchemaOfAssessmentsKeepsEveryKey() throws IOException {
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("releasesWithAssess")
+    void theSchemaOfAssessmentsKeepsEveryKey(Release release) throws IOException {
         assertThat(schema("assessment").keySet())
-                .containsAll(schema(latest, "assessment").keySet());
+                .containsAll(schema(release, "assessment").keySet());
     }
 
-    @Test
-    void aFinishedAssessmentIsReportedAsItWas() throws IOException {
-        JsonNode stored = JsonKeys.read(latest.file("assess-finished/assessment.json"));
-        List<String> cases = junitCases("assess-finished/junit.xml");
-        Outcome outcome = latest.run("assess assess.yaml --out assess-finished --json stored.json --junit stored.xml");
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("releasesWithAssess")
+    void aFinishedAssessmentIsReportedAsItWas(Release release) throws IOException {
+        JsonNode stored = JsonKeys.read(release.file("assess-finished/assessment.json"));
+        List<String> cases = junitCases(release.path("assess-finished/junit.xml"));
+        // The command rewrites the folder's reports, and other tests need the released ones.
+        Release copy = new Release(release.toString(), Files.createDirectories(latest.file("copies")));
+        Outcome outcome = latest.run("assess " + release.path("assess.yaml") + " --out copies/" + copy
+                + "/assess-finished --json stored.json --junit stored.xml");
         assertThat(outcome.status()).as(outcome.beside()).isOne();
-        assertThat(words(outcome)).contains("model");
+        assertThat(words(outcome)).contains("different model");
         assertThat(JsonKeys.read(latest.file("stored.json")).findValues("verdict"))
                 .containsExactlyElementsOf(stored.findValues("verdict"));
         assertThat(junitCases("stored.xml")).isNotEmpty().isEqualTo(cases);
+        keepsKeys(release, "assess-finished/assessment.json", "stored.json");
+    }
+
+    /** Only the first command simulates. The second reads its folder. */
+    @Test
+    void aReviewAcceptsReleasedBaselinesAndKeepsEveryName() throws IOException {
+        for (String baseline : List.of("assess-finished", "review.json")) {
+            Outcome outcome = latest.run("assess assess.yaml --out now-review --baseline " + baseline
+                    + " --measured zone=drill.json --owner Payments --date 2026-12-28");
+            assertThat(outcome.status()).as(outcome.beside()).isOne();
+            keepsKeys(latest, "review.json", "now-review/assessment.json");
+            assertThat(junitCases("now-review/junit.xml")).containsAll(junitCases("review.xml"));
+        }
+        keepsKeys(latest, "assess-finished/assessment.json", "now-review/assessment.json");
+        assertThat(fileNames(latest.file("now-review")))
+                .containsAll(fileNames(latest.file("assess-finished")).stream()
+                        .filter(name -> !name.startsWith("runs/"))
+                        .toList());
+    }
+
+    /** {@code ReleasedDrillTest} checks the keys of a new drill. */
+    @Test
+    void aDrillOpens() throws IOException {
+        Outcome outcome = latest.run("run assess.yaml --baseline drill.json --json predicted.json");
+        assertThat(outcome.status()).as(outcome.beside()).isLessThan(2);
+        succeeds("diff drill.json predicted.json");
+    }
+
+    private static List<String> fileNames(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.map(file -> folder.relativize(file).toString().replace('\\', '/'))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private static List<String> junitCases(String file) throws IOException {
@@ -274,60 +326,80 @@ class CompatibilityTest {
                 .toList();
     }
 
-    @Test
-    void anUnfinishedAssessmentOfAnotherModelIsNotContinued() throws IOException {
-        Outcome outcome = latest.run("assess assess.yaml --out assess-half");
+    @ParameterizedTest
+    @CsvSource({"0433ecb0, 0.2.0", "d9e2b012, 0.3.0"})
+    void anUnfinishedAssessmentOfAnotherModelIsNotContinued(String commit, String version) throws IOException {
+        Release release = release(commit);
+        Outcome outcome = latest.run("assess " + release.path("assess.yaml") + " --out " + release.path("assess-half"));
         assertThat(outcome.status()).isEqualTo(2);
-        assertThat(words(outcome)).contains("0.2.0");
-        assertThat(latest.file("assess-half/assessment.json")).doesNotExist();
+        assertThat(words(outcome)).contains(version);
+        assertThat(release.file("assess-half/assessment.json")).doesNotExist();
     }
 
     @Test
-    @Tag("campaign")
     @FullOnly
     void aNewAssessmentKeepsEveryKeyAndTheReleasedRemedyPasses() throws IOException {
-        assertThat(latest.run("assess assess.yaml --architectures self-managed --risk --json now-assessment.json")
-                        .status())
-                .isOne();
-        keepsKeys(latest, "assessment-with-risk.json", "now-assessment.json");
-        succeeds("assess assess-finished/remedied.yaml");
+        Outcome outcome = latest.run("assess " + fourth.path("assess.yaml")
+                + " --architectures self-managed --risk --json now-assessment.json");
+        assertThat(outcome.status()).as(outcome.beside()).isOne();
+        keepsKeys(fourth, "assessment-with-risk.json", "now-assessment.json");
+        for (Release each : releasesWithAssess()) {
+            succeeds("assess " + each.path("assess-finished/remedied.yaml"));
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"2c9497bf, tables", "0433ecb0, scaling", "0433ecb0, runbook", "0433ecb0, backup-copy"})
+    @CsvSource({
+        "2c9497bf, tables",
+        "0433ecb0, scaling",
+        "0433ecb0, runbook",
+        "0433ecb0, backup-copy",
+        "d9e2b012, service",
+        "d9e2b012, patroni"
+    })
     void resultsOfOtherFeaturesOpenAndKeepEveryKey(String commit, String name) throws IOException {
-        Release release = commit.equals(Release.THIRD) ? third : latest;
+        Release release = release(commit);
         succeeds("run " + release.path(name + ".yaml") + " --json now-feature.json");
         keepsKeys(release, name + "-result.json", "now-feature.json");
         succeeds("diff " + release.path(name + "-result.json") + " now-feature.json");
     }
 
-    @Test
-    void importsKeepEveryKey() throws IOException {
-        String outputs = " --force --out now.yaml --report now-import.json";
-        succeeds("import pgbench -f " + third.path("pay.sql") + " --schema " + third.path("schema.sql") + " -c 4 -T 2"
-                + outputs);
-        keepsKeys(third, "import-report.json", "now-import.json");
-        succeeds("import log log.csv.gz --schema log-schema.sql" + outputs);
-        keepsKeys(latest, "import-log-report.json", "now-import.json");
-        succeeds("import log audit.log.gz --schema log-schema.sql --no-simulation" + outputs);
-        succeeds("import cloudformation stack.yaml@us-east-1 --parameter Days=7" + outputs);
-        keepsKeys(latest, "import-cloudformation-report.json", "now-import.json");
-        succeeds("import terraform plan.json --into imported-log.yaml" + outputs);
-        keepsKeys(latest, "import-terraform-report.json", "now-import.json");
+    /** In the arguments, {@code ~/} stands for the folder of the release. */
+    @ParameterizedTest
+    @CsvSource({
+        "2c9497bf, pgbench -f ~/pay.sql --schema ~/schema.sql -c 4 -T 2, import-report.json",
+        "0433ecb0, log ~/log.csv.gz --schema ~/log-schema.sql, import-log-report.json",
+        "0433ecb0, log ~/audit.log.gz --schema ~/log-schema.sql --no-simulation,",
+        "0433ecb0, cloudformation ~/stack.yaml@us-east-1 --parameter Days=7, import-cloudformation-report.json",
+        "0433ecb0, terraform ~/plan.json --into ~/imported-log.yaml, import-terraform-report.json",
+        "d9e2b012, log ~/statements.log.gz --schema ~/log-schema.sql, import-log-report.json",
+        "d9e2b012, cloudformation ~/stack.yaml@us-east-1, import-cloudformation-report.json"
+    })
+    void importsKeepEveryKey(String commit, String arguments, String report) throws IOException {
+        Release release = release(commit);
+        succeeds("import " + arguments.replace("~/", release.path(""))
+                + " --force --out now.yaml --report now-import.json");
+        if (report != null) {
+            keepsKeys(release, report, "now-import.json");
+        }
     }
 
     @Test
+    @Tag("campaign")
     void importedScenariosRun() throws IOException {
         succeeds("run " + third.path("imported.yaml"));
-        succeeds((Campaign.isFull() ? "run" : "check")
-                + " imported-log.yaml imported-audit.yaml imported-terraform.yaml imported-cloudformation.yaml");
+        String command = Campaign.isFull() ? "run " : "check ";
+        succeeds(command + "imported-log.yaml imported-cloudformation.yaml");
+        for (String source : List.of("log", "audit", "terraform", "cloudformation")) {
+            succeeds(command + fourth.path("imported-" + source + ".yaml"));
+        }
     }
 
     @Test
-    void newTimelineColumnsFollowTheReleasedOnes() throws IOException {
+    void aNewResultKeepsTheTimelineColumnsAndMatchesItsOwnModel() throws IOException {
         succeeds("run scenario.yaml --out now");
-        for (Release each : List.of(third, latest)) {
+        assertThat(succeeds("diff now/result.json now/result.json")).doesNotContain("models");
+        for (Release each : releasesWithRisk()) {
             assertThat(latest.lines("now/timeline.csv").get(0))
                     .startsWith(each.lines("timeline-header.csv").get(0));
         }
@@ -360,11 +432,12 @@ class CompatibilityTest {
     @Test
     @Tag("campaign")
     void programsCompileAndRun() throws IOException, InterruptedException {
-        assertThat(java(third, "Client.java")).isEqualTo("ok");
+        // These two releases have the same program, and it reads only scenario.yaml.
+        assertThat(second.file("Client.java")).hasSameBinaryContentAs(third.file("Client.java"));
+        printOk(latest, third.path("Client.java"), "Client.java");
         if (Campaign.isFull()) {
-            assertThat(java(latest, "Client.java")).isEqualTo("ok");
-            assertThat(java(first, "Chain.java")).isEqualTo("ok");
-            assertThat(java(second, "Client.java")).isEqualTo("ok");
+            printOk(fourth, "Client.java");
+            printOk(first, "Chain.java");
         }
     }
 
@@ -375,19 +448,28 @@ class CompatibilityTest {
                         && each.getReturnType().getName().equals("dsqlsim.kit.Outcome"));
     }
 
-    private static String java(Release release, String source) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        source)
+    /** Runs programs in the folder of a release. Each must print "ok". */
+    private static void printOk(Release release, String... sources) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                SourcePrograms.class.getName()));
+        command.addAll(List.of(sources));
+        Path output = release.file("programs.out");
+        Process process = new ProcessBuilder(command)
                 .directory(release.file("").toFile())
+                .redirectOutput(output.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
-        return printed.strip();
+        try {
+            assertThat(process.waitFor()).as(Files.readString(output)).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(Files.readAllLines(output)).hasSize(sources.length).containsOnly("ok");
     }
 
     private static double firstMean(Release release, String file) throws IOException {
@@ -402,7 +484,11 @@ class CompatibilityTest {
     }
 
     private static SortedMap<String, Boolean> schema(String format) throws IOException {
-        return JsonKeys.ofSchema(new JsonMapper().readTree(ResultJson.schema(format)));
+        if (!currentSchemas.containsKey(format)) {
+            succeeds("schema " + format + " --json now.schema.json");
+            currentSchemas.put(format, JsonKeys.ofSchema(JsonKeys.read(latest.file("now.schema.json"))));
+        }
+        return currentSchemas.get(format);
     }
 
     private static SortedMap<String, Boolean> schema(Release release, String format) throws IOException {

@@ -2,44 +2,27 @@ package dsqlsim.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.testing.KeyPaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Lists the key paths of a JSON document or a JSON Schema, such as {@code .faults[].rpo.lost}. */
 final class JsonKeys {
-    /** Objects whose keys name what happened in one run. Those keys are data, not part of the format. */
-    private static final Set<String> KEYED_BY_DATA = Set.of("parts", "coverage");
-
     private JsonKeys() {}
 
     static JsonNode read(Path file) throws IOException {
         return new JsonMapper().readTree(file.toFile());
     }
 
+    /** The keys in {@code parts} and {@code coverage} name what happened in one run, so they are omitted. */
     static SortedSet<String> ofDocument(Path file) throws IOException {
-        SortedSet<String> paths = new TreeSet<>();
-        addDocument(read(file), "", paths);
-        return paths;
-    }
-
-    private static void addDocument(JsonNode node, String path, SortedSet<String> paths) {
-        if (node.isArray()) {
-            node.forEach(each -> addDocument(each, path + "[]", paths));
-        }
-        for (Map.Entry<String, JsonNode> each : node.properties()) {
-            paths.add(path + "." + each.getKey());
-            if (!KEYED_BY_DATA.contains(each.getKey())) {
-                addDocument(each.getValue(), path + "." + each.getKey(), paths);
-            }
-        }
+        return KeyPaths.of(file, "parts", "coverage");
     }
 
     /** Maps each key path that a schema allows to whether the key is required. */

@@ -15,7 +15,8 @@ final class Release implements AutoCloseable {
     static final String FIRST = "f6b5b68";
     static final String SECOND = "9ae73756";
     static final String THIRD = "2c9497bf";
-    static final String LATEST = "0433ecb0";
+    static final String FOURTH = "0433ecb0";
+    static final String LATEST = "d9e2b012";
 
     private final String commit;
     private final Path folder;
