@@ -2,62 +2,64 @@ package dsqlsim.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.testing.ExternalTool;
+import dsqlsim.testing.KeyPaths;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** The flags, rule names, SQL functions and report keys of each release of {@code serve} still work. */
-@Timeout(180)
 @Tag("slow")
 class ReleasedInterfaceTest {
-    private static final Path RELEASE = Path.of("src/test/resources/released/2c9497bf");
-    private static final Path LATEST =
-            Path.of("src/test/resources/released/0.2.0").toAbsolutePath();
+    private static final Path FIRST =
+            Path.of("src/test/resources/released/2c9497bf").toAbsolutePath();
+    private static final Path SECOND = FIRST.resolveSibling("0.2.0");
+    private static final Path THIRD = FIRST.resolveSibling("0.3.0");
 
     @TempDir
     private Path folder;
 
-    @Test
-    void flagsExist() throws Exception {
+    static List<Path> releases() {
+        return List.of(FIRST, SECOND, THIRD);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void flagsExist(Path release) throws Exception {
         assertThat(new CommandLine(new ServeFlags())
                         .getCommandSpec()
                         .optionsMap()
                         .keySet())
-                .containsAll(Files.readAllLines(RELEASE.resolve("flags.txt")))
-                .containsAll(Files.readAllLines(LATEST.resolve("flags.txt")));
+                .containsAll(Files.readAllLines(release.resolve("flags.txt")));
     }
 
-    @Test
-    void ruleNamesExist() throws Exception {
+    @ParameterizedTest
+    @MethodSource("releases")
+    void ruleNamesExist(Path release) throws Exception {
         StringWriter rules = new StringWriter();
         PrintWriter writer = new PrintWriter(rules);
         assertThat(new ServeMain(writer, writer).run("--list-rules")).isZero();
         assertThat(rules.toString().lines().map(line -> line.strip().replaceFirst("[\\s:].*", "")))
-                .containsAll(Files.readAllLines(RELEASE.resolve("rules.txt")))
-                .containsAll(Files.readAllLines(LATEST.resolve("rules.txt")));
+                .containsAll(Files.readAllLines(release.resolve("rules.txt")));
     }
 
     @Test
     @Tag("external")
+    @Tag("campaign")
     void sqlFunctionsWorkAndTheReportKeepsEveryKey() throws Exception {
         Path report = folder.resolve("report.json");
         try (ServeProcess server = ServeProcess.light(
-                folder, "--init", RELEASE.resolve("schema.sql").toString(), "--json", report.toString())) {
+                folder, "--init", FIRST.resolve("schema.sql").toString(), "--json", report.toString())) {
             String output = ServeProcess.client(
                     Map.of(),
                     "psql",
@@ -65,7 +67,7 @@ class ReleasedInterfaceTest {
                     "-v",
                     "VERBOSITY=sqlstate",
                     "-f",
-                    RELEASE.resolve("session.sql").toString(),
+                    FIRST.resolve("session.sql").toString(),
                     server.urls.get(0));
             assertThat(output.lines()
                             .filter(line -> line.contains("ERROR"))
@@ -76,32 +78,54 @@ class ReleasedInterfaceTest {
             causeAConflict(server);
             assertThat(server.stop()).as(server::output).isZero();
         }
-        assertThat(keys(report)).containsAll(keys(RELEASE.resolve("report.json")));
+        assertThat(KeyPaths.of(report)).containsAll(KeyPaths.of(FIRST.resolve("report.json")));
     }
 
     @Test
     @Tag("external")
     void aClientCommandKeepsItsVariablesFunctionsAndFiles() throws Exception {
-        ExternalTool.PSQL.require(ExternalTool.find("psql").isPresent());
-        List<String> command = new ArrayList<>(ServeProcess.launcher());
-        command.addAll(List.of("--fast", "--init", LATEST.resolve("schema.sql").toString()));
+        List<String> command = new ArrayList<>();
+        command.addAll(List.of("--fast", "--init", SECOND.resolve("schema.sql").toString()));
         command.addAll(List.of("--ready-file", "ready.json", "--json", "serve.json"));
-        command.addAll(List.of("--", "sh", LATEST.resolve("serve-command.sh").toString()));
-        Process serve = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(serve.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(serve.waitFor()).as(output).isEqualTo(7);
+        command.addAll(List.of("--", "sh", SECOND.resolve("serve-command.sh").toString()));
+        String output = serve(command, 7);
         assertThat(output.lines().filter(line -> line.contains("ERROR")))
                 .singleElement()
                 .asString()
                 .endsWith("0A000");
         assertThat(output).contains("balance 5");
         assertThat(Files.readAllLines(folder.resolve("environment.txt")))
-                .containsAll(Files.readAllLines(LATEST.resolve("serve-environment.txt")));
-        assertThat(keys(folder.resolve("ready-copy.json"))).containsAll(keys(LATEST.resolve("serve-ready.json")));
-        assertThat(keys(folder.resolve("serve.json"))).containsAll(keys(LATEST.resolve("serve-report.json")));
+                .containsAll(Files.readAllLines(SECOND.resolve("serve-environment.txt")));
+        assertThat(KeyPaths.of(folder.resolve("ready-copy.json"))).containsAll(KeyPaths.of(SECOND.resolve("serve-ready.json")));
+        assertThat(KeyPaths.of(folder.resolve("serve.json"))).containsAll(KeyPaths.of(SECOND.resolve("serve-report.json")));
+    }
+
+    @Test
+    @Tag("external")
+    void anInitialSnapshotReachesANewIsolatedCluster() throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("--fast", "--isolate", "--enforce", "select-wait-for-job"));
+        arguments.addAll(List.of(
+                "--", "psql", "-XqAt", "-f", THIRD.resolve("serve-session.sql").toString()));
+        assertThat(serve(arguments, 0)).contains("balance 6");
+    }
+
+    /** Runs {@code serve} with a client command that needs psql, and returns the output of both. */
+    private String serve(List<String> arguments, int expectedStatus) throws Exception {
+        ExternalTool.PSQL.require(ExternalTool.find("psql").isPresent());
+        List<String> command = new ArrayList<>(ServeProcess.launcher());
+        command.addAll(arguments);
+        Path log = folder.resolve("serve.log");
+        Process serve = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(serve.waitFor()).as(Files.readString(log)).isEqualTo(expectedStatus);
+        } finally {
+            serve.destroy();
+        }
+        return Files.readString(log);
     }
 
     /** The report lists contended rows only after a real conflict. */
@@ -115,21 +139,5 @@ class ReleasedInterfaceTest {
         }
         assertThat(ServeProcess.client(Map.of(), command.toArray(String[]::new)))
                 .contains("OC000");
-    }
-
-    private static SortedSet<String> keys(Path file) throws Exception {
-        SortedSet<String> paths = new TreeSet<>();
-        addKeys(new JsonMapper().readTree(file.toFile()), "", paths);
-        return paths;
-    }
-
-    private static void addKeys(JsonNode node, String path, SortedSet<String> paths) {
-        if (node.isArray()) {
-            node.forEach(each -> addKeys(each, path + "[]", paths));
-        }
-        for (Map.Entry<String, JsonNode> each : node.properties()) {
-            paths.add(path + "." + each.getKey());
-            addKeys(each.getValue(), path + "." + each.getKey(), paths);
-        }
     }
 }

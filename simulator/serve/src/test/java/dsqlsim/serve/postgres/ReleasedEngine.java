@@ -26,6 +26,7 @@ public final class ReleasedEngine {
             ServerProcess process = new ServerProcess(programs, data, false, List.of());
             try (SqlBackend session = new PostgresConnection(process.fastestAddress, Map.of(), pid -> {})) {
                 session.script("create role admin login createrole; grant create on database postgres to admin");
+                session.script("alter schema public owner to admin");
                 session.script(new String(sql.readAllBytes(), UTF_8)
                         .replace("{{role}}", "admin")
                         .replace("{{settings}}", "$pattern$" + AllowedSettings.PATTERN + "$pattern$"));
