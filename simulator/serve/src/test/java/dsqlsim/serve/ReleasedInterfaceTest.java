@@ -55,7 +55,6 @@ class ReleasedInterfaceTest {
 
     @Test
     @Tag("external")
-    @Tag("campaign")
     void sqlFunctionsWorkAndTheReportKeepsEveryKey() throws Exception {
         Path report = folder.resolve("report.json");
         try (ServeProcess server = ServeProcess.light(
