@@ -2,8 +2,6 @@ package dsqlsim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Execution;
 import com.google.common.hash.Hashing;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
@@ -39,6 +37,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Every bundled scenario meets its expectations and has its recorded fingerprint and result digest. One scenario per architecture, or

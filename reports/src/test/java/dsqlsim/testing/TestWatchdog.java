@@ -129,7 +129,8 @@ public final class TestWatchdog implements TestExecutionListener {
         });
         for (TestIdentifier each : running) {
             if (plan.getChildren(each).stream().noneMatch(running::contains)) {
-                err.println("[ERROR] " + name(each) + " reached the time limit of " + limitSeconds + " s." + lastSeeds());
+                err.println(
+                        "[ERROR] " + name(each) + " reached the time limit of " + limitSeconds + " s." + lastSeeds());
             }
         }
         killChildProcesses();

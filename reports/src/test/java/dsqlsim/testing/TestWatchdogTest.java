@@ -33,7 +33,8 @@ class TestWatchdogTest {
     @Test
     void aDynamicTestThatHangsEndsTheJvmWithItsNameAndSeed() throws Exception {
         assertThat(output("factory", 0, 1))
-                .containsPattern("Hanging > factory\\(\\) > stuck reached the time limit of \\d+ s. Last started: seed 3");
+                .containsPattern(
+                        "Hanging > factory\\(\\) > stuck reached the time limit of \\d+ s. Last started: seed 3");
     }
 
     @Test
@@ -45,7 +46,8 @@ class TestWatchdogTest {
     private static String output(String method, int graceSeconds, int status) throws Exception {
         for (int seconds = 1; ; seconds *= 2) {
             Process process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
                             "-XX:TieredStopAtLevel=1",
                             "-D" + TestWatchdog.LIMIT_SECONDS + "=" + seconds,
                             "-D" + TestWatchdog.GRACE_SECONDS + "=" + graceSeconds,

@@ -55,7 +55,7 @@ class ModelIdTest {
             scenarios.add(ScenarioReader.read("generated.yaml", Exploration.drawn(1, number, Budget.ANY), List.of()));
         }
         for (Scenario scenario : scenarios) {
-Campaign.running("reference run " + scenarios.indexOf(scenario) + ", seed " + scenario.seed());
+            Campaign.running("reference run " + scenarios.indexOf(scenario) + ", seed " + scenario.seed());
             RunResult result =
                     Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD);
             assertThat(result.run().model()).isEqualTo(ModelId.current());

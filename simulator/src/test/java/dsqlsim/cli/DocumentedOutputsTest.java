@@ -77,7 +77,7 @@ class DocumentedOutputsTest {
             }
             List<String> arguments = shown.command().arguments();
             if (!printed.containsKey(arguments)) {
-Campaign.running(shown.command().toString());
+                Campaign.running(shown.command().toString());
                 printed.put(arguments, session.run(arguments).printed().lines().toList());
             }
             List<String> now = excerpt(printed.get(arguments), page.lines(shown));

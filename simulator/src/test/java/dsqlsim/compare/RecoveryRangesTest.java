@@ -135,7 +135,7 @@ class RecoveryRangesTest {
     private static double median(Scenario scenario) {
         int runs = Campaign.size(3, 7);
         return IntStream.range(100, 100 + runs)
-.peek(i -> Campaign.running(scenario.topology().design().name() + ", replication " + i))
+                .peek(i -> Campaign.running(scenario.topology().design().name() + ", replication " + i))
                 .mapToDouble(i -> run(scenario, i).seconds())
                 .sorted()
                 .toArray()[runs / 2];

@@ -30,7 +30,7 @@ class ExplorationTest {
 
     static Totals explore(Request request) throws InterruptedException {
         Campaign.running("seed " + request.seed());
-return new Exploration(request, new Totals(), each -> Campaign.running("after run " + each.runs())).run();
+        return new Exploration(request, new Totals(), each -> Campaign.running("after run " + each.runs())).run();
     }
 
     @Test

@@ -316,7 +316,7 @@ class MechanismTest {
 
     private static boolean isViolated(String name, String setting, int seeds) throws Exception {
         for (int seed = 1; seed <= seeds; seed++) {
-Campaign.running("seed " + seed);
+            Campaign.running("seed " + seed);
             Scenario scenario = read(name, List.of(setting, "seed=" + seed));
             boolean wrong = Checked.run(scenario, Budget.ANY).violations().stream()
                     .anyMatch(each -> !each.check().equals(Violation.STUCK));

@@ -109,7 +109,6 @@ class PartialServiceTest {
     void raisesNoFalseAlarmOnGeneratedScenarios() throws InterruptedException {
         int runs = Integer.getInteger("dsqlsim.partial", Campaign.size(5, 20));
         Request request = new Request(30, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, null, null, false, false, 1);
-        assertThat(ExplorationTest.explore(request).findings())
-                .isEmpty();
+        assertThat(ExplorationTest.explore(request).findings()).isEmpty();
     }
 }

@@ -41,7 +41,6 @@ class PlantedBugTest {
     @MethodSource("bugs")
     void isFound(PlantedBug bug) throws InterruptedException {
         Request request = new Request(1, RUNS, 0, Budget.ANY, bug, null, null, true, false, 2);
-        assertThat(ExplorationTest.explore(request).findings())
-                .isNotEmpty();
+        assertThat(ExplorationTest.explore(request).findings()).isNotEmpty();
     }
 }

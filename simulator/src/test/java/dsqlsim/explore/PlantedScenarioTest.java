@@ -94,7 +94,7 @@ class PlantedScenarioTest {
         String check = CAUGHT_BY.get(scenario);
         Set<String> caught = new TreeSet<>();
         for (int seed = 0; seed < SEEDS && !caught.contains(check); seed++) {
-Campaign.running("seed " + seed);
+            Campaign.running("seed " + seed);
             caught.addAll(checks(seeded(draft, seed)));
         }
         assertThat(caught).contains(check);

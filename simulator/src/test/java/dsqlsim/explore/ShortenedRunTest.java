@@ -2,7 +2,6 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.Campaign;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Decisions;
@@ -18,6 +17,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.List;

@@ -39,7 +39,7 @@ class SplitExplorationTest {
         ScenarioDice dice = new ScenarioDice(request(budget, null));
         Map<String, Long> events = new TreeMap<>();
         for (int number = 0, left = Campaign.size(5, 15, 30); left > 0; number++) {
-Campaign.running("scenario " + number);
+            Campaign.running("scenario " + number);
             Draft draft = dice.draw(number);
             if (draft.block("settings").containsKey("storage.split-restore-time")) {
                 left--;

@@ -76,8 +76,7 @@ class StepsExplorationTest {
     @EnumSource(value = PlantedBug.class, names = "ENGINE_.*", mode = EnumSource.Mode.MATCH_ALL)
     void findsEachBugOfTheLockingEngine(PlantedBug bug) throws InterruptedException {
         Request request = new Request(1, RUNS, 0, Budget.ANY, bug, null, null, true, false, 1);
-        assertThat(ExplorationTest.explore(request).findings())
-                .isNotEmpty();
+        assertThat(ExplorationTest.explore(request).findings()).isNotEmpty();
     }
 
     @Test

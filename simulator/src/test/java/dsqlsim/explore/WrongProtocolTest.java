@@ -2,10 +2,6 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
-import java.util.function.IntConsumer;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Execution;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
 import java.io.File;
@@ -18,9 +14,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Mutation tests. Each mutant in {@code wrong-protocols.txt} changes one rule of the source. The test compiles it and generates scenarios
@@ -107,7 +107,7 @@ public class WrongProtocolTest {
                     return;
                 }
                 IntConsumer started = run -> Campaign.running(name + ": seed " + SEED + ", run " + run);
-int found = (int) loader.loadClass(WrongProtocolTest.class.getName())
+                int found = (int) loader.loadClass(WrongProtocolTest.class.getName())
                         .getMethod("find", String.class, int.class, int.class, IntConsumer.class)
                         .invoke(null, foundBy, UPDATE ? 1 : runs, UPDATE ? MOST : Math.min(MOST, runs * LUCK), started);
                 assertThat(found).as("runs until " + foundBy + " fails").isPositive();
@@ -115,8 +115,8 @@ int found = (int) loader.loadClass(WrongProtocolTest.class.getName())
                     String all = Files.readString(ALL);
                     Files.writeString(ALL, all.replace(head(runs), head(found)));
                 } else if (found != runs) {
-System.out.print("The recorded run no longer finds the mutant. It is now " + head(found));
-}
+                    System.out.print("The recorded run no longer finds the mutant. It is now " + head(found));
+                }
             }
         }
 
@@ -208,8 +208,10 @@ System.out.print("The recorded run no longer finds the mutant. It is now " + hea
     public static int find(String rule, int recorded, int runs, IntConsumer started) throws Exception {
         Request request = new Request(SEED, runs, 0, Budget.ANY, PlantedBug.NONE, null, null, true, false, 1);
         Exploration exploration = new Exploration(request, new Totals(), each -> {});
-        for (int run : IntStream.concat(IntStream.of(recorded), IntStream.rangeClosed(1, runs)).distinct().toArray()) {
-started.accept(run);
+        for (int run : IntStream.concat(IntStream.of(recorded), IntStream.rangeClosed(1, runs))
+                .distinct()
+                .toArray()) {
+            started.accept(run);
             for (Violation each : exploration.explore(run - 1).violations()) {
                 if (each.anomaly().equals(rule) || each.check().equals(rule)) {
                     return run;

@@ -72,7 +72,7 @@ class DistributionTest {
     void kolmogorovDistanceIsSmallEvenForAMillionDraws(String text) {
         Distribution law = DistributionParser.parse(text);
         for (long seed : Arrays.copyOf(SEEDS, Campaign.size(1, SEEDS.length))) {
-Campaign.running("seed " + seed);
+            Campaign.running("seed " + seed);
             assertThat(distance(law, Randomness.key(seed, text), 1_000_000)).isLessThan(1.9495 / 1000);
         }
     }

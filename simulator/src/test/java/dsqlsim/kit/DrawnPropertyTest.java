@@ -21,9 +21,9 @@ class DrawnPropertyTest {
     @FullOnly
     void nothingBreaksInALargerSample() {
         for (int number : new Random(1).ints(15, 0, 100_001).toArray()) {
-Campaign.running("seed 1, scenario " + number);
-nothingThatMustHoldBreaks(number);
-}
+            Campaign.running("seed 1, scenario " + number);
+            nothingThatMustHoldBreaks(number);
+        }
     }
 
     @Property(tries = 15)

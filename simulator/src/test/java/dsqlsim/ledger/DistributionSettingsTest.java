@@ -100,7 +100,7 @@ class DistributionSettingsTest {
         List<Long> samples = new ArrayList<>();
         int runs = probe.isTimer() ? Campaign.size(3, 100) : Campaign.size(1, 5);
         for (int seed = 1; seed <= runs; seed++) {
-Campaign.running("seed " + seed);
+            Campaign.running("seed " + seed);
             Options options = Options.STANDARD.observing(new Sampler(probe.quantity, samples));
             Experiment.check(scenario, scenario.topology().design(), seed, options);
         }

@@ -57,7 +57,7 @@ class OutagePropertiesTest {
     void holdOnGeneratedScenarios() throws InvalidScenario {
         List<String> failures = new ArrayList<>();
         for (int seed = FROM; seed < FROM + RUNS; seed++) {
-Campaign.running("seed " + seed);
+            Campaign.running("seed " + seed);
             GeneratedOutage scenario = new GeneratedOutage(seed);
             ObservedRun one = new ObservedRun(scenario.withFirstFault());
             ObservedRun both = new ObservedRun(scenario.withBothFaults());

@@ -68,7 +68,7 @@ class LwwChaosTest {
             })
     void nothingIsLostAndAllArrives(String kinds) {
         for (int seed = 1; seed <= Campaign.size(1, 4); seed++) {
-Campaign.running("seed " + seed);
+            Campaign.running("seed " + seed);
             RunResult result = Told.run(TEXT.replace("KINDS", kinds), "seed=" + seed);
             assertThat(result.verdict()).isNotEqualTo(RunVerdict.VIOLATED);
             keepsAll(result);

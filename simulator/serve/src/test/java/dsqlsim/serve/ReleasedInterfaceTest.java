@@ -95,8 +95,10 @@ class ReleasedInterfaceTest {
         assertThat(output).contains("balance 5");
         assertThat(Files.readAllLines(folder.resolve("environment.txt")))
                 .containsAll(Files.readAllLines(SECOND.resolve("serve-environment.txt")));
-        assertThat(KeyPaths.of(folder.resolve("ready-copy.json"))).containsAll(KeyPaths.of(SECOND.resolve("serve-ready.json")));
-        assertThat(KeyPaths.of(folder.resolve("serve.json"))).containsAll(KeyPaths.of(SECOND.resolve("serve-report.json")));
+        assertThat(KeyPaths.of(folder.resolve("ready-copy.json")))
+                .containsAll(KeyPaths.of(SECOND.resolve("serve-ready.json")));
+        assertThat(KeyPaths.of(folder.resolve("serve.json")))
+                .containsAll(KeyPaths.of(SECOND.resolve("serve-report.json")));
     }
 
     @Test

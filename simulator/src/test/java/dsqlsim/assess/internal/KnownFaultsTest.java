@@ -2,18 +2,18 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.Campaign;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Execution;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Systems of every kind, each with a known fault and a known remedy. */
 @Tag("slow")

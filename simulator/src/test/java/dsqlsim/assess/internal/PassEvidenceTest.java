@@ -44,7 +44,7 @@ class PassEvidenceTest {
             """;
 
     private static SystemFile aurora(int seed, double rtoSeconds, String... overrides) {
-Campaign.running("seed " + seed);
+        Campaign.running("seed " + seed);
         return Assessments.system(AURORA.formatted(seed, Math.round(1e3 * rtoSeconds)), overrides);
     }
 
@@ -86,7 +86,7 @@ Campaign.running("seed " + seed);
         FailureRow row = Assessments.row(system, "zone");
         SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
         List<Double> rto = IntStream.range(0, Campaign.size(20, 600))
-.peek(each -> Campaign.running("replication " + each))
+                .peek(each -> Campaign.running("replication " + each))
                 .mapToObj(each -> target.run(each, false, RunFidelity.FULL)
                         .simulate()
                         .effect()

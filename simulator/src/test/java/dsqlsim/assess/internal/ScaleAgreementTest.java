@@ -134,7 +134,7 @@ class ScaleAgreementTest {
         List<String> falsePasses = new ArrayList<>();
         List<String> different = new ArrayList<>();
         for (int number : numbers) {
-Campaign.running("-Ddsqlsim.cells=" + number);
+            Campaign.running("-Ddsqlsim.cells=" + number);
             ScaleCell cell = number < DESIGNED.size() ? DESIGNED.get(number) : ScaleCell.generated(number);
             long began = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             SystemTarget place = place(cell, "on");

@@ -2,13 +2,13 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.run.Parallel;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Parallel;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Library;
@@ -25,7 +25,7 @@ class ShopAssessmentTest {
     @BeforeAll
     static void assess() {
         AssessmentRequest request = AssessmentRequest.of(Assessments.read(Library.bundled("shop")));
-files = new Assessor(request, CellRun::simulate, Parallel.on(2), new AssessmentListener() {}).run();
+        files = new Assessor(request, CellRun::simulate, Parallel.on(2), new AssessmentListener() {}).run();
         result = files.result();
     }
 
@@ -38,7 +38,7 @@ files = new Assessor(request, CellRun::simulate, Parallel.on(2), new AssessmentL
         assertThat(result.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(result.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.kind()).isEqualTo("contention");
-assertThat(finding.title()).contains("promotion");
+            assertThat(finding.title()).contains("promotion");
             assertThat(finding.failures()).contains("partition", "region");
         });
     }

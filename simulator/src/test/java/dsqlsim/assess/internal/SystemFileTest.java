@@ -74,7 +74,7 @@ class SystemFileTest {
     void everyCellScenarioIsValid() {
         int step = Campaign.size(16, 1);
         for (int i = 0; i < Library.NAMES.size(); i += step) {
-Campaign.running(Library.NAMES.get(i));
+            Campaign.running(Library.NAMES.get(i));
             AssessmentRequest request = AssessmentRequest.of(Assessments.read(Library.bundled(Library.NAMES.get(i))));
             if (request.refusal().isPresent()) {
                 continue;
