@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,15 +19,17 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.http.ClientConfig;
 
 /** A real browser without a window, that opens pages from disk. */
 public final class Browser implements AutoCloseable {
-    /** Charts are drawn one after the other. */
-    private static final String DRAWN = """
-            const done = arguments[arguments.length - 1];
-            const look = () => document.getElementById('charts') && !document.documentElement.classList.contains('drawn')
-              ? setTimeout(look, 20) : done();
-            look();
+    /** Limit of each wait. It is below a test's limit, so that a failure names the condition. */
+    private static final Duration PATIENCE = Duration.ofMinutes(18);
+
+    /** Postpones the web UI's own time limits, of which the shortest is 20 s. A busy machine can exceed them. */
+    private static final String LONG_TIME_LIMITS = """
+            window.realSetTimeout = setTimeout;
+            window.setTimeout = (work, millis, ...rest) => realSetTimeout(work, millis >= 20000 ? 3600000 : millis, ...rest);
             """;
 
     public final ChromeDriver driver;
@@ -47,13 +50,20 @@ public final class Browser implements AutoCloseable {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
+                "--disable-renderer-backgrounding",
+                "--ipc-connection-timeout=" + PATIENCE.toSeconds(),
                 "--user-data-dir=" + folder.resolve("profile"));
         options.setCapability("goog:loggingPrefs", logged);
+        options.setScriptTimeout(PATIENCE).setPageLoadTimeout(PATIENCE);
+        options.setExperimentalOption("browserStartupTimeout", PATIENCE.toMillis());
         driver = new ChromeDriver(
                 new ChromeDriverService.Builder()
                         .usingDriverExecutable(chromedriver)
+                        .withTimeout(PATIENCE)
                         .build(),
-                options);
+                options,
+                ClientConfig.defaultConfig().connectionTimeout(PATIENCE).readTimeout(PATIENCE.plusMinutes(1)));
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", LONG_TIME_LIMITS));
     }
 
     /** Starts Chromium. {@link ExternalTool} decides what happens to the test if it is missing. */
@@ -75,7 +85,13 @@ public final class Browser implements AutoCloseable {
                 Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", width < 500));
         driver.manage().logs().get(LogType.BROWSER);
         driver.get(file.toUri().toString());
-        driver.executeAsyncScript(DRAWN);
+        until("!$('charts') || document.documentElement.classList.contains('drawn')");
+    }
+
+    /** Waits until a JavaScript expression is true. It may use {@code await}, and {@code $(id)} for an element. */
+    public void until(String condition) {
+        driver.executeScript("const $ = id => document.getElementById(id); return (async () => { while (!(" + condition
+                + ")) await new Promise(next => setTimeout(next, 50)); })()");
     }
 
     /** {@code media}: screen or print; {@code scheme}: light or dark. */

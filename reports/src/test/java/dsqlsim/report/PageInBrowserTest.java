@@ -22,7 +22,7 @@ class PageInBrowserTest {
             List.of(PAGE, ValidationReportTest.sample().render());
     private static final String SERIOUS = """
             const done = arguments[arguments.length - 1];
-            axe.run(document).then(found => done(found.violations
+            axe.run(document, {resultTypes: ['violations']}).then(found => done(found.violations
               .filter(v => v.impact === 'serious' || v.impact === 'critical')
               .map(v => v.id + ': ' + v.nodes.slice(0, 3).map(n => n.html.slice(0, 120)).join(' | '))));
             """;
@@ -62,7 +62,8 @@ class PageInBrowserTest {
         browser.open(PAGE, 1280);
         WebElement chart = browser.driver.findElement(By.id("throughput"));
         browser.run("document.getElementById('throughput').scrollIntoView({block: 'center'})");
-        new Actions(browser.driver).moveToElement(chart, 40, 0).pause(300).perform();
+        new Actions(browser.driver).moveToElement(chart, 40, 0).perform();
+        browser.until("/committed/.test($('throughput').innerText) && /p99/.test($('latency').innerText)");
         assertThat(chart.getText()).contains("committed").contains("/s");
         assertThat(browser.driver.findElement(By.id("latency")).getText()).contains("p99");
     }

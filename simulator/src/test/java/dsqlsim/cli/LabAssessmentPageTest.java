@@ -9,7 +9,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +31,6 @@ class LabAssessmentPageTest {
               region: {rto: 10m, rpo: 0s}
             """;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-
     @TempDir
     private Path folder;
 
@@ -44,17 +41,16 @@ class LabAssessmentPageTest {
         try (Browser browser = Browser.start();
                 LabServer server = new LabServer(0, new PrintWriter(Writer.nullWriter()))) {
             driver = browser.driver;
-            driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(3));
             driver.get(server.address().toString());
-            until("$('scenario').value");
+            browser.until("$('scenario').value");
 
             open("empty.yaml", new byte[0]);
-            until("!$('unopened').hidden");
+            browser.until("!$('unopened').hidden");
             assertThat(element("unopened").getText()).isEqualTo("empty.yaml is empty.");
 
             // The name is that of a bundled scenario, and the encoding is that of Windows PowerShell.
             open("shop.yaml", ("\uFEFF" + SCENARIO.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE));
-            until("$('group').textContent === 'File: shop.yaml'");
+            browser.until("$('group').textContent === 'File: shop.yaml'");
             assertThat(element("scenario").getDomProperty("value")).isEqualTo(SCENARIO);
 
             driver.executeScript(
@@ -62,7 +58,7 @@ class LabAssessmentPageTest {
             assertThat(element("state").getText()).isEqualTo("Cancelled.");
 
             element("assess").click();
-            until("$('cancel').hidden && (!$('document').hidden || $('state').textContent !== 'Done.')");
+            browser.until("$('cancel').hidden && (!$('document').hidden || $('state').textContent !== 'Done.')");
             assertThat(element("state").getText()).isEqualTo("Done.");
             assertThat(element("assessment-badge").getText()).isEqualTo("UNKNOWN");
             assertThat(element("matrix").getText())
@@ -76,14 +72,14 @@ class LabAssessmentPageTest {
             assertThat(download.getDomAttribute("download")).isEqualTo("remedied.yaml");
             String corrected = option.findElement(By.partialLinkText("Open")).getDomProperty("href");
             driver.switchTo().frame(driver.findElement(By.cssSelector("#document iframe")));
-            until("$('matrix')");
+            browser.until("$('matrix')");
             assertThat(element("options").getText()).contains(changes);
             driver.switchTo().defaultContent();
 
-            assertThat(badgeOf(cell("region", 2).getDomProperty("href"))).isEqualTo("PASS");
+            assertThat(badgeOf(browser, cell("region", 2).getDomProperty("href"))).isEqualTo("PASS");
             driver.get("about:blank");
             driver.get(corrected);
-            until("$('scenario').value");
+            browser.until("$('scenario').value");
             assertThat(element("scenario").getDomProperty("value")).contains("application:");
         }
     }
@@ -94,10 +90,10 @@ class LabAssessmentPageTest {
                 By.xpath("//div[@id='matrix']//tr[@data-failure='" + failure + "']/td[" + column + "]/a"));
     }
 
-    private String badgeOf(String address) {
+    private String badgeOf(Browser browser, String address) {
         driver.get("about:blank");
         driver.get(address);
-        until("$('badge').textContent");
+        browser.until("$('badge').textContent");
         return element("badge").getText();
     }
 
@@ -107,17 +103,5 @@ class LabAssessmentPageTest {
 
     private WebElement element(String id) {
         return driver.findElement(By.id(id));
-    }
-
-    /** Waits in steps, because the driver gives up on a single command after three minutes. */
-    private void until(String condition) {
-        String look =
-                "const done = arguments[0]; const $ = id => document.getElementById(id); const end = Date.now() + 10000;"
-                        + " const look = () => (" + condition
-                        + ") ? done(true) : Date.now() > end ? done(false) : setTimeout(look, 50); look()";
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!Boolean.TRUE.equals(driver.executeAsyncScript(look))) {
-            assertThat(System.nanoTime()).as("waited for %s", condition).isLessThan(end);
-        }
     }
 }

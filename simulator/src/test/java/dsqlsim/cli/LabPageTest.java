@@ -11,7 +11,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -30,10 +29,13 @@ import org.openqa.selenium.chrome.ChromeDriver;
 class LabPageTest {
     private static final String SERIOUS = """
             const done = arguments[arguments.length - 1];
-            axe.run(document, {iframes: false}).then(found => done(found.violations
+            axe.run(document, {iframes: false, resultTypes: ['violations']}).then(found => done(found.violations
               .filter(v => v.impact === 'serious' || v.impact === 'critical')
               .map(v => v.id + ': ' + v.nodes.slice(0, 3).map(n => n.html.slice(0, 120)).join(' | '))));
             """;
+
+    /** A step of the course opens its scenario and does not run it. */
+    private static final String WITHOUT_RUN = "#course-1";
 
     private static LabServer server;
     private static Browser browser;
@@ -113,13 +115,22 @@ class LabPageTest {
     @Test
     @FullOnly
     void aRunIsCancelledAndRunAgain() {
-        open("#region-isolation");
+        open("");
+        until("$('scenario').value && document.title === 'dsqlsim web UI'");
+        // Results are held back, so that no run ends before a slow click.
+        driver.executeScript("""
+                const send = fetch;
+                const held = new Promise(done => window.release = done);
+                window.fetch = (url, options) => send(url, options).finally(() => url === 'api/run' && held);
+                location.hash = 'region-isolation';
+                """);
         until("!document.getElementById('cancel').hidden");
         button("Cancel").click();
         assertThat(driver.findElement(By.id("state")).getText()).isEqualTo("Cancelled.");
         assertThat(driver.findElement(By.id("answered")).isDisplayed()).isFalse();
         button("Run").click();
         assertThat(button("Cancel").isDisplayed()).isTrue();
+        driver.executeScript("release()");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         assertThat(driver.findElement(By.id("gist")).getText())
                 .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.29 s. No data was lost.");
@@ -143,7 +154,7 @@ class LabPageTest {
 
     @Test
     void aRunIsWalkedThroughAndAPlugPulled() throws IOException {
-        open("#region-isolation");
+        open("#own");
         until("document.getElementById('scenario').value");
         button("Step by step").click();
         until("document.getElementById('breakpoint').options.length");
@@ -162,7 +173,7 @@ class LabPageTest {
         assertThat(driver.findElement(By.id("moment")).getText()).startsWith(first.substring(0, first.indexOf(" of")));
         assertThat(driver.findElement(By.id("scenario")).getDomProperty("value"))
                 .contains("region-outage: us-east-1");
-        String link = driver.getCurrentUrl();
+        String link = editedLink();
         open("");
         driver.get(link);
         until("document.getElementById('followed').textContent");
@@ -184,11 +195,11 @@ class LabPageTest {
 
     @Test
     void aMistakeIsMarkedWhereItIs() {
-        open("#hot-key");
+        open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");
         WebElement text = driver.findElement(By.cssSelector("[aria-label=Scenario]"));
         text.sendKeys(Keys.chord(Keys.CONTROL, Keys.HOME), "durration: 5s\n");
-        until("document.querySelector('.editor .wrong')");
+        until("$('problems').textContent.includes(`'durration'`)");
         assertThat(driver.findElement(By.cssSelector(".editor .wrong")).getText())
                 .isEqualTo("1");
         assertThat(driver.findElement(By.id("problems")).getText())
@@ -199,13 +210,13 @@ class LabPageTest {
 
     @Test
     void theLanguageIsOfferedAndExplained() {
-        open("#hot-key");
+        open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");
         WebElement text = driver.findElement(By.id("scenario"));
         text.sendKeys(Keys.chord(Keys.CONTROL, Keys.HOME));
         until("document.getElementById('explained').textContent.startsWith('dsqlsim: Version')");
         text.sendKeys("sto");
-        until("!document.getElementById('suggestions').hidden");
+        until("!$('suggestions').hidden && $('suggestions').textContent.startsWith('stop')");
         assertThat(driver.findElement(By.cssSelector("[role=option][aria-selected=true]"))
                         .getText())
                 .isEqualTo("stop\nEnds the run after a number of attempts.");
@@ -240,12 +251,12 @@ class LabPageTest {
 
     @Test
     void aLinkHoldsTheExperimentAndItsAnswerIsThere() {
-        open("#hot-key");
+        open("#own");
         until("document.getElementById('scenario').value");
         WebElement text = driver.findElement(By.id("scenario"));
         text.sendKeys(Keys.chord(Keys.CONTROL, Keys.HOME), "# <img src=x onerror=alert(1)> é\n");
         until("location.hash.startsWith('#~')");
-        String link = driver.getCurrentUrl();
+        String link = editedLink();
         String written = text.getDomProperty("value");
         driver.get("about:blank");
         driver.get(link);
@@ -286,15 +297,14 @@ class LabPageTest {
                 "name: 'hot-key', look: {event: 'x', transaction: '<b>', every: {}}")) {
             open("");
             until("document.querySelector('#groups a')");
+            driver.executeScript("window.setTimeout = realSetTimeout");
+            double since = pageCpuSeconds();
             driver.executeAsyncScript(
                     "const done = arguments[0]; import('/link.js').then(({pack}) => pack({overrides: ['seed=<b>'], "
                             + experiment + "})).then(part => { location.hash = part; done(); })");
-            long since = System.nanoTime();
             until("document.getElementById('cancel').hidden && (document.getElementById('state').textContent ||"
                     + " !document.getElementById('unreadable').hidden)");
-            assertThat(Duration.ofNanos(System.nanoTime() - since))
-                    .as(experiment)
-                    .isLessThan(Duration.ofSeconds(40));
+            assertThat(pageCpuSeconds() - since).as(experiment).isLessThan(40);
             assertThat(driver.findElements(By.cssSelector("img, #bench b, main script")))
                     .isEmpty();
             assertThat(driver.findElement(By.id("cancel")).isDisplayed()).isFalse();
@@ -342,7 +352,7 @@ class LabPageTest {
 
     @Test
     void theLinkToTheContentStaysWhereOneIs() {
-        open("#hot-key");
+        open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");
         driver.executeScript("document.querySelector('.skip').click()");
         until("location.hash === '#main'");
@@ -366,9 +376,26 @@ class LabPageTest {
     }
 
     private static void until(String condition) {
-        driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(3));
-        driver.executeAsyncScript("const done = arguments[arguments.length - 1]; const look = () => (" + condition
-                + ") ? done() : setTimeout(look, 50); look()");
+        browser.until(condition);
+    }
+
+    /** Returns the address once it holds the editor's text. The page also writes it during a pause in typing. */
+    private static String editedLink() {
+        until("(await (await import('/link.js')).unpack(location.hash.slice(1))).text === $('scenario').value");
+        return driver.getCurrentUrl();
+    }
+
+    /** Returns the CPU time of the page's thread, which does not depend on the machine's load. */
+    private static double pageCpuSeconds() {
+        driver.executeCdpCommand("Performance.enable", Map.of());
+        List<?> metrics = (List<?>)
+                driver.executeCdpCommand("Performance.getMetrics", Map.of()).get("metrics");
+        return metrics.stream()
+                .map(each -> (Map<?, ?>) each)
+                .filter(each -> each.get("name").equals("ThreadTime"))
+                .mapToDouble(each -> ((Number) each.get("value")).doubleValue())
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void show(int width, String scheme) {
@@ -382,8 +409,10 @@ class LabPageTest {
 
     /** Nothing on the page as it is keeps anybody out. */
     private static void accessible() throws IOException {
-        try (InputStream axe = LabPageTest.class.getResourceAsStream("/axe.min.js")) {
-            driver.executeScript(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+        if (Boolean.TRUE.equals(driver.executeScript("return !window.axe"))) {
+            try (InputStream axe = LabPageTest.class.getResourceAsStream("/axe.min.js")) {
+                driver.executeScript(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            }
         }
         assertThat((List<?>) driver.executeAsyncScript(SERIOUS)).isEmpty();
     }

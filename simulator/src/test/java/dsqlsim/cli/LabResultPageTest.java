@@ -7,7 +7,6 @@ import dsqlsim.run.ModelId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +28,6 @@ class LabResultPageTest {
     static void start() throws IOException {
         browser = Browser.start();
         driver = browser.driver;
-        driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(3));
         server = new LabServer(0, new PrintWriter(Writer.nullWriter()));
     }
 
@@ -44,7 +42,7 @@ class LabResultPageTest {
     @Test
     void anEditDimsTheResultAndAMissedExpectationLeadsTheNextOne() {
         open("#own");
-        until("$('badge').textContent");
+        browser.until("$('badge').textContent");
         assertThat(text("badge")).isEqualTo("PASS");
         assertThat(text("figures")).contains("Objective: 30 s");
         int editorWidth = element("editor").getSize().width;
@@ -56,7 +54,7 @@ class LabResultPageTest {
                 """);
         assertThat(element("stale").isDisplayed()).isTrue();
         element("run").click();
-        until("$('stale').hidden");
+        browser.until("$('stale').hidden");
 
         assertThat(text("badge")).isEqualTo("FAIL");
         assertThat(text("failures")).contains("rto(us-east-1, write) < 1s");
@@ -66,14 +64,14 @@ class LabResultPageTest {
     @Test
     void aTypedValueRunsAndTheTimerThatFiredIsMarked() {
         open("#own");
-        until("$('value-membership.detect')");
+        browser.until("$('value-membership.detect')");
         List<String> order = sliders();
         assertThat(marked()).contains("membership.detect").doesNotContain("adjudicator.takeover-timeout");
 
         type("value-membership.detect", "soon");
-        until("document.querySelector('.slider .error').textContent");
+        browser.until("document.querySelector('.slider .error').textContent");
         type("value-membership.detect", "20s");
-        until("!$('compared').hidden");
+        browser.until("!$('compared').hidden");
 
         assertThat(text("settings")).contains("membership.detect = 20s");
         assertThat(marked()).contains("adjudicator.takeover-timeout").doesNotContain("membership.detect");
@@ -90,7 +88,7 @@ class LabResultPageTest {
     @Test
     void searchFindsScenariosByName() {
         open("");
-        until("document.querySelector('#groups a')");
+        browser.until("document.querySelector('#groups a')");
         element("search").sendKeys("WITNESS-loss");
         assertThat(driver.findElements(By.cssSelector("#groups li:not([hidden]) code")))
                 .extracting(WebElement::getText)
@@ -99,7 +97,7 @@ class LabResultPageTest {
 
     private static String modelWarning(String query) {
         open("#transfers-deadlock" + query);
-        until("$('scenario').value");
+        browser.until("$('scenario').value");
         return text("model");
     }
 
@@ -132,11 +130,5 @@ class LabResultPageTest {
     private static void open(String fragment) {
         driver.get("about:blank");
         driver.get(server.address() + fragment);
-    }
-
-    private static void until(String condition) {
-        driver.executeAsyncScript(
-                "const done = arguments[0]; const $ = id => document.getElementById(id); const look = () => ("
-                        + condition + ") ? done() : setTimeout(look, 50); look()");
     }
 }

@@ -18,6 +18,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -113,10 +114,16 @@ class LabServerTest {
                         + body.length() + "\r\n\r\n" + body,
                 10);
         assertThat(lines).anyMatch(line -> line.startsWith("{\"progress\":"));
-        for (int i = 0; i < 600 && isRunning(); i++) {
+        // The limit is CPU time: with a long limit of real time, the run could end without being cancelled.
+        Duration limit = cpuTime().plusMinutes(1);
+        while (isRunning() && cpuTime().compareTo(limit) < 0) {
             Thread.sleep(100);
         }
         assertThat(isRunning()).isFalse();
+    }
+
+    private static Duration cpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
     private static boolean isRunning() {

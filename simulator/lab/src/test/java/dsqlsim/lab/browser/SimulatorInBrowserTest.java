@@ -6,18 +6,17 @@ import dsqlsim.lab.LabEngine;
 import dsqlsim.lab.internal.LabAssessment;
 import dsqlsim.report.Browser;
 import dsqlsim.run.Tasks;
-import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,27 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
 /** The simulator in a browser does what it does on the JVM, to the last bit. */
-@Tag("campaign")
 @Tag("external")
 class SimulatorInBrowserTest {
     private static final Path FINGERPRINTS = Path.of("../../scenarios/src/test/resources/fingerprints.txt");
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
 
-    /** Hands the page's way to ask and a value to a function, and keeps for {@link #call} what it answers, or why it failed. */
+    /** Starts a function of the page's {@code ask} and a value, and keeps the promise of its result or failure. */
     private static final String CALL = """
             const value = arguments[0];
-            delete window.told;
-            import(new URL('engine.js', location.href)).then(async ({ask}) => {
-              window.told = await (%s)(ask, value).catch(failure => 'failed: ' + failure.message);
-            });
-            """;
-
-    /** Looks for some seconds whether something is so. */
-    private static final String LOOK = """
-            const done = arguments[arguments.length - 1];
-            const end = Date.now() + 10000;
-            const look = () => %s ? done(true) : Date.now() > end ? done(false) : setTimeout(look, 50);
-            look();
+            window.pending = import(new URL('engine.js', location.href))
+              .then(({ask}) => (%s)(ask, value)).catch(failure => 'failed: ' + failure.message);
             """;
 
     private static SiteServer site;
@@ -67,11 +54,16 @@ class SimulatorInBrowserTest {
     }
 
     @Test
+    @Tag("campaign")
     void scenariosHaveTheirFingerprints() throws IOException {
         Map<String, String> known = new TreeMap<>();
         Files.readAllLines(FINGERPRINTS).forEach(each -> known.put(each.split(" ")[0], each.split(" ")[1]));
         if (!Campaign.isFull()) {
             known.keySet().retainAll(Campaign.SCENARIO_SAMPLE);
+        } else if (!Campaign.isLarge()) {
+            known.keySet().removeAll(Campaign.SCENARIO_SAMPLE);
+            List<String> others = List.copyOf(known.keySet());
+            known.keySet().removeIf(name -> others.indexOf(name) % 4 != 0);
         }
         String everyone = """
                 async (ask, {workers, names}) => {
@@ -102,27 +94,28 @@ class SimulatorInBrowserTest {
     /** The reports among the answers, too. */
     @Test
     @FullOnly
-    void runsAreToldTheSame() throws InvalidScenario {
+    void runsAreToldTheSame() throws Exception {
         List<String> names =
                 List.of("hub-region-isolation", "cluster-life-cycle", "region-isolation", "hot-key", "lww-clock-skew");
-        for (String name : names.subList(0, Campaign.size(2, names.size()))) {
+        for (String name : names.subList(0, Campaign.size(2, 2, names.size()))) {
+            Campaign.running(name + ", seed 7");
             Library.Text text = Library.text(name);
             List<String> overrides = List.of("seed=7");
             same(
                     "run",
                     Map.of("path", text.path(), "text", text.content(), "overrides", overrides),
-                    LabEngine.run(text.path(), text.content(), overrides, share -> {}));
+                    () -> LabEngine.run(text.path(), text.content(), overrides, share -> {}));
         }
     }
 
     @Test
-    void everythingElseIsToldTheSame() {
-        same("gallery", null, LabEngine.gallery());
-        same("schema", null, LabEngine.schema());
-        same("model", null, LabEngine.model());
-        same("regions", null, LabEngine.regions());
+    void everythingElseIsToldTheSame() throws Exception {
+        same("gallery", null, LabEngine::gallery);
+        same("schema", null, LabEngine::schema);
+        same("model", null, LabEngine::model);
+        same("regions", null, LabEngine::regions);
         String wrong = "dsqlsim: 1\nduration: 5\nworkload: {\n";
-        same("check", Map.of("path", "a.yaml", "text", wrong), LabEngine.check("a.yaml", wrong, List.of()));
+        same("check", Map.of("path", "a.yaml", "text", wrong), () -> LabEngine.check("a.yaml", wrong, List.of()));
         assertThat(call("(ask, text) => ask('run', {path: 'a.yaml', text})", "dsqlsim: 1\nx: 1\n"))
                 .asString()
                 .startsWith("failed: a.yaml:")
@@ -134,38 +127,38 @@ class SimulatorInBrowserTest {
     void itWorksWithoutNetwork() throws IOException {
         SiteServer gone = new SiteServer(Path.of("target/site"));
         browser.driver.get(gone.address());
-        waitFor("navigator.serviceWorker.controller && document.querySelector('#groups a')");
+        browser.until("navigator.serviceWorker.controller && document.querySelector('#groups a')");
         gone.close();
         browser.driver.get("about:blank");
         browser.driver.get(gone.address() + "#course-1");
-        waitFor("document.getElementById('scenario')?.value");
+        browser.until("document.getElementById('scenario')?.value");
         browser.driver.findElement(By.id("run")).click();
-        waitFor("document.getElementById('gist').textContent");
+        browser.until("document.getElementById('gist').textContent");
         assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("No data was lost.");
     }
 
     @Test
     @FullOnly
-    void stepsAreTheSame() throws InvalidScenario {
+    void stepsAreTheSame() throws Exception {
         Library.Text text = Library.text("region-isolation");
         Map<String, Object> body = Map.of(
                 "path", text.path(), "text", text.content(), "breakpoint", "eviction", "event", 0, "transaction", "");
         same(
                 "step",
                 body,
-                LabEngine.step(text.path(), text.content(), List.of(), "eviction", 0, "", false, share -> {}));
+                () -> LabEngine.step(text.path(), text.content(), List.of(), "eviction", 0, "", false, share -> {}));
     }
 
     @Test
     @FullOnly
-    void designsAreComparedTheSame() throws InvalidScenario, InterruptedException {
+    void designsAreComparedTheSame() throws Exception {
         String text = Library.bundled("hot-key");
         List<String> overrides = List.of(
-                "duration=25s", "workload.0.arrivals=" + Campaign.size(10, 200) + "/s", "measure.pass-share=75%");
+                "duration=25s", "workload.0.arrivals=" + Campaign.size(10, 10, 200) + "/s", "measure.pass-share=75%");
         same(
                 "compare",
                 Map.of("path", "a.yaml", "text", text, "overrides", overrides),
-                LabEngine.compare("a.yaml", text, overrides, Tasks.IN_TURN, share -> {}));
+                () -> LabEngine.compare("a.yaml", text, overrides, Tasks.IN_TURN, share -> {}));
     }
 
     /**
@@ -173,7 +166,8 @@ class SimulatorInBrowserTest {
      * objective, so remedies and every architecture are tried too.
      */
     @Test
-    void assessmentsAreTheSame() throws InvalidScenario {
+    @Tag("campaign")
+    void assessmentsAreTheSame() throws Exception {
         String system = Campaign.isFull()
                 ? "objectives: {region: {rto: 60s, rpo: 0s}}\n"
                 : "topology: {architecture: aurora-multi-az, regions: [us-east-1]}\nobjectives: {zone: {rto: 10m}}\n";
@@ -186,7 +180,7 @@ class SimulatorInBrowserTest {
         same(
                 "assess",
                 Map.of("path", "a.yaml", "text", text),
-                new LabAssessment("a.yaml", text, List.of(), "", share -> {}, event -> {}).run());
+                () -> new LabAssessment("a.yaml", text, List.of(), "", share -> {}, event -> {}).run());
     }
 
     @Test
@@ -195,19 +189,21 @@ class SimulatorInBrowserTest {
         browser.driver.get("about:blank");
         browser.complaints();
         browser.driver.get(site.address() + "#clock-lie");
-        waitFor("document.getElementById('scenario')?.value");
+        browser.until("document.getElementById('scenario')?.value");
         browser.driver.findElement(By.id("run")).click();
-        waitFor("document.getElementById('gist').textContent");
+        browser.until("document.getElementById('gist').textContent");
         assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("No data was lost.");
         assertThat(browser.driver.findElement(By.id("place")).getText()).isEqualTo("in this browser");
         assertThat(browser.complaints()).isEmpty();
     }
 
-    /** The answer of the worker is that of the JVM, as a page reads both. */
-    private static void same(String name, Object body, String expected) {
-        String found = String.valueOf(call(
-                "async (ask, [name, body]) => JSON.stringify(await ask(name, body ?? undefined))",
-                Arrays.asList(name, body)));
+    /** Checks that the worker and the JVM give the same answer. Both compute it at the same time. */
+    private static void same(String name, Object body, Callable<String> onJvm) throws Exception {
+        browser.driver.executeScript(
+                CALL.formatted("async (ask, [name, body]) => JSON.stringify(await ask(name, body ?? undefined))"),
+                Arrays.asList(name, body));
+        String expected = onJvm.call();
+        String found = String.valueOf(browser.driver.executeScript("return window.pending"));
         String read = String.valueOf(
                 browser.driver.executeScript("return JSON.stringify(JSON.parse(arguments[0]))", expected));
         int differs = Arrays.mismatch(found.toCharArray(), read.toCharArray());
@@ -223,15 +219,6 @@ class SimulatorInBrowserTest {
 
     private static Object call(String function, Object value) {
         browser.driver.executeScript(CALL.formatted(function), value);
-        waitFor("'told' in window");
-        return browser.driver.executeScript("return window.told");
-    }
-
-    /** In steps, for no single script may take as long as some runs. */
-    private static void waitFor(String condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!Boolean.TRUE.equals(browser.driver.executeAsyncScript(LOOK.formatted(condition)))) {
-            assertThat(System.nanoTime()).as("waited for %s", condition).isLessThan(end);
-        }
+        return browser.driver.executeScript("return window.pending");
     }
 }
