@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("campaign")
+@Tag("slow")
 class ConflictsTest {
     private static final String SCHEMA = """
             create table parent (id bigint primary key, code text unique, n int check (n >= 0));
@@ -126,6 +126,7 @@ class ConflictsTest {
     }
 
     @Test
+    @Tag("campaign")
     void interleavedTransfersConserveMoneyAndRepeatExactly() {
         List<String> first = new ArrayList<>();
         List<String> second = new ArrayList<>();
@@ -135,6 +136,7 @@ class ConflictsTest {
     }
 
     @Test
+    @Tag("campaign")
     void anAdjudicatorWithoutConflictChecksIsNoticed() {
         assertThat(transfer(new ArrayList<>(), "faults.planted-bug=no-conflict-check"))
                 .anyMatch(defect -> defect.contains("lost update"));
@@ -148,6 +150,7 @@ class ConflictsTest {
             clients.get(0).run("update account set balance = 100");
             Random random = new Random(1);
             for (int round = 0; round < Campaign.size(10, 25); round++) {
+                Campaign.running("seed 1, round " + round);
                 for (VirtualClient client : clients) {
                     client.post(PgMessage.of(
                             'Q',

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("campaign")
 class DifferentialTest {
-    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(50, 500);
+    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(50, 200, 500);
     private static final List<String> SETTINGS = List.of(
             "set datestyle = 'SQL, DMY'",
             "set timezone = 'Asia/Kolkata'",
@@ -32,7 +32,8 @@ class DifferentialTest {
             "set bytea_output = escape",
             "reset all");
 
-    private final Random random = new Random(Long.getLong("dsqlsim.seed", 1));
+    private final long seed = Long.getLong("dsqlsim.seed", 1);
+    private final Random random = new Random(seed);
     private final List<String> history = new ArrayList<>();
     private int compared;
     private int changedRows;
@@ -113,9 +114,10 @@ class DifferentialTest {
         }
         PostgresAddress plain =
                 new PostgresAddress(admin.host(), admin.port(), "differential", admin.user(), admin.password());
-        int statements = Integer.getInteger("dsqlsim.steps", Campaign.size(150, 100_000));
+        int statements = Integer.getInteger("dsqlsim.steps", Campaign.size(150, 3_000, 100_000));
         try (VirtualCluster cluster = new VirtualCluster("", SqlRules.bundled().without(List.of("all")))) {
             while (compared < statements) {
+                Campaign.running("seed " + seed + ", from statement " + compared);
                 compareOneSchema(cluster, plain);
                 assertThat(cluster.cluster.recording().defects()).isEmpty();
             }

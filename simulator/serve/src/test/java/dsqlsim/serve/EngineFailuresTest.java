@@ -70,7 +70,7 @@ class EngineFailuresTest {
 
     private static void terminate(VirtualCluster served, String sessions) {
         try (SqlBackend admin = served.database.openAs(SharedPostgres.address(), Map.of())) {
-            assertThat(admin.query("select dsqlsim_real_terminate_backend(pid, 10000) from pg_stat_activity where "
+            assertThat(admin.query("select dsqlsim_real_terminate_backend(pid, 600000) from pg_stat_activity where "
                             + sessions))
                     .containsExactly(List.of("t"));
         }

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Statements of test suites and migrations, on fast clusters as {@code --fast --isolate} makes them. */
 @Tag("slow")
-@Tag("campaign")
 class FixtureCasesTest {
     /** A script with one of these words changes what later scripts would see, so it gets a cluster of its own. */
     private static final Pattern LASTING =
@@ -71,6 +70,7 @@ class FixtureCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scripts")
+    @Tag("campaign")
     void holds(SessionScript script) throws IOException {
         boolean lasting = script.lines().stream().anyMatch(LASTING.asPredicate());
         try (VirtualCluster own = lasting ? new VirtualCluster(template.copy(), true) : null) {

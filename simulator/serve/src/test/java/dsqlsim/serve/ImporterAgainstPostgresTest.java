@@ -14,6 +14,7 @@ import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.testing.Campaign;
 import dsqlsim.testing.ExternalTool;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlMap;
@@ -138,11 +139,11 @@ class ImporterAgainstPostgresTest {
         }
         PostgresAddress address =
                 new PostgresAddress(admin.host(), admin.port(), "imported", admin.user(), admin.password());
-        int sequences = Boolean.getBoolean("dsqlsim.full") ? 300 : 25;
+        int sequences = Campaign.size(25, 100, 300);
         int applied = 0;
         try (SqlBackend postgres = new PostgresConnection(address, Map.of(), pid -> {})) {
             postgres.script(NAMES);
-            for (int seed = 0; seed < sequences; seed++) {
+            for (int seed : Campaign.seeds(sequences)) {
                 postgres.script("reset search_path; drop schema if exists s, public cascade; create schema public");
                 List<String> accepted = acceptedDdl(postgres, new Random(seed * 7919L));
                 String ddl = String.join(";\n", accepted);

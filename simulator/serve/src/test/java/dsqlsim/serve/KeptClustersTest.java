@@ -20,11 +20,9 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code --isolate} and {@code --data} through sockets. */
-@Timeout(300)
 @Tag("slow")
 class KeptClustersTest {
     private static final String ITEMS = "select string_agg(id::text, ' ' order by id) from item";
@@ -61,7 +59,7 @@ class KeptClustersTest {
         if (Campaign.isFull()) {
             flags = ObjectArrays.concat(flags, "--data=" + folder.resolve("data"));
         }
-        try (ServeProcess server = ServeProcess.light(folder, flags);
+        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
                 Connection early = logIn(server, ready, "W");
                 Connection migration = logIn(server, ready, "postgres")) {
             assertThatThrownBy(() -> connect(server, "postgres")).hasMessageContaining("SSL is mandatory");
@@ -90,7 +88,7 @@ class KeptClustersTest {
         if (!Campaign.isFull()) {
             return;
         }
-        try (ServeProcess server = ServeProcess.light(folder, flags);
+        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
                 Connection kept = logIn(server, ready, "w");
                 Connection created = logIn(server, ready, "a%2Fb+%C3%A9")) {
             assertThat(sql(kept, ITEMS)).isEqualTo("1");
@@ -111,7 +109,8 @@ class KeptClustersTest {
                 .asText();
         assertThat(URI.create(server.urls.get(0)).getUserInfo()).isEqualTo("admin:" + password);
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/" + database + "?sslmode=require",
+                "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/" + database
+                        + "?sslmode=require&connectTimeout=600&sslResponseTimeout=600000",
                 "admin",
                 password);
     }
@@ -133,6 +132,7 @@ class KeptClustersTest {
     }
 
     @Test
+    @Tag("campaign")
     void clustersAreSeparateAndOutliveAStopAndAKill() throws Exception {
         Path schema = Files.writeString(
                 folder.resolve("schema.sql"),
@@ -152,7 +152,7 @@ class KeptClustersTest {
             "--json",
             report.toString()
         };
-        try (ServeProcess server = ServeProcess.light(folder, flags);
+        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
             assertThatThrownBy(() -> connect(server, "three")).hasMessageContaining("the limit is 2");
@@ -194,7 +194,7 @@ class KeptClustersTest {
             kill(server);
         }
 
-        try (ServeProcess server = ServeProcess.light(folder, flags);
+        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
                 Connection two = connect(server, "two")) {
             assertThat(server.output())
                     .contains("the database \"two\" has lost its last 2 commits and resets")

@@ -15,6 +15,8 @@ import dsqlsim.serve.postgres.EmbeddedServer;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +35,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs generated applications on PostgreSQL at read committed, imports the log, and compares its predictions with the aborts on
@@ -93,12 +95,16 @@ class LogImportAgainstServeTest {
         return requests;
     }
 
+    /** Each application runs for a minute of real time. */
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Campaign.size(1, 1, 2));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    @EnabledIf(
-            value = "dsqlsim.testing.Campaign#isFull",
-            disabledReason = "each application runs for a minute of real time")
+    @MethodSource("seeds")
+    @FullOnly
     void theLogOfPostgresPredictsTheAbortsOnServe(int seed) throws Exception {
+        Campaign.running("seed " + seed);
         List<AppRequest> requests = application(new Random(7919L * seed));
         LogImport log = runOnPostgres(requests);
         runOnServe(requests);

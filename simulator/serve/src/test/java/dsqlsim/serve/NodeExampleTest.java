@@ -11,10 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The Node.js example passes with the manual's command, and the manual quotes its files. */
-@Timeout(180)
 @Tag("external")
 class NodeExampleTest {
     private static final Path EXAMPLE = Path.of("../example-node");

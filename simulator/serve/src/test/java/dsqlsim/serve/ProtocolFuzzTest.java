@@ -60,6 +60,7 @@ class ProtocolFuzzTest {
             Random random = new Random(35);
             int disconnected = 0;
             for (int round = 0; round < ROUNDS; round++) {
+                Campaign.running("seed 35, round " + round);
                 VirtualClient client = served.new VirtualClient(0);
                 byte[] bytes = conversation(random);
                 for (int from = 0, to; from < bytes.length; from = to) {
@@ -123,6 +124,7 @@ class ProtocolFuzzTest {
         SqlRules rules = SqlRules.bundled();
         Random random = new Random(35);
         for (int round = 0; round < 50 * ROUNDS; round++) {
+            Campaign.running("seed 35, round " + round);
             StringBuilder text = new StringBuilder();
             random.ints(random.nextInt(12), 0, pieces.size()).forEach(index -> text.append(pieces.get(index)));
             for (SqlStatement statement : SqlStatement.split(text.toString())) {

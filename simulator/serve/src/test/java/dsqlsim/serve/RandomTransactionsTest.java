@@ -98,6 +98,7 @@ class RandomTransactionsTest {
             Random random = new Random(1);
             List<String> history = new ArrayList<>();
             for (int step = 0; step < STEPS; step++) {
+                Campaign.running("seed 1, " + name + ", step " + step);
                 String sql = draw(random, rare);
                 history.add(sql);
                 assertThat(client.sql(sql))
@@ -123,6 +124,7 @@ class RandomTransactionsTest {
             Random random = new Random(2);
             List<String> results = new ArrayList<>();
             for (int step = 0; step < STEPS; step++) {
+                Campaign.running("seed 2, step " + step);
                 for (VirtualClient client : clients) {
                     client.post(PgMessage.of('Q', draw(random, rare)));
                     served.pass(random.nextInt(8) * VirtualCluster.MILLI);

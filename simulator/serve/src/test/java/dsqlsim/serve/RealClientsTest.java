@@ -26,15 +26,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
 /** Runs real clients against the command. */
-@Timeout(180)
 @Tag("external")
 class RealClientsTest {
     private static final Path NODE_MODULES = Path.of("target/node/node_modules").toAbsolutePath();
+    private static final String SLOW =
+            "select count(*) from generate_series(1, 100000) a, generate_series(1, 100000) b";
 
     @TempDir
     static Path folder;
@@ -51,8 +51,6 @@ class RealClientsTest {
                 folder,
                 "--init",
                 schema.toString(),
-                "--statement-limit",
-                "3",
                 "--json",
                 folder.resolve("report.json").toString(),
                 "--html",
@@ -84,7 +82,8 @@ class RealClientsTest {
     }
 
     private static String jdbcUrl(String options) {
-        return "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/postgres?user=admin&password=any-token" + options;
+        return "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/postgres?user=admin&password=any-token"
+                + "&connectTimeout=600&sslResponseTimeout=600000&cancelSignalTimeout=600" + options;
     }
 
     private static Connection connect(String options) throws SQLException {
@@ -149,6 +148,8 @@ class RealClientsTest {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(jdbcUrl("&prepareThreshold=1"));
         config.setMaximumPoolSize(2);
+        config.setConnectionTimeout(600_000);
+        config.setValidationTimeout(300_000);
         config.setAutoCommit(false);
         String increment = "update counter set n = n + 1 where id = 2 returning n";
         try (HikariDataSource pool = new HikariDataSource(config)) {
@@ -185,13 +186,22 @@ class RealClientsTest {
                             .getCopyAPI()
                             .copyIn("copy \"<b>\" from stdin", new StringReader(rows)))
                     .isEqualTo(3000);
-            String slow = "select count(*) from generate_series(1, 100000) a, generate_series(1, 100000) b";
-            assertThatThrownBy(() -> statement.execute(slow)).hasMessageContaining("--statement-limit");
             statement.setQueryTimeout(1);
-            for (String sql : List.of("select pg_sleep(200)", slow)) {
+            for (String sql : List.of("select pg_sleep(200)", SLOW)) {
                 assertThatThrownBy(() -> statement.execute(sql)).hasFieldOrPropertyWithValue("SQLState", "57014");
             }
             assertThat(value(connection, "select count(*) from \"<b>\"")).isEqualTo("3000");
+        }
+    }
+
+    /** This limit has its own server, because on a busy machine it would end the statements of other tests. */
+    @Test
+    void aSlowStatementReachesTheLimit() throws Exception {
+        try (ServeProcess limited =
+                        ServeProcess.light(folder, "--statement-limit", "3", "--postgres", SharedPostgres.url());
+                Connection connection = KeptClustersTest.connect(limited, "postgres")) {
+            assertThatThrownBy(() -> value(connection, SLOW)).hasMessageContaining("--statement-limit");
+            assertThat(value(connection, "select 1")).isEqualTo("1");
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine moves only the rows that a statement can touch. That must never change a reply. */
-@Tag("campaign")
+@Tag("slow")
 class RowScopeTest {
     private static final String SCHEMA = """
             create table t (gone int, id int primary key, v int);
@@ -77,6 +77,7 @@ class RowScopeTest {
             "select parent from child where id = #");
 
     @Test
+    @Tag("campaign")
     void concurrentTransactionsGetTheSameRepliesAsWithFullMoves() {
         List<String> scoped = replies(SCHEMA);
         assertThat(scoped).containsExactlyElementsOf(replies(SCHEMA + FUNCTION));
@@ -84,7 +85,9 @@ class RowScopeTest {
     }
 
     private static List<String> replies(String schema) {
-        SplittableRandom random = new SplittableRandom(Long.getLong("dsqlsim.seed", 1));
+        long seed = Long.getLong("dsqlsim.seed", 1);
+        Campaign.running("seed " + seed);
+        SplittableRandom random = new SplittableRandom(seed);
         List<String> replies = new ArrayList<>();
         try (VirtualCluster cluster = new VirtualCluster(schema)) {
             List<VirtualClient> clients = List.of(cluster.connect(0), cluster.connect(1), cluster.connect(0));

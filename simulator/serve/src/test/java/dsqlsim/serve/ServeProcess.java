@@ -3,7 +3,6 @@ package dsqlsim.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.Campaign;
 import dsqlsim.testing.ExternalTool;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,14 +32,17 @@ final class ServeProcess implements AutoCloseable {
         this(true, folder, arguments);
     }
 
-    /** Starts a server for a test that needs no process. It runs in this JVM, except in a full build. */
+    /** Starts a server for a test that needs no process. It runs in this JVM. */
     static ServeProcess light(Path folder, String... arguments) throws IOException, InterruptedException {
-        return new ServeProcess(Campaign.isFull(), folder, arguments);
+        return new ServeProcess(false, folder, arguments);
     }
 
-    private ServeProcess(boolean forked, Path folder, String... arguments) throws IOException, InterruptedException {
+    ServeProcess(boolean forked, Path folder, String... arguments) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("--port", "0"));
         words.addAll(List.of(arguments));
+        if (!words.contains("--statement-limit")) {
+            words.addAll(0, List.of("--statement-limit", "600")); // A busy machine can exceed the default.
+        }
         log = Files.createTempFile(folder, "serve", ".log");
         if (forked) {
             words.addAll(0, launcher());

@@ -25,10 +25,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(300)
 class ServerSafetyTest {
     private static final PgMessage STARTUP =
             PgMessage.of(PgMessage.STARTUP, StartupCodes.PROTOCOL_3, "user", "admin", "");

@@ -62,7 +62,8 @@ class TableLockAgainstPostgresTest {
             for (int i = 0; i < STEPS; i++) {
                 connections.add(connect(address));
             }
-            for (int round = 0; round < Campaign.size(20, 500); round++) {
+            for (int round = 0; round < Campaign.size(20, 100, 500); round++) {
+                Campaign.running("seed 1, round " + round);
                 List<Session> sessions = schedule(random);
                 Map<Integer, Integer> real = onPostgres(sessions, connections, monitor, threads);
                 assertThat(simulated(sessions)).as(sessions.toString()).isEqualTo(real);
