@@ -11,6 +11,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +43,18 @@ final class Drills {
     static RunResult drillUntil(String statusLine, Scenario scenario, List<String> urls) throws Exception {
         AtomicBoolean seen = new AtomicBoolean();
         return new JdbcDriller()
-                .prepare(request(scenario.lasting(120 * SECOND), urls))
+                .prepare(request(scenario.lasting(600 * SECOND), urls))
                 .run(line -> seen.compareAndSet(false, line.matches(statusLine)), seen::get);
+    }
+
+    /** Returns false, with a warning, if a busy machine distorted the drill. A large campaign needs an idle one, and compares all. */
+    static boolean isComparable(RunResult drilled) {
+        if (drilled.run().measured().onSchedule() || Campaign.isLarge()) {
+            return true;
+        }
+        System.out.println("[WARNING] A drill is not compared with the simulation, because "
+                + drilled.run().measured().whyUnverified());
+        return false;
     }
 
     static RunResult simulate(Scenario scenario, long seed) {

@@ -109,6 +109,10 @@ final class PatroniCluster {
         return Sandbox.query(port, "SELECT pg_is_in_recovery()").equals("f");
     }
 
+    void awaitKilledAgent() throws InterruptedException {
+        agents[primary].waitFor();
+    }
+
     /** Restarts a killed node, and waits until it streams and the proxy uses only the primary. */
     void heal() throws Exception {
         for (int node = 0; node < 2; node++) {

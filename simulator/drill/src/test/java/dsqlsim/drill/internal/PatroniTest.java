@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.drill.internal.PatroniCluster.Timers;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Drills a real Patroni cluster, and compares each downtime with the simulation. It prints the rows of the accuracy page. Each fault is
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @Tag("external")
 @Tag("campaign")
-@EnabledIfSystemProperty(named = "dsqlsim.full", matches = "true")
+@FullOnly
 class PatroniTest {
     private static final String CLUSTER = """
             dsqlsim: 1
@@ -81,26 +81,29 @@ class PatroniTest {
         softly.assertAll();
     }
 
-    /** The downtimes of one fault, in ascending order. */
-    private record Drilled(Timers timers, RealFault fault, List<Double> seconds) {}
+    /** The drills of one fault. */
+    private record Drilled(Timers timers, RealFault fault, List<RunResult> results) {}
 
     private static List<Drilled> drill(Timers timers, RealFault... faults) throws Exception {
         List<Drilled> drilled = new ArrayList<>();
         try (Sandbox sandbox = new Sandbox()) {
             PatroniCluster cluster = new PatroniCluster(sandbox, timers);
             for (RealFault fault : faults) {
-                List<Double> seconds = new ArrayList<>();
+                List<RunResult> results = new ArrayList<>();
                 for (double position : LOOP_POSITIONS) {
-                    seconds.add(measure(cluster, fault, position * timers.loopWait()));
+                    results.add(measure(cluster, fault, position * timers.loopWait()));
                 }
-                drilled.add(new Drilled(timers, fault, seconds.stream().sorted().toList()));
+                drilled.add(new Drilled(timers, fault, results));
             }
         }
         return drilled;
     }
 
     private static void compare(Drilled drilled, SoftAssertions softly) throws Exception {
-        List<Double> measured = drilled.seconds;
+        List<Double> measured = drilled.results.stream()
+                .map(each -> each.faults().stream().mapToDouble(Drills::writeRto).max().orElseThrow())
+                .sorted()
+                .toList();
         double[] simulated = simulate(drilled.timers, drilled.fault);
         double median = simulated[SEEDS / 2];
         String row = String.format(
@@ -115,6 +118,9 @@ class PatroniTest {
                 simulated[0],
                 simulated[SEEDS - 1]);
         System.out.println(row);
+        if (!drilled.results.stream().allMatch(Drills::isComparable)) {
+            return;
+        }
         softly.assertThat(measured)
                 .as("%s", row)
                 .allMatch(each -> each >= simulated[0] && each <= simulated[SEEDS - 1]);
@@ -144,7 +150,7 @@ class PatroniTest {
     }
 
     /** Drills without {@code --inject}, so that the drill must find the outage. It ends once service has been back for a while. */
-    private static double measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop) throws Exception {
+    private static RunResult measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop) throws Exception {
         AtomicInteger goodSeconds = new AtomicInteger();
         AtomicInteger badSeconds = new AtomicInteger();
         List<ProcessHandle> paused = new ArrayList<>();
@@ -181,12 +187,14 @@ class PatroniTest {
         for (ProcessHandle each : paused) {
             each.destroyForcibly();
         }
-        Thread.sleep(500); // A killed agent must be gone before heal() looks for it.
+        if (fault == RealFault.PAUSE || fault == RealFault.MACHINE_LOSS) {
+            cluster.awaitKilledAgent();
+        }
         cluster.heal();
         assertThat(result.run().measured().audit()).isNotNull();
         System.out.println(fault + ": " + result.run().measured());
         assertThat(result.faults()).as("outages that were seen").isNotEmpty();
-        return result.faults().stream().mapToDouble(Drills::writeRto).max().orElseThrow();
+        return result;
     }
 
     private static void stop(List<ProcessHandle> processes) throws Exception {

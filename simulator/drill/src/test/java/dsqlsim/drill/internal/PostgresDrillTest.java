@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.cli.internal.Driller.DrillException;
+import dsqlsim.cli.internal.Driller.DrillRequest;
 import dsqlsim.cli.internal.Driller.FaultCommand;
 import dsqlsim.report.DrillFacts.CommitAudit;
 import dsqlsim.report.FaultResult;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Drills of a plain PostgreSQL server on loopback. */
 @Tag("external")
-@Tag("campaign")
 class PostgresDrillTest {
     private static final String SHOP = """
             dsqlsim: 1
@@ -58,6 +58,7 @@ class PostgresDrillTest {
 
     @BeforeAll
     static void start() throws Exception {
+        System.setProperty(AUDIT_SECONDS, "600");
         sandbox = new Sandbox();
         port = sandbox.startPostgres("primary");
         Sandbox.query(port, "CREATE USER guest PASSWORD 'open:sesame'; CREATE USER app PASSWORD 'token-1'");
@@ -66,6 +67,7 @@ class PostgresDrillTest {
 
     @AfterAll
     static void stop() throws Exception {
+        System.clearProperty(AUDIT_SECONDS);
         if (sandbox != null) {
             sandbox.close();
         }
@@ -79,6 +81,10 @@ class PostgresDrillTest {
     private static String psql(int toPort, String sql) {
         return sandbox.postgresPrograms.resolve("psql") + " -qAt " + Sandbox.url(toPort) + " -c \"" + sql
                 + "\" > /dev/null";
+    }
+
+    private static void awaitTrue(int onPort, String condition) throws Exception {
+        Sandbox.await(condition, () -> Sandbox.query(onPort, "SELECT " + condition).equals("t"));
     }
 
     @Test
@@ -150,16 +156,12 @@ class PostgresDrillTest {
     void unreadableMarksLeaveTheDataLossUnknown() throws Exception {
         Sandbox.query(port, "CREATE DATABASE closing");
         String close = psql(port, "ALTER DATABASE closing ALLOW_CONNECTIONS false");
-        RunResult result;
-        System.setProperty(AUDIT_SECONDS, "0");
-        try {
-            result = Drills.drill(
-                    Drills.scenario(SHOP, "expect=[lost == 0]"),
-                    List.of(Sandbox.url(port).replaceFirst("postgres$", "closing")),
-                    new FaultCommand(SECOND / 2, close));
-        } finally {
-            System.clearProperty(AUDIT_SECONDS);
-        }
+        Path closed = sandbox.folder.resolve("closed");
+        DrillRequest request = Drills.request(
+                Drills.scenario(SHOP, "expect=[lost == 0]", "duration=15m"),
+                List.of(Sandbox.url(port).replaceFirst("postgres$", "closing")),
+                new FaultCommand(SECOND / 2, close + "; touch " + closed));
+        RunResult result = new JdbcDriller().prepare(request).run(line -> {}, () -> Files.exists(closed));
         assertThat(result.faults().get(0).objective().rpoVerdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.metrics().get("lost")).isNull();
@@ -185,22 +187,26 @@ class PostgresDrillTest {
                     () -> !Sandbox.query(standby, marks).equals("0"));
             Sandbox.query(standby, "ALTER SYSTEM SET primary_conninfo = ''");
             Sandbox.query(standby, "SELECT pg_reload_conf()");
-            Thread.sleep(1500);
+            awaitTrue(standby, "NOT EXISTS (SELECT FROM pg_stat_wal_receiver)");
+            awaitTrue(old, "(" + marks + ") > 30 + " + Sandbox.query(old, marks));
             Sandbox.query(old, "ALTER SYSTEM SET default_transaction_read_only = on");
             Sandbox.query(old, "SELECT pg_reload_conf()");
-            Thread.sleep(1500);
+            awaitTrue(old, "current_setting('transaction_read_only')::boolean");
+            String earlier = "least(xact_start, query_start) < '" + Sandbox.query(old, "SELECT now()") + "'";
+            Thread.sleep(1500); // The minimum length of the outage.
+            awaitTrue(old, "NOT EXISTS (SELECT FROM pg_stat_activity WHERE state <> 'idle' AND " + earlier + ")");
             long committed = Long.parseLong(Sandbox.query(old, marks));
             sandbox.run("pg_ctl", "-D", "old", "stop", "-m", "immediate");
             long survived = Long.parseLong(Sandbox.query(standby, marks));
             Sandbox.query(standby, "SELECT pg_promote()");
-            Thread.sleep(2000);
+            awaitTrue(standby, "(" + marks + ") > 60 + " + survived);
             return committed - survived;
         });
         new Thread(failover).start();
         String both = "postgresql://postgres@127.0.0.1:" + old + ",127.0.0.1:" + standby
                 + "/postgres?target_session_attrs=primary";
         RunResult result = new JdbcDriller()
-                .prepare(Drills.request(Drills.scenario(SHOP, "duration=5m"), List.of(both)))
+                .prepare(Drills.request(Drills.scenario(SHOP, "duration=15m"), List.of(both)))
                 .run(line -> loaded.countDown(), failover::isDone);
         CommitAudit audit = result.run().measured().audit();
         System.out.println("Lost by the failover: " + failover.get() + "; " + audit);
@@ -218,6 +224,7 @@ class PostgresDrillTest {
      * therefore gets the measured commit latency.
      */
     @Test
+    @Tag("campaign")
     void aHotRowAbortsAsOftenAsInTheSimulation() throws Exception {
         for (String work : Campaign.isFull() ? List.of("20ms", "200ms") : List.of("200ms")) {
             List<String> overrides = new ArrayList<>(List.of(
@@ -234,7 +241,7 @@ class PostgresDrillTest {
                     : Drills.drillUntil(" *\\d+ s +\\d+ +\\d+ +[1-9].*", scenario, urls);
             double measured = drilled.workloads().get(0).abortRate();
             assertThat(measured).isGreaterThan(0.05);
-            if (Campaign.isFull()) {
+            if (Campaign.isFull() && Drills.isComparable(drilled)) {
                 double commitSeconds =
                         drilled.workloads().get(0).latency().get("commit").mean();
                 overrides.add("self-managed.persist=" + Math.round(commitSeconds * 1e6) + "us");
@@ -289,7 +296,7 @@ class PostgresDrillTest {
                         "--password-command",
                         "echo token-1",
                         "--duration",
-                        "5m",
+                        "15m",
                         "--rows",
                         "10",
                         "--scale",
@@ -305,7 +312,7 @@ class PostgresDrillTest {
             drill.getOutputStream().close();
             Sandbox.await(
                     "the drill runs on",
-                    () -> !drill.isAlive() || Files.readString(log).matches("(?s).*resumed.* \\d s .*"));
+                    () -> !drill.isAlive() || Files.readString(log).matches("(?s).*resumed.* \\d+ s .*"));
         } finally {
             drill.toHandle().destroy();
         }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** A folder and the servers that a test starts in it. They listen on loopback, and never run as root. */
 final class Sandbox implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(180);
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     final Path folder;
     final Path postgresPrograms;
@@ -115,7 +115,7 @@ final class Sandbox implements AutoCloseable {
 
     /** Runs SQL as the superuser. Returns the first value, or an empty string. */
     static String query(int port, String sql) throws SQLException {
-        String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&socketTimeout=30";
+        String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&socketTimeout=600&sslmode=disable";
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) {

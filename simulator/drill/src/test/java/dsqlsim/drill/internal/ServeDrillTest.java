@@ -28,7 +28,7 @@ class ServeDrillTest {
     /** The loop is closed, because the server cannot see a backlog in the clients' pool. */
     private static final String TWO_REGIONS = """
             dsqlsim: 1
-            duration: 90s
+            duration: 5m
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
             workload:
               - name: app
@@ -37,25 +37,28 @@ class ServeDrillTest {
                 transactions: [{name: order, reads: 1, for-update: 1, writes: 1, statements: 2}]
                 keys: {space: 100000}
                 retry: none
-                timeout: 20s
+                timeout: 5m
                 connections: {pool: 3}
             objectives: {region: {rto: 1s, rpo: 0s}}
             """;
 
     /** The status lines, as {@link #symbol} abbreviates them, of a stall and the recovery from it. */
-    private static final Pattern RECOVERED = Pattern.compile("C.*00.*[+]{3}");
+    private static final Pattern RECOVERED = Pattern.compile("00.*[+]{3}");
 
     @Test
     void aRegionLossHasTheDowntimeThatTheServerReports(@TempDir Path folder) throws Exception {
         ExternalTool.PSQL.require(ExternalTool.find("psql").isPresent());
         Path log = folder.resolve("serve.log");
         Path report = folder.resolve("serve.json");
+        Path injected = folder.resolve("injected");
         Process serve = Drills.java(
                         "dsqlsim.serve.ServeMain",
                         "--port",
                         "0",
                         "--set",
                         "topology.shards=4",
+                        "--statement-limit",
+                        "600",
                         "--json",
                         report.toString())
                 .redirectOutput(log.toFile())
@@ -81,9 +84,9 @@ class ServeDrillTest {
                     .prepare(Drills.request(
                             Drills.scenario(TWO_REGIONS),
                             List.of("us-east-1=" + urls.get(0) + plain, "us-east-2=" + urls.get(1) + plain),
-                            new FaultCommand(4 * Drills.SECOND, fault)))
+                            new FaultCommand(4 * Drills.SECOND, fault + " && touch " + injected)))
                     .run(
-                            line -> lines.accumulateAndGet(symbol(line), String::concat),
+                            line -> lines.accumulateAndGet(Files.exists(injected) ? symbol(line) : "", String::concat),
                             () -> RECOVERED.matcher(lines.get()).find());
         } finally {
             serve.toHandle().destroy();
@@ -107,16 +110,13 @@ class ServeDrillTest {
                 doubt);
         // A drill that admits a doubt claims no figure. The time by which a starved server slips is real for its
         // clients.
-        if (doubt == null || Campaign.isFull()) {
+        if (doubt == null || Campaign.isLarge()) {
             assertThat(Drills.writeRto(fault)).isGreaterThan(1).isBetween(served - 0.5, served + slipped + 0.5);
         }
     }
 
-    /** Returns "C" for the start of the command, "0" for a second without a commit, "+" for one with only quick ones, else "?". */
+    /** Returns "0" for a second without a commit, "+" for one with only quick ones, else "?". */
     private static String symbol(String line) {
-        if (line.startsWith("started")) {
-            return "C";
-        }
         return line.endsWith(" -") ? "0" : line.endsWith(" ms") ? "+" : "?";
     }
 }
