@@ -7,6 +7,8 @@ import dsqlsim.apptest.AimedFault;
 import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.SimulatedApp;
+import dsqlsim.testing.Campaign;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +16,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plans give the same histories in another JVM, in any order. {@code -Ddsqlsim.other-java=HOME} selects that JVM's JDK. */
 @Tag("campaign")
 class RepeatabilityTest {
-    private static final int PLANS = Boolean.getBoolean("dsqlsim.full") ? 200 : 8;
-
     /** Prints the histories of the first plans. */
     static final class OtherProcess {
         private OtherProcess() {}
@@ -57,27 +58,35 @@ class RepeatabilityTest {
     }
 
     @Test
-    void anotherProcessGivesTheSameHistories() throws Exception {
+    void anotherProcessGivesTheSameHistories(@TempDir Path folder) throws Exception {
+        int plans = Campaign.size(8, 60, 200);
+        Path output = folder.resolve("histories.txt");
         String home = System.getProperty("dsqlsim.other-java", System.getProperty("java.home"));
         Process process = new ProcessBuilder(
                         Path.of(home, "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-XX:ActiveProcessorCount=8",
+                        "-Ddsqlsim.turn-seconds=600",
                         "-cp",
                         System.getProperty("java.class.path"),
                         OtherProcess.class.getName(),
-                        String.valueOf(PLANS))
+                        String.valueOf(plans))
+                .redirectOutput(output.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        List<String> there = new String(process.getInputStream().readAllBytes(), UTF_8)
-                .lines()
-                .toList();
-        assertThat(process.waitFor()).isZero();
         List<String> here = new ArrayList<>();
-        for (int seed = PLANS - 1; seed >= 0; seed--) {
-            here.addAll(0, history(seed).lines().toList());
+        try {
+            for (int seed = plans - 1; seed >= 0; seed--) {
+                Campaign.running("seed " + seed);
+                here.addAll(0, history(seed).lines().toList());
+            }
+            Campaign.running("seeds 0 to " + (plans - 1) + " in the other process");
+            assertThat(process.waitFor()).isZero();
+        } finally {
+            process.destroy();
         }
+        List<String> there = Files.readAllLines(output, UTF_8);
         assertThat(here).anyMatch(line -> line.contains("FAULT"));
         for (int i = 0; i < Math.min(here.size(), there.size()); i++) {
             assertThat(there.get(i))
