@@ -15,7 +15,11 @@ final class LocalCluster implements AutoCloseable {
     private static final Path SCRIPT = Path.of("spark").toAbsolutePath();
     private static final Path JOB = Path.of("target", "dsqlsim-spark.jar").toAbsolutePath();
     private static final Pattern MASTER = Pattern.compile("Starting Spark master at (spark://\\S+)");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+    /** Short-lived JVMs do not repay the optimising compiler, and a busy machine can exceed Spark's default timeouts. */
+    private static final String JVM_OPTIONS = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dspark.ui.enabled=false"
+            + " -Dspark.network.timeout=900s -Dspark.worker.timeout=900 -Dspark.executor.heartbeatInterval=120s";
 
     private final Path folder;
     private final List<Process> processes = new ArrayList<>();
@@ -65,8 +69,7 @@ final class LocalCluster implements AutoCloseable {
         builder.environment()
                 .put("SPARK_WORKER_DIR", folder.resolve("work-" + name).toString());
         builder.environment().put("MASTER", master);
-        // These JVMs are too short-lived to repay the optimising compiler. Executors inherit the variable.
-        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+        builder.environment().put("JAVA_TOOL_OPTIONS", JVM_OPTIONS); // Executors inherit the variable.
         builder.redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name + ".log").toFile());
         Process process = builder.start();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. A normal build runs one job, and {@code .ci/full} runs all. */
+/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. A normal build runs one job, and {@code .ci/full} runs the others. */
 @Tag("slow")
 class SparkClusterTest {
     @TempDir
@@ -30,6 +30,7 @@ class SparkClusterTest {
     @BeforeAll
     static void begin() throws IOException, InterruptedException {
         cluster = new LocalCluster(folder.resolve("cluster"));
+        cluster.worker("shared");
     }
 
     @AfterAll
@@ -50,13 +51,12 @@ class SparkClusterTest {
             "2",
             "--out"
         };
-        Process worker = cluster.worker("only");
         Path there = folder.resolve("small-there");
-        assertStatus(0, "small", cluster.submit("small", with(study, there)));
-        LocalCluster.kill(worker);
-
         Path here = folder.resolve("small-here");
-        assertStatus(0, "small-local", cluster.local("small-local", with(study, here, "--threads", "1")));
+        Process local = cluster.local("small-local", with(study, here, "--threads", "1"));
+        assertStatus(0, "small", cluster.submit("small", with(study, there)));
+
+        assertStatus(0, "small-local", local);
         assertThat(files(there)).isEqualTo(files(here)).containsKey("sweep.json");
     }
 
@@ -76,7 +76,8 @@ class SparkClusterTest {
             "--out"
         };
         Process first = cluster.worker("first");
-        Process second = cluster.worker("second");
+        Path here = folder.resolve("here");
+        Process local = cluster.local("local", with(study, here, "--threads", "1"));
         Process driver = cluster.submit("driver", with(study, there));
         LocalCluster.await(() -> batches(there) >= 2 || !driver.isAlive(), "two batches");
         LocalCluster.kill(first);
@@ -87,9 +88,7 @@ class SparkClusterTest {
 
         assertStatus(0, "again", cluster.submit("again", with(study, there)));
         assertThat(cluster.log("again")).contains("runs are in " + there);
-        LocalCluster.kill(second);
-        Path here = folder.resolve("here");
-        assertStatus(0, "local", cluster.local("local", with(study, here, "--threads", "1")));
+        assertStatus(0, "local", local);
         assertThat(files(there)).isEqualTo(files(here));
 
         assertStatus(1, "other", cluster.submit("other", with(study, there, "--seed", "2")));
@@ -101,7 +100,8 @@ class SparkClusterTest {
     void aRiskStudyResumesAfterItsDriverIsKilled() throws IOException, InterruptedException {
         Path there = folder.resolve("risk-there");
         String[] risk = {"risk", "aurora-zone-outage", "--architectures", "aurora-multi-az", "--runs", "12", "--out"};
-        Process worker = cluster.worker("fourth");
+        Path here = folder.resolve("risk-here");
+        Process local = cluster.local("risk-local", with(risk, here));
         Process driver = cluster.submit("risk-driver", with(risk, there));
         Path runs = there.resolve("episodes");
         LocalCluster.await(
@@ -111,9 +111,7 @@ class SparkClusterTest {
 
         assertStatus(0, "risk-again", cluster.submit("risk-again", with(risk, there)));
         assertThat(cluster.log("risk-again")).contains("resuming");
-        LocalCluster.kill(worker);
-        Path here = folder.resolve("risk-here");
-        assertStatus(0, "risk-local", cluster.local("risk-local", with(risk, here)));
+        assertStatus(0, "risk-local", local);
         assertThat(there.resolve("risk.json")).hasSameBinaryContentAs(here.resolve("risk.json"));
     }
 
@@ -121,13 +119,12 @@ class SparkClusterTest {
     @FullOnly
     void anExplorationFindsTheSameFirst() throws IOException, InterruptedException {
         String[] exploration = {"explore", "--bug", "no-conflict-check", "--runs", "100", "--no-shrink", "--out"};
-        Process worker = cluster.worker("third");
+        Path here = folder.resolve("found-here");
+        Process local = cluster.local("local-explorer", with(exploration, here));
         Path there = folder.resolve("found-there");
         String[] remote = with(exploration, Path.of("file:" + there)); // An address, as s3://bucket/found would be.
         assertStatus(0, "explorer", cluster.submit("explorer", remote));
-        LocalCluster.kill(worker);
-        Path here = folder.resolve("found-here");
-        assertStatus(3, "local-explorer", cluster.local("local-explorer", with(exploration, here)));
+        assertStatus(3, "local-explorer", local);
         assertThat(files(there)).isEqualTo(files(here)).containsKey("violation-1.yaml");
     }
 
