@@ -50,10 +50,13 @@
           <properties>
             <test>*Test,*Bugs</test>
             <dsqlsim.runs>${example.runs}</dsqlsim.runs>
+            <dsqlsim.turn-seconds>600</dsqlsim.turn-seconds>
+            <junit.jupiter.execution.timeout.default>${dsqlsim.time-limit}</junit.jupiter.execution.timeout.default>
             <maven.test.failure.ignore>true</maven.test.failure.ignore>
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           </properties>
-          <timeoutInSeconds>${dsqlsim.time-limit}</timeoutInSeconds>
+          <!-- Ten times the limit of one test, for a test that ignores interrupts. -->
+          <timeoutInSeconds>${dsqlsim.time-limit}0</timeoutInSeconds>
           <streamLogsOnFailures>true</streamLogsOnFailures>
         </configuration>
         <executions><execution><goals><goal>install</goal><goal>run</goal></goals></execution></executions>

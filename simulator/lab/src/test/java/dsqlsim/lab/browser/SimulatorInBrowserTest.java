@@ -97,7 +97,7 @@ class SimulatorInBrowserTest {
     void runsAreToldTheSame() throws Exception {
         List<String> names =
                 List.of("hub-region-isolation", "cluster-life-cycle", "region-isolation", "hot-key", "lww-clock-skew");
-        for (String name : names.subList(0, Campaign.size(2, 2, names.size()))) {
+        for (String name : names) {
             Campaign.running(name + ", seed 7");
             Library.Text text = Library.text(name);
             List<String> overrides = List.of("seed=7");
