@@ -82,7 +82,10 @@ class ScenarioSuiteTest {
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> everyScenarioHolds() {
         return Library.NAMES.stream()
-                .filter(name -> UPDATE || Campaign.isFull() || !LONG.contains(name))
+                .filter(name -> UPDATE
+                        || (Campaign.isFull()
+                                ? Campaign.includes(Campaign.SCENARIO_SAMPLE.contains(name))
+                                : !LONG.contains(name)))
                 .map(name -> DynamicTest.dynamicTest(name, () -> {
                     Scenario scenario = Library.load("../scenarios/" + name + ".yaml", List.of());
                     holds(name, scenario, Campaign.SCENARIO_SAMPLE.contains(name) || Campaign.isFull());
@@ -170,7 +173,7 @@ class ScenarioSuiteTest {
                 .collect(Collectors.joining("\n", result.scenario().name() + "\n", "\n"));
     }
 
-    private static void compare(Path file, String name, String value) throws IOException {
+    private static synchronized void compare(Path file, String name, String value) throws IOException {
         Map<String, String> known = recorded(file);
         if (UPDATE) {
             known.put(name, value);

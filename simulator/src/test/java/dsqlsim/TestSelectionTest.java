@@ -60,7 +60,7 @@ class TestSelectionTest {
 
     @Test
     void campaignsHaveTheirTag() {
-        assertThat(containing("Campaign[.#](size|isFull|isLarge)|\"dsqlsim\\.full\""))
+        assertThat(containing("Campaign[.#](size|isFull|isLarge|includes|cases)|\"dsqlsim\\.full\""))
                 .as(".ci/full runs only tests with @Tag(\"campaign\") or @FullOnly")
                 .isNotEmpty()
                 .isSubsetOf(containing("@Tag\\(\"campaign\"\\)|@FullOnly"));

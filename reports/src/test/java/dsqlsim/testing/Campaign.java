@@ -41,6 +41,16 @@ public final class Campaign {
         return isFull() ? full : sample;
     }
 
+    /** Returns whether to run a fixed case. A normal build runs the sample, a full one the other cases, and a large one all. */
+    public static boolean includes(boolean inSample) {
+        return isLarge() || isFull() != inSample;
+    }
+
+    /** Returns the cases that this build {@link #includes}, if the first ones are the sample. */
+    public static <T> List<T> cases(int sample, List<T> all) {
+        return all.subList(size(0, sample, 0), size(sample, all.size()));
+    }
+
     /** Records what this thread is running, such as "seed 7". It is printed if the test fails or reaches its time limit. */
     public static void running(String seed) {
         TestWatchdog.recordSeed(seed);

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
@@ -37,6 +38,9 @@ public final class TestWatchdog implements TestExecutionListener {
     private final long limitSeconds = Long.getLong(LIMIT_SECONDS, 0);
     private final List<TestIdentifier> running = new ArrayList<>();
     private final Map<Thread, String> seeds = new LinkedHashMap<>();
+    /** Threads of tests that timed out. Their campaigns end at the next seed. */
+    private final List<Thread> abandoned = new ArrayList<>();
+
     private TestPlan plan;
     private Timer timer;
     private TimerTask alarm;
@@ -45,6 +49,9 @@ public final class TestWatchdog implements TestExecutionListener {
         TestWatchdog active = ACTIVE.get();
         if (active != null) {
             synchronized (active) {
+                if (active.abandoned.contains(Thread.currentThread())) {
+                    throw new IllegalStateException("this campaign has reached its time limit");
+                }
                 active.seeds.put(Thread.currentThread(), seed);
             }
         }
@@ -56,7 +63,7 @@ public final class TestWatchdog implements TestExecutionListener {
         if (active != null) {
             synchronized (active) {
                 for (TestIdentifier each : active.running) {
-                    if (each.isTest() && !active.isCampaign(each)) {
+                    if (each.getSource().orElse(null) instanceof MethodSource && !active.isCampaign(each)) {
                         throw new AssertionError(active.name(each) + " uses Campaign, so it needs the tag 'campaign'");
                     }
                 }
@@ -96,6 +103,9 @@ public final class TestWatchdog implements TestExecutionListener {
             System.err.println("[ERROR] " + name(test) + " failed." + lastSeeds());
         }
         if (result.getThrowable().orElse(null) instanceof TimeoutException) {
+            seeds.keySet().stream()
+                    .filter(thread -> thread.getName().startsWith("junit-timeout"))
+                    .forEach(abandoned::add);
             Runtime.getRuntime().addShutdownHook(new Thread(TestWatchdog::killChildProcesses));
         }
         seeds.remove(Thread.currentThread());

@@ -2,6 +2,7 @@ package dsqlsim.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,6 +41,12 @@ class TestWatchdogTest {
     @Test
     void aCampaignWithoutItsTagFails() {
         assertThatThrownBy(() -> Campaign.size(1, 2)).hasMessageContaining("aCampaignWithoutItsTagFails");
+    }
+
+    @TestFactory
+    DynamicTest aFactoryWithoutItsTagFails() {
+        Throwable thrown = catchThrowable(Campaign::isFull);
+        return DynamicTest.dynamicTest("by name", () -> assertThat(thrown).hasMessageContaining("aFactoryWithout"));
     }
 
     /** Runs one hanging test in a new JVM. A busy machine can reach the limit before the test hangs, so the limit then doubles. */

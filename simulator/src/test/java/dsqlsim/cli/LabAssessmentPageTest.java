@@ -76,7 +76,8 @@ class LabAssessmentPageTest {
             assertThat(element("options").getText()).contains(changes);
             driver.switchTo().defaultContent();
 
-            assertThat(badgeOf(browser, cell("region", 2).getDomProperty("href"))).isEqualTo("PASS");
+            assertThat(badgeOf(browser, cell("region", 2).getDomProperty("href")))
+                    .isEqualTo("PASS");
             driver.get("about:blank");
             driver.get(corrected);
             browser.until("$('scenario').value");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,9 @@ class PlantedBugTest {
 
     /** A normal build searches for three of them. {@link PlantedScenarioTest} checks every bug with a fixed scenario. */
     static Stream<PlantedBug> bugs() {
-        return Stream.of(
+        return Campaign.cases(
+                3,
+                List.of(
                         PlantedBug.ACK_BEFORE_QUORUM,
                         PlantedBug.NO_FENCING,
                         PlantedBug.CROSSBAR_SKIPS_JOURNAL,
@@ -33,8 +36,8 @@ class PlantedBugTest {
                         PlantedBug.ALREADY_COMMITTED_TOO_SOON,
                         PlantedBug.SERVE_BELOW_WATERMARK,
                         PlantedBug.RETRY_APPLIED_TWICE,
-                        PlantedBug.READMIT_WATERMARK_NOW)
-                .limit(Campaign.size(3, Integer.MAX_VALUE));
+                        PlantedBug.READMIT_WATERMARK_NOW))
+                .stream();
     }
 
     @ParameterizedTest

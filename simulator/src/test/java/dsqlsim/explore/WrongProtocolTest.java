@@ -41,7 +41,7 @@ public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
     private static final Path PACKAGES = Path.of("src/main/java/dsqlsim");
     private static final Path SOURCES = PACKAGES.resolve("architecture/dsql");
-    private static final String WANTED = System.getProperty("dsqlsim.wrong", Campaign.isFull() ? "all" : "sample");
+    private static final String WANTED = System.getProperty("dsqlsim.wrong", "sample");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     /** Each mutant needs a compilation and a cold class loader, so a normal build runs only these. */
     private static final Set<String> SAMPLE =
@@ -61,7 +61,7 @@ public class WrongProtocolTest {
         return all().filter(each -> switch (WANTED) {
                     case "all" -> true;
                     case "soon" -> each.runs <= SOON;
-                    case "sample" -> SAMPLE.contains(each.name);
+                    case "sample" -> Campaign.includes(SAMPLE.contains(each.name));
                     default -> List.of(WANTED.split(",")).contains(each.name);
                 })
                 .map(each -> DynamicTest.dynamicTest(each.name, () -> each.explore(folder.resolve(each.name))));
@@ -112,8 +112,10 @@ public class WrongProtocolTest {
                         .invoke(null, foundBy, UPDATE ? 1 : runs, UPDATE ? MOST : Math.min(MOST, runs * LUCK), started);
                 assertThat(found).as("runs until " + foundBy + " fails").isPositive();
                 if (UPDATE) {
-                    String all = Files.readString(ALL);
-                    Files.writeString(ALL, all.replace(head(runs), head(found)));
+                    synchronized (ALL) {
+                        String all = Files.readString(ALL);
+                        Files.writeString(ALL, all.replace(head(runs), head(found)));
+                    }
                 } else if (found != runs) {
                     System.out.print("The recorded run no longer finds the mutant. It is now " + head(found));
                 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +50,7 @@ class BrokenMechanismTest {
         // It takes a leader that was cut off with an append on its way, and a newer entry in its place: not every seed
         // has both.
         assertThat(IntStream.rangeClosed(1, 12)
+                        .peek(seed -> Campaign.running("seed " + seed))
                         .peek(seed -> safe(isolatedRegion("whole", seed)))
                         .mapToObj(seed -> verdict(isolatedRegion("entrywise", seed), "durability")))
                 .contains(SafetyVerdict.VIOLATED);

@@ -60,11 +60,8 @@ class HourOutageTest {
             boolean single = each.span().most() == 1;
             List<String> outages =
                     single ? List.of("home", "zone", "zone link") : List.of("region", "home", "zone", "link");
-            for (String outage : outages.subList(
-                    0,
-                    System.getProperty("dsqlsim.outage-load") == null
-                            ? Campaign.size(1, outages.size())
-                            : outages.size())) {
+            for (String outage :
+                    System.getProperty("dsqlsim.outage-load") == null ? Campaign.cases(1, outages) : outages) {
                 all.add(Arguments.of(each.name(), outage));
             }
         }

@@ -32,15 +32,17 @@ class LongOutageTest {
             """;
 
     static Stream<Arguments> outages() {
-        return Stream.of(
+        return Campaign.cases(
+                2,
+                List.of(
                         Arguments.of(
                                 "dsql-single-region", "us-east-1", "8m", "pause: {role: storage, zone: us-east-1b}"),
                         Arguments.of(
                                 "dsql-multi-region", "us-east-1, us-east-2", "9m", "partition: {isolate: [us-east-1]}"),
                         Arguments.of("dsql-single-region", "us-east-1", "6m", "region-outage: us-east-1"),
                         Arguments.of("dsql-single-region", "us-east-1", "8m", "crash: {role: crossbar}"),
-                        Arguments.of("dsql-multi-region", "us-east-1, us-east-2", "9m", "region-outage: us-east-2"))
-                .limit(Campaign.size(2, 5));
+                        Arguments.of("dsql-multi-region", "us-east-1, us-east-2", "9m", "region-outage: us-east-2")))
+                .stream();
     }
 
     @ParameterizedTest

@@ -35,8 +35,10 @@ class EngineScriptsTest {
         List<SessionScript> scripts = new ArrayList<>();
         for (String name : List.of("moves", "locks", "ddl", "keys", "state")) {
             List<SessionScript> all = SessionScript.readResource(name + ".txt");
-            for (int i = 0; i < all.size(); i += Campaign.size(2, 1)) {
-                scripts.add(all.get(i));
+            for (int i = 0; i < all.size(); i++) {
+                if (Campaign.includes(i % 2 == 0)) {
+                    scripts.add(all.get(i));
+                }
             }
         }
         return scripts;

@@ -59,10 +59,13 @@ class FixtureCasesTest {
         return shared;
     }
 
-    /** A full build adds variants of what ConflictsTest, ConformanceTest and SnapshotTest check. */
+    /** A full build runs variants of what ConflictsTest, ConformanceTest and SnapshotTest check. */
     static List<SessionScript> scripts() throws IOException {
-        List<SessionScript> scripts = new ArrayList<>(SessionScript.readResource("fixtures.txt"));
-        if (Campaign.isFull()) {
+        List<SessionScript> scripts = new ArrayList<>();
+        if (Campaign.includes(true)) {
+            scripts.addAll(SessionScript.readResource("fixtures.txt"));
+        }
+        if (Campaign.includes(false)) {
             scripts.addAll(SessionScript.readResource("fixture-variants.txt"));
         }
         return scripts;

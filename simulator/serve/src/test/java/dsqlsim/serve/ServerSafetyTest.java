@@ -10,6 +10,7 @@ import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.StartupCodes;
 import dsqlsim.serve.summary.ServeReport;
+import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,9 +121,16 @@ class ServerSafetyTest {
     }
 
     @Test
+    @Tag("campaign")
     void threePeersGetThreePortsAndBadClientsHoldUpOnlyThemselves() throws Exception {
-        try (ServeProcess server = ServeProcess.light(
-                        folder, "three-peers", "--without", "ohio-down", "--postgres", SharedPostgres.url());
+        try (ServeProcess server = new ServeProcess(
+                        Campaign.isFull(),
+                        folder,
+                        "three-peers",
+                        "--without",
+                        "ohio-down",
+                        "--postgres",
+                        SharedPostgres.url());
                 Socket stalled = new Socket(InetAddress.getLoopbackAddress(), server.port(0))) {
             assertThat(List.of(server.port(1), server.port(2))).containsExactly(server.port(0) + 1, server.port(0) + 2);
             send(stalled, "select repeat('x', 1000000) from generate_series(1, 20)");

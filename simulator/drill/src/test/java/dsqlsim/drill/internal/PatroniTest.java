@@ -101,7 +101,10 @@ class PatroniTest {
 
     private static void compare(Drilled drilled, SoftAssertions softly) throws Exception {
         List<Double> measured = drilled.results.stream()
-                .map(each -> each.faults().stream().mapToDouble(Drills::writeRto).max().orElseThrow())
+                .map(each -> each.faults().stream()
+                        .mapToDouble(Drills::writeRto)
+                        .max()
+                        .orElseThrow())
                 .sorted()
                 .toList();
         double[] simulated = simulate(drilled.timers, drilled.fault);

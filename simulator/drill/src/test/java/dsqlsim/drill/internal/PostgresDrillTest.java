@@ -51,14 +51,11 @@ class PostgresDrillTest {
 
     private static final String SCHEMAS = "SELECT count(*) FROM pg_namespace WHERE nspname LIKE 'dsqlsim%'";
 
-    private static final String AUDIT_SECONDS = "dsqlsim.drill.audit-seconds";
-
     private static Sandbox sandbox;
     private static int port;
 
     @BeforeAll
     static void start() throws Exception {
-        System.setProperty(AUDIT_SECONDS, "600");
         sandbox = new Sandbox();
         port = sandbox.startPostgres("primary");
         Sandbox.query(port, "CREATE USER guest PASSWORD 'open:sesame'; CREATE USER app PASSWORD 'token-1'");
@@ -67,7 +64,6 @@ class PostgresDrillTest {
 
     @AfterAll
     static void stop() throws Exception {
-        System.clearProperty(AUDIT_SECONDS);
         if (sandbox != null) {
             sandbox.close();
         }
@@ -84,7 +80,8 @@ class PostgresDrillTest {
     }
 
     private static void awaitTrue(int onPort, String condition) throws Exception {
-        Sandbox.await(condition, () -> Sandbox.query(onPort, "SELECT " + condition).equals("t"));
+        Sandbox.await(
+                condition, () -> Sandbox.query(onPort, "SELECT " + condition).equals("t"));
     }
 
     @Test

@@ -115,7 +115,8 @@ final class Sandbox implements AutoCloseable {
 
     /** Runs SQL as the superuser. Returns the first value, or an empty string. */
     static String query(int port, String sql) throws SQLException {
-        String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&socketTimeout=600&sslmode=disable";
+        String url =
+                "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&socketTimeout=600&sslmode=disable";
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) {

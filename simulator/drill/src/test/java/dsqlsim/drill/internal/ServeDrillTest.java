@@ -19,6 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A drill of {@code serve}, which applies Aurora DSQL's rules to the drill's SQL and measures the same outage from the server's side. */
@@ -45,7 +46,12 @@ class ServeDrillTest {
     /** The status lines, as {@link #symbol} abbreviates them, of a stall and the recovery from it. */
     private static final Pattern RECOVERED = Pattern.compile("00.*[+]{3}");
 
+    static boolean isIncluded() {
+        return Campaign.includes(true);
+    }
+
     @Test
+    @EnabledIf("isIncluded")
     void aRegionLossHasTheDowntimeThatTheServerReports(@TempDir Path folder) throws Exception {
         ExternalTool.PSQL.require(ExternalTool.find("psql").isPresent());
         Path log = folder.resolve("serve.log");
