@@ -79,6 +79,7 @@ class ImportLogCommandTest {
             }
             if (arguments.contains("assess") && Campaign.isFull()) {
                 arguments.addAll(List.of("--set", "workload.app.arrivals=2/s"));
+                arguments.addAll(List.of("--set", "measure.pass-share=" + (Campaign.isLarge() ? "95%" : "75%")));
             } else if (arguments.contains("assess")) { // The assessment is too slow for each build.
                 arguments = List.of("check", arguments.get(1));
             }
