@@ -75,9 +75,10 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most tests use one thread. -->
+          <!-- Most tests use one thread. Each JVM keeps its own record of failed properties. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
+            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <jqwik.tries.default>${tests.tries}</jqwik.tries.default>
           </systemPropertyVariables>
           <!-- As in the launcher. Without a UTF-8 locale, Java cannot open a file whose name is not ASCII. -->

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class TestSelectionTest {
     private static final Path ROOT = Path.of("..");
 
-    /** The text of each test class, by its path. */
+    /** The text of each test class, by its path. Two tests of the test rules are omitted, because they break them on purpose. */
     private static final Map<String, String> SOURCES = new TreeMap<>();
 
     @BeforeAll
@@ -25,7 +25,7 @@ class TestSelectionTest {
         try (Stream<Path> files = Files.walk(ROOT)) {
             for (Path file : files.toList()) {
                 String path = ROOT.relativize(file).toString().replace('\\', '/');
-                if (path.matches("(?!.*/target/|.*/TestSelectionTest).*/src/test/java/.*Test\\.java")) {
+                if (path.matches("(?!.*/target/|.*/Test(Selection|Watchdog)Test).*/src/test/java/.*Test\\.java")) {
                     SOURCES.put(path, Files.readString(file));
                 }
             }
