@@ -39,8 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
-    private static final Path PACKAGES = Path.of("src/main/java/dsqlsim");
-    private static final Path SOURCES = PACKAGES.resolve("architecture/dsql");
+    
     private static final String WANTED = System.getProperty("dsqlsim.wrong", "sample");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     /** Each mutant needs a compilation and a cold class loader, so a normal build runs only these. */
@@ -72,7 +71,7 @@ public class WrongProtocolTest {
     void eachFitsTheSource(@TempDir Path folder) throws IOException {
         assertThat(all().map(WrongProtocol::name)).containsAll(SAMPLE);
         for (WrongProtocol each : all().toList()) {
-            assertThat(each.write(Files.createDirectory(folder.resolve(each.name))))
+            assertThat(new SourcePatch(each.changes).write(Files.createDirectory(folder.resolve(each.name))))
                     .isNotEmpty();
         }
     }
@@ -96,9 +95,7 @@ public class WrongProtocolTest {
         }
 
         void explore(Path folder) throws Exception {
-            Path classes = Files.createDirectories(folder.resolve("classes"));
-            compile(write(folder), classes);
-            try (URLClassLoader loader = new Patched(classes)) {
+            try (URLClassLoader loader = new SourcePatch(changes).load(folder)) {
                 if (scenario != null) {
                     Object broken = loader.loadClass(WrongProtocolTest.class.getName())
                             .getMethod("brokenIn", String.class)
@@ -126,76 +123,6 @@ public class WrongProtocolTest {
             return name + ": " + foundBy + ", " + after + (after == 1 ? " run\n" : " runs\n");
         }
 
-        /** The changed sources. */
-        private List<Path> write(Path folder) throws IOException {
-            List<Path> written = new ArrayList<>();
-            Path file = null;
-            for (int i = 0; i < changes.size(); ) {
-                if (changes.get(i).startsWith("in ")) {
-                    String type = changes.get(i++).substring(3) + ".java";
-                    Path source = type.contains("/") ? PACKAGES.resolve(type) : SOURCES.resolve(type);
-                    file = folder.resolve(source.getFileName());
-                    written.add(Files.copy(source, file));
-                }
-                List<String> old = marked("-", i);
-                List<String> now = marked("+", i + old.size());
-                i += old.size() + now.size();
-                Files.writeString(file, replaced(Files.readString(file), old, String.join("\n", now)));
-            }
-            return written;
-        }
-
-        private List<String> marked(String mark, int from) {
-            return changes.subList(from, changes.size()).stream()
-                    .takeWhile(line -> line.startsWith(mark))
-                    .map(line -> line.substring(1).strip())
-                    .toList();
-        }
-
-        /** However the lines are indented; they must stand there once. */
-        private static String replaced(String source, List<String> old, String now) {
-            Matcher place = Pattern.compile(old.stream().map(Pattern::quote).collect(Collectors.joining("\\s*\n\\s*")))
-                    .matcher(source);
-            assertThat(place.results().count()).as(String.join("\n", old)).isEqualTo(1);
-            return place.replaceFirst(Matcher.quoteReplacement(now));
-        }
-
-        private static void compile(List<Path> sources, Path classes) {
-            List<String> options = List.of("-proc:none", "-nowarn", "-d", classes.toString());
-            var compiler = ToolProvider.getSystemJavaCompiler();
-            StringWriter messages = new StringWriter();
-            var files = compiler.getStandardFileManager(null, null, null);
-            boolean compiled = compiler.getTask(
-                            messages, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
-                    .call();
-            assertThat(compiled).as(messages.toString()).isTrue();
-        }
-    }
-
-    /** The program once more, with some of its classes changed. */
-    private static final class Patched extends URLClassLoader {
-        Patched(Path classes) throws IOException {
-            super(urls(classes), WrongProtocolTest.class.getClassLoader());
-        }
-
-        private static URL[] urls(Path classes) throws IOException {
-            List<URL> urls = new ArrayList<>(List.of(classes.toUri().toURL()));
-            for (String each : System.getProperty("java.class.path").split(File.pathSeparator)) {
-                urls.add(Path.of(each).toUri().toURL());
-            }
-            return urls.toArray(URL[]::new);
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith("dsqlsim.")) {
-                return super.loadClass(name, resolve);
-            }
-            synchronized (getClassLoadingLock(name)) {
-                Class<?> known = findLoadedClass(name);
-                return known != null ? known : findClass(name);
-            }
-        }
     }
 
     /** The invariants that fail in a fixed scenario. Called in the changed program. */

@@ -1,0 +1,32 @@
+package dsqlsim.answers;
+
+import java.util.ArrayList;
+import dsqlsim.testing.Campaign;
+import java.nio.file.Files;
+import dsqlsim.scenario.InvalidScenario;
+import java.util.List;
+import java.nio.file.Path;
+import com.google.common.base.Throwables;
+/** A property of the answers for a generated system. {@link WrongAnswerTest} also runs it on mutants. */
+interface AnswerProperty {
+    /** Throws an {@link AssertionError} if the property does not hold. */
+    void check(UserSystem system) throws Exception;
+
+    /** Checks all systems before it fails, and writes each failing system to {@code target/answers}. */
+    default void checkAll(List<UserSystem> systems) throws Exception {
+        List<String> failures = new ArrayList<>();
+        for (UserSystem each : systems) {
+            Campaign.running("-Ddsqlsim.answers.only=" + each.seed);
+            try {
+                check(each);
+            } catch (AssertionError | RuntimeException | InvalidScenario e) {
+                Path file = Files.createDirectories(Path.of("target/answers")).resolve(each.seed + ".yaml");
+                Files.writeString(file, each.withFault());
+                failures.add(file + ": " + (e instanceof RuntimeException ? Throwables.getStackTraceAsString(e) : e.getMessage().replaceAll("\\s+", " ")));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new AssertionError(failures.size() + " of " + systems.size() + " systems:\n" + String.join("\n", failures));
+        }
+    }
+}

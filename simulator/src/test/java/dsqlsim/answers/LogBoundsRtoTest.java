@@ -1,0 +1,95 @@
+package dsqlsim.answers;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import dsqlsim.report.FaultResult;
+import java.util.List;
+import dsqlsim.report.PassStatus;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static dsqlsim.answers.UserSystem.FAULT_AT;
+
+import dsqlsim.answers.LoggedRun.LoggedRequest;
+import dsqlsim.testing.Campaign;
+
+/** The transaction log bounds the RTO from both sides, under the default rules. */
+@Tag("slow")
+class LogBoundsRtoTest implements AnswerProperty {
+    /** The latency margin of 1 s, and the usual latency of the slowest generated transaction. */
+    private static final double MARGIN = 1.5;
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(UserSystem.PAIRWISE, 1000, 10_000)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        int objective = system.choices.between(2, 20);
+        LoggedRun run = new LoggedRun(system.withFault() + UserSystem.objectives("rto: " + objective + "s"));
+        List<FaultResult> faults = run.result.faults();
+        boolean repeats = system.choices.get("length").equals("repeating") || system.choices.get("fault").equals("random");
+        boolean known = faults.stream().allMatch(each -> each.rtoUnknown() == null);
+        double reported = faults.stream().mapToDouble(each -> LoggedRun.rto(each.rto())).sum();
+
+        for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
+            List<Double> stops = stops(run.requests(series / 2, series % 2 == 0), run.duration);
+            double least = stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repeats ? Math::max : Double::sum);
+            if (known) {
+                assertThat(reported).as("RTO beside stops of %s", stops).isGreaterThanOrEqualTo(least);
+            }
+            if (least > objective) {
+                assertThat(PassStatus.of(run.result)).as("stops of %s", stops).isNotEqualTo(PassStatus.PASS);
+            }
+        }
+
+        double back = back(run);
+        if (back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
+            for (FaultResult each : faults) {
+                assertThat(LoggedRun.rto(each.rto())).as("RTO of a service that is back at %s s", back).isLessThanOrEqualTo(back - FAULT_AT + MARGIN);
+            }
+        }
+    }
+
+    /** Returns the lengths of the times after the fault in which requests waited or failed, and none succeeded. */
+    private static List<Double> stops(List<LoggedRequest> requests, double runEnd) {
+        List<Double> successes = new ArrayList<>(List.of(runEnd));
+        requests.stream().filter(each -> each.succeeded() && each.end() > FAULT_AT).forEach(each -> successes.add(each.end()));
+        Collections.sort(successes);
+        List<Double> stops = new ArrayList<>();
+        double previous = FAULT_AT;
+        for (double next : successes) {
+            double from = next;
+            double to = previous;
+            for (LoggedRequest each : next - previous > 2 * MARGIN ? requests : List.<LoggedRequest>of()) {
+                if (each.start() < next && each.end() > previous && !isPrompt(each)) {
+                    from = Math.min(from, Math.max(previous, each.start()));
+                    to = Math.max(to, Math.min(next, each.end()));
+                }
+            }
+            if (to - from > 2 * MARGIN) {
+                stops.add(Math.round(10 * (to - from)) / 10.0);
+            }
+            previous = next;
+        }
+        return stops;
+    }
+
+    /** Returns the time by which each workload has shown that it serves every read and write again. */
+    private static double back(LoggedRun run) {
+        double lastProblem = run.requests().stream().filter(each -> !isPrompt(each) && each.start() < run.duration - MARGIN)
+                .mapToDouble(LoggedRequest::end).reduce(FAULT_AT, Math::max);
+        double back = lastProblem;
+        for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
+            back = run.requests(series / 2, series % 2 == 0).stream().filter(each -> each.start() > lastProblem).limit(1)
+                    .mapToDouble(LoggedRequest::end).reduce(back, Math::max);
+        }
+        return back;
+    }
+
+    private static boolean isPrompt(LoggedRequest request) {
+        return request.succeeded() && request.end() - request.start() <= 1;
+    }
+}

@@ -1,0 +1,64 @@
+package dsqlsim.answers;
+
+import dsqlsim.txn.Attempt;
+import dsqlsim.run.Experiment;
+import dsqlsim.scenario.InvalidScenario;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dsqlsim.txn.Observer;
+import dsqlsim.run.Options;
+import dsqlsim.txn.Plan;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+/** A run with the log of its transactions. The log shares no code with the package {@code measure}. Times are in seconds. */
+final class LoggedRun implements Observer {
+    /** A transaction with all its retries. One that is still open ends with the run. */
+    record LoggedRequest(int workload, boolean readOnly, double start, double end, boolean succeeded, boolean conflict) {}
+
+    final RunResult result;
+    final double duration;
+    private final Map<Long, LoggedRequest> log = new LinkedHashMap<>();
+
+    LoggedRun(String text, String... overrides) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of(overrides));
+        duration = scenario.durationNanos() / 1e9;
+        result = Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks().observing(this));
+    }
+
+    /** Returns the transactions in the order of their start. */
+    List<LoggedRequest> requests() {
+        return List.copyOf(log.values());
+    }
+
+    List<LoggedRequest> requests(int workload, boolean readOnly) {
+        return log.values().stream().filter(each -> each.workload == workload && each.readOnly == readOnly).toList();
+    }
+
+    /** Returns the longest of some recovery times. It is infinite if one has no end. */
+    static double rto(List<RecoveryTime> times) {
+        return times.stream().mapToDouble(each -> each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY).max().orElse(0);
+    }
+
+    @Override
+    public void offered(int workload, int region, long transaction, Plan plan, long now) {
+        log.put(transaction, new LoggedRequest(workload, plan.readOnly(), now / 1e9, duration, false, false));
+    }
+
+    @Override
+    public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
+        end(transaction, last.endedAt, succeeded && !last.wrongData, last.outcome.aborted());
+    }
+
+    @Override
+    public void finishedWithoutAttempt(long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
+        end(transaction, now, false, false);
+    }
+
+    private void end(long transaction, long now, boolean succeeded, boolean conflict) {
+        LoggedRequest open = log.get(transaction);
+        log.put(transaction, new LoggedRequest(open.workload, open.readOnly, open.start, now / 1e9, succeeded, conflict));
+    }
+}

@@ -1,0 +1,136 @@
+package dsqlsim.answers;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+/**
+ * A generated system as a user would describe it: an architecture, a light load, and a fault. Recovery procedures take seconds, so that
+ * they complete within a short run.
+ */
+public final class UserSystem {
+    public static final int FAULT_AT = 20;
+    public static final int DURATION = 120;
+    static final String HOME = "us-east-1";
+    static final String OTHER = "us-east-2";
+
+    /** The number of systems of a {@link #sequence} that covers each valid pair of features. */
+    static final int PAIRWISE = 240;
+
+    private static final int CANDIDATES = 60;
+
+    private static final String QUICK_RECOVERY = """
+            adjudicator.promise-interval: 200ms, membership.stable-time: 10s, lifecycle.peer-time: 0s, routing.dns-ttl: 10s,
+              route53.interval: 10s, aurora.instance-creation: 5s, aurora.blue-green-time: 4s, aurora-global.blue-green-time: 4s,
+              aurora-global.failover-time: 5s, aurora-global.switchover-time: 2s, aurora-global.rebuild-time: 5s,
+              backup.duration: 1s, backup.restore-time: 2s, backup.repoint: 1s, backup.copy-time: 0s,
+              self-managed.backup-phase: 0s, self-managed.backup-duration: 1s, self-managed.backup-failure: 0%,
+              self-managed.check-every: 1s, self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 1s,
+              self-managed.promote-time: 1s, self-managed.validate: 1s, self-managed.repoint: 1s""";
+
+    public final long seed;
+    public final String architecture;
+    public final boolean twoRegions;
+    final FeatureChoices choices;
+    private final String withoutFaults;
+    private final String fault;
+
+    /** {@code fixed} sets some features, such as {@code loop} to {@code open}. */
+    public UserSystem(long seed, Map<String, String> fixed) {
+        this.seed = seed;
+        choices = new FeatureChoices(seed, fixed);
+        architecture = choices.feature("architecture", "dsql-single-region", "dsql-multi-region", "aurora-multi-az",
+                "aurora-global", "self-managed", "active-active-lww");
+        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww").contains(architecture);
+        withoutFaults = """
+                dsqlsim: 1
+                duration: %ds
+                warmup: %s
+                seed: %d
+                isolation: %s
+                topology: {architecture: %s, regions: [%s], shards: 1, partitions: %s}
+                settings: {%s,
+                  %s}
+                tables: {orders: {key: [1..2000]}, audit: {}}
+                workload:
+                %s""".formatted(DURATION, choices.any("0s", "1s", "8s"), seed,
+                architecture.equals("active-active-lww") ? "snapshot" : choices.any("snapshot", "snapshot", "snapshot", "serializable"),
+                architecture, twoRegions ? HOME + ", " + OTHER : HOME, choices.any("1", "2"), QUICK_RECOVERY, design(),
+                new UserWorkloads(choices, architecture, twoRegions).text());
+        fault = faults().featured();
+    }
+
+    /**
+     * Returns the systems of a campaign. Each is the candidate with the most new pairs of features. {@code -Ddsqlsim.answers.seed=N}
+     * selects another campaign, and {@code -Ddsqlsim.answers.only=SEED,...} repeats single systems.
+     */
+    public static List<UserSystem> sequence(int count, Map<String, String> fixed) {
+        String only = System.getProperty("dsqlsim.answers.only");
+        if (only != null) {
+            return Stream.of(only.split(",", -1)).map(each -> new UserSystem(Long.parseLong(each), fixed)).toList();
+        }
+        long next = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
+        Set<String> covered = new HashSet<>(); // Looked up, never iterated.
+        List<UserSystem> systems = new ArrayList<>();
+        while (systems.size() < count) {
+            UserSystem best = null;
+            long most = -1;
+            for (int i = 0; i < (systems.size() < PAIRWISE ? CANDIDATES : 1); i++) {
+                UserSystem candidate = new UserSystem(next++, fixed);
+                long added = candidate.choices.pairs().stream().filter(each -> !covered.contains(each)).count();
+                if (added > most) {
+                    best = candidate;
+                    most = added;
+                }
+            }
+            covered.addAll(best.choices.pairs());
+            systems.add(best);
+        }
+        return systems;
+    }
+
+    public static List<UserSystem> sequence(int count) {
+        return sequence(count, Map.of());
+    }
+
+    /** Returns an {@code objectives} section with the same limits for every type of disruption. */
+    public static String objectives(String limits) {
+        return "objectives: {application: %s, infrastructure: %<s, zone: %<s, region: %<s}\n".formatted("{" + limits + "}");
+    }
+
+    public String withoutFaults() {
+        return withoutFaults;
+    }
+
+    /** Returns the text with the fault {@code first} and the operator's response. Further faults or top-level keys can follow. */
+    public String withFault() {
+        return withoutFaults + fault;
+    }
+
+    /** Returns the source of further faults for this system. */
+    public UserFaults faults() {
+        return new UserFaults(choices, architecture, twoRegions);
+    }
+
+    private String design() {
+        if (architecture.equals("self-managed")) {
+            String standby = choices.feature("standby", "none", "async", "sync");
+            return "self-managed.data-size: 1MB, self-managed.standby: " + standby
+                    + (standby.equals("none") ? "" : choices.any("", ", self-managed.failover: automatic",
+                            ", self-managed.failover: automatic, self-managed.proxy: off"));
+        }
+        String settings = "backup.data-size: 1MB";
+        if (architecture.startsWith("aurora")) {
+            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy") + choices.sometimes("aurora.readers: 0", "aurora.readers: 2");
+        }
+        if (architecture.equals("aurora-global")) {
+            settings += ", aurora-global.write-forwarding: " + choices.feature("forwarding", "off", "session");
+        }
+        if (architecture.equals("active-active-lww")) {
+            settings += ", active-active-lww.write-quorum: " + choices.any("1", "2");
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,79 @@
+package dsqlsim.answers;
+
+import org.junit.jupiter.api.DynamicTest;
+import java.nio.file.Files;
+import dsqlsim.testing.FullOnly;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import dsqlsim.explore.SourcePatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import java.net.URLClassLoader;
+import static org.assertj.core.api.Assertions.assertThat;
+import dsqlsim.testing.Campaign;
+
+/** Mutation tests of the answers. The named property must find each mutant in {@code wrong-answers}, on generated systems. */
+@Tag("slow")
+public class WrongAnswerTest {
+    private static final Path MUTANTS = Path.of("src/test/resources/dsqlsim/wrong-answers");
+
+    @TestFactory
+    @FullOnly
+    @Tag("campaign")
+    Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
+        return mutants().stream()
+                .filter(each -> each.toString().contains(System.getProperty("dsqlsim.wrong-answer", "")))
+                .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
+                    List<String> lines = lines(file);
+                    try (URLClassLoader loader = patch(lines).load(folder.resolve(file.getFileName()))) {
+                        long seed = (long) loader.loadClass(getClass().getName()).getMethod("find", String.class).invoke(null, lines.get(0));
+                        assertThat(seed).as("the system on which %s fails", lines.get(0)).isNotNegative();
+                        // The mutant must be the reason.
+                        property(lines.get(0)).check(new UserSystem(seed, Map.of()));
+                    }
+                }));
+    }
+
+    @Test
+    void eachFitsTheSource(@TempDir Path folder) throws IOException {
+        for (Path file : mutants()) {
+            assertThat(patch(lines(file)).write(Files.createDirectory(folder.resolve(file.getFileName())))).isNotEmpty();
+        }
+    }
+
+    /** Returns the seed of the first system on which a property fails, or -1. It runs in the mutated program. */
+    public static long find(String property) throws Exception {
+        for (UserSystem each : UserSystem.sequence(1000)) {
+            try {
+                property(property).check(each);
+            } catch (AssertionError expected) {
+                return each.seed;
+            }
+        }
+        return -1;
+    }
+
+    private static AnswerProperty property(String name) throws ReflectiveOperationException {
+        return Class.forName("dsqlsim.answers." + name).asSubclass(AnswerProperty.class).getDeclaredConstructor().newInstance();
+    }
+
+    private static List<Path> mutants() throws IOException {
+        try (Stream<Path> files = Files.list(MUTANTS)) {
+            return files.sorted().toList();
+        }
+    }
+
+    /** A file has comments, the class of the property, and a patch. */
+    private static List<String> lines(Path file) throws IOException {
+        return Files.readAllLines(file).stream().filter(each -> !each.startsWith("#")).toList();
+    }
+
+    private static SourcePatch patch(List<String> lines) {
+        return new SourcePatch(lines.subList(1, lines.size()));
+    }
+}
