@@ -21,6 +21,7 @@ import java.util.Map;
  * @param timers for each recovery phase that a timer ended, the id of its model parameter; the longest phase is first
  * @param service the time until service returned, and the degradation that remained; null in older files
  * @param evidence the findings behind the phases and the attribution; null in older files
+ * @param longest the longest of the outages that add up to the recovery time, in seconds; null if that time is a single outage
  */
 @JsonPropertyOrder({
     "transaction",
@@ -34,7 +35,8 @@ import java.util.Map;
     "shared-with",
     "timers",
     "service",
-    "evidence"
+    "evidence",
+    "longest"
 })
 public record Downtime(
         @JsonInclude(JsonInclude.Include.NON_NULL) String transaction,
@@ -54,13 +56,20 @@ public record Downtime(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> timers,
         @JsonInclude(JsonInclude.Include.NON_NULL) ServiceReturn service,
-        @JsonInclude(JsonInclude.Include.NON_NULL) OutageEvidence evidence) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) OutageEvidence evidence,
+ @JsonInclude(JsonInclude.Include.NON_NULL) Double longest) {
     /** An outage is partial if a smaller share of the requests is unserved. */
     private static final double NEARLY_ALL = 0.9;
 
     public Downtime {
         sharedWith = Frozen.list(sharedWith);
         timers = Frozen.map(timers);
+    }
+
+    /** The details of a recovery time that is a single outage. */
+    public Downtime(String transaction, int count, double total, double first, double unserved, double failed, int hungClients, int clients,
+            List<String> sharedWith, Map<String, String> timers, ServiceReturn service, OutageEvidence evidence) {
+        this(transaction, count, total, first, unserved, failed, hungClients, clients, sharedWith, timers, service, evidence, null);
     }
 
     /** The details without the two figures and without evidence. */

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The two figures of an outage: the time until service returned, and the degradation that remained. The RTO covers both.
  *
- * @param after the longest time in which nearly no request of a workload was served, in seconds; 0 if service never stopped, and null
+ * @param after the time for which nearly no request of a workload was served, in seconds; 0 if service never stopped, and null
  *     if it had not returned when the run ended
  * @param degradation the worst period of partial service; null without one
  */

@@ -95,7 +95,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     /** Returns the two figures of the fault if part of this outage was only a degradation; else empty. */
     Optional<ServiceReturn> degraded() {
         ServiceReturn own = ServiceReturn.of(time);
-        if (!isOfWorstRun() || own.after() == null || own.degradation() == null) {
+        if (!isOfWorstRun() || isSum() || own.after() == null || own.degradation() == null) {
             return Optional.empty();
         }
         ServiceReturn all = ServiceReturn.worst(List.of(own, ServiceReturn.of(fault)));
@@ -164,6 +164,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                         : "");
     }
 
+    private boolean isSum() {
+        return downtime() != null && downtime().longest() != null;
+    }
+
     private boolean isRepeated() {
         return downtime() != null && downtime().count() > 1;
     }
@@ -207,7 +211,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
             Downtime downtime = downtime();
             return effect() + " " + downtime.count() + " times, starting at "
                     + Figures.instant(Math.round(downtime.first() * 10) / 10.0) + ", for "
-                    + Figures.duration(downtime.total()) + " in total (longest: " + value() + ")";
+                    + Figures.duration(downtime.total()) + " in total (longest: " + (isSum() ? Figures.duration(downtime.longest()) : value()) + ")";
         }
         return effect() + " for " + value() + Story.later(result, fault, time);
     }

@@ -42,7 +42,7 @@ final class FaultyLinks implements LinkRule {
         return new LinkRule() {
             @Override
             public boolean matches(Node from, Node to) {
-                return from.role.equals(CLIENT) != to.role.equals(CLIENT) && FaultyLinks.this.matches(from, to);
+                return other == null ? isolatesEndpoint(from, to) : joinsClientAndServer(from, to) && FaultyLinks.this.matches(from, to);
             }
 
             @Override
@@ -54,6 +54,9 @@ final class FaultyLinks implements LinkRule {
 
     @Override
     public boolean matches(Node from, Node to) {
+        if (clients && other == null && isolatesEndpoint(from, to)) {
+            return true;
+        }
         // Only the link between users and an application instance has a client at both ends. Isolation always affects
         // it.
         boolean isolatesInstance = other == null && from.role.equals(CLIENT) && to.role.equals(CLIENT);
@@ -63,6 +66,16 @@ final class FaultyLinks implements LinkRule {
         boolean out = within(from) && opposite(to);
         boolean in = opposite(from) && within(to);
         return out && direction != Direction.INBOUND || in && direction != Direction.OUTBOUND;
+    }
+
+    /** True for the link between an isolated server and any client, including an application instance in the same place. */
+    private boolean isolatesEndpoint(Node from, Node to) {
+        boolean inbound = from.role.equals(CLIENT);
+        return joinsClientAndServer(from, to) && within(inbound ? to : from) && direction != (inbound ? Direction.OUTBOUND : Direction.INBOUND);
+    }
+
+    private static boolean joinsClientAndServer(Node from, Node to) {
+        return from.role.equals(CLIENT) != to.role.equals(CLIENT);
     }
 
     /** Clients are outside of what is isolated, though they live there: they can turn elsewhere. Between two sides they stand where they are. */

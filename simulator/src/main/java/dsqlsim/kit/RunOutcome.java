@@ -1,5 +1,7 @@
 package dsqlsim.kit;
 
+import java.util.stream.Collectors;
+import dsqlsim.report.Judge;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
@@ -65,18 +67,31 @@ public final class RunOutcome extends Outcome {
                 throw failure("expectation not met: " + each.text() + ". Result: " + Story.found(result, each));
             }
         }
-        return meetsObjectives();
+        return requireNoMiss();
     }
 
-    /** Asserts that the scenario meets its RTO and RPO objectives. */
+    /**
+     * Asserts that the scenario meets its RTO and RPO objectives, and has no outage or data loss that they do not cover. It fails if no
+     * objective applies to a fault, because nothing was checked.
+     */
     public RunOutcome meetsObjectives() {
-        for (FaultResult each : result.faults()) {
-            if (each.objective() != null && each.objective().verdict() != Verdict.MET) {
-                throw failure("objective not met for '" + each.id() + "': the limits are an RTO of "
-                        + Figures.duration(each.objective().rto()) + " and an RPO of "
-                        + Figures.duration(each.objective().rpo()) + ". " + Story.loss(each) + " "
-                        + String.join(" ", Story.recovery(result, each)));
-            }
+        requireNoMiss();
+        if (Judge.objectives(result.faults(), result.workloads()) == null) {
+            throw failure("no objective applies to a fault of the scenario. Add 'objectives' for the type of each fault");
+        }
+        return this;
+    }
+
+    private RunOutcome requireNoMiss() {
+        Verdict objectives = Judge.objectives(result.faults(), result.workloads());
+        // Only the stored verdict shows an uncovered outage of a later replication.
+        boolean missedLater = result.verdict() == RunVerdict.MISSED && result.expectations().stream().allMatch(each -> each.verdict() == Verdict.MET);
+        if (missedLater || objectives == Verdict.MISSED || objectives == Verdict.UNKNOWN) {
+            String faults = result.faults().stream()
+                    .filter(each -> each.objective() != null && each.objective().verdict() != Verdict.MET)
+                    .map(each -> " for '" + each.id() + "'")
+                    .collect(Collectors.joining(","));
+            throw failure("objective not met" + faults + ": " + String.join(" ", Judge.of(result).reasons()));
         }
         return this;
     }

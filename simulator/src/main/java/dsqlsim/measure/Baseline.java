@@ -101,7 +101,7 @@ final class Baseline {
         final long withinNanos;
         private final long[] usual;
         private final long typicalNanos;
-        private final long marginNanos;
+        final long marginNanos;
         private long longestNanos;
 
         /** A request may take {@code marginNanos} longer than usual. An outage must outlast {@code withinNanos}. */

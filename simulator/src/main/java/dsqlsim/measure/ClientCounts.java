@@ -26,8 +26,8 @@ final class ClientCounts implements Observer {
     private final RequestsBeforeFaults[] beforeFaults;
 
     private final ServiceOutage[] withoutFault;
-    /** By workload: true if its last write failed. */
-    private final boolean[] lastWriteFailed;
+    /** By workload, for its reads and its writes: true if the last one failed. */
+    private final boolean[][] lastFailed;
 
     private final Duplicates duplicates = new Duplicates();
     private long runEnd;
@@ -46,7 +46,7 @@ final class ClientCounts implements Observer {
         this.beforeFaults = new RequestsBeforeFaults[plan.workloads().size()];
         Arrays.setAll(beforeFaults, w -> new RequestsBeforeFaults(windows, plan.warmupNanos()));
         this.withoutFault = new ServiceOutage[beforeFaults.length];
-        this.lastWriteFailed = new boolean[plan.workloads().size()];
+        this.lastFailed = new boolean[plan.workloads().size()][2];
         this.tallies = new Tally[phases.count()][plan.workloads().size()];
         for (int phase = 0; phase < tallies.length; phase++) {
             clearTallies(phase);
@@ -129,9 +129,7 @@ final class ClientCounts implements Observer {
                 }
             }
         }
-        if (!last.plan.readOnly()) {
-            lastWriteFailed[last.plan.workload] = !succeeded && !last.outcome.aborted();
-        }
+        lastFailed[last.plan.workload][last.plan.readOnly() ? RecoveryTimes.READ : RecoveryTimes.WRITE] = !succeeded && !last.outcome.aborted();
         beforeFaults[last.plan.workload].finished(last.offeredAt, last.endedAt, succeeded || last.outcome.aborted());
         finish(transaction, last.plan, last.region, last.offeredAt, last.endedAt, succeeded, served);
         if (duplicates.finished(last, succeeded) > 0) {
@@ -203,10 +201,10 @@ final class ClientCounts implements Observer {
         return sum;
     }
 
-    /** True if the last write of a workload failed, or if a transaction has been open for more than a second. */
+    /** True if the last read or write of a workload failed, or if a transaction has been open for more than a second. */
     boolean areFailing(long now) {
-        for (int w = 0; w < lastWriteFailed.length; w++) {
-            if (lastWriteFailed[w] || open.oldest(w) < now - OVERDUE_NANOS) {
+        for (int w = 0; w < lastFailed.length; w++) {
+ if (lastFailed[w][RecoveryTimes.READ] || lastFailed[w][RecoveryTimes.WRITE] || open.oldest(w) < now - OVERDUE_NANOS) {
                 return true;
             }
         }

@@ -5,7 +5,7 @@ import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.measure.Attribution.Charge;
 import dsqlsim.measure.FaultWindows.Injection;
-import dsqlsim.measure.OutageDetails.SeriesCharges;
+
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ServiceReturn;
@@ -228,7 +228,7 @@ final class FaultRecovery {
     }
 
     private void addDegraded(RecoverySeries series) {
-        SeriesCharges found = new SeriesCharges(series, charges.of(series, series.tolerated(entry), false));
+        SeriesCharges found = new SeriesCharges(series, charges.of(series, series.tolerated(entry), false), entry);
         if (!found.charges().isEmpty()) {
             degraded.add(details.time(found, name(series), details.service(found, List.of())));
         }
@@ -241,7 +241,7 @@ final class FaultRecovery {
         if (entry.isMistake() && series.carriesTransactions()) {
             injections.forEach(each -> spanMistake(series, own, each));
         }
-        SeriesCharges found = new SeriesCharges(series, own);
+        SeriesCharges found = new SeriesCharges(series, own, entry);
         boolean requests = ofClients && series.carriesTransactions();
         Double failing = requests && series.transaction == null ? series.failingBefore(entry) : null;
         if (failing != null) {
@@ -253,7 +253,8 @@ final class FaultRecovery {
         if (last != null && !last.outage().ended()) {
             writesDown |= requests && series.transaction == null && series.operation.equals("write");
             long observed = observedNanos(last);
-            long earlier = new SeriesCharges(series, own.subList(0, own.size() - 1)).nanos();
+            List<List<Charge>> occurrences = found.occurrences();
+            long earlier = new SeriesCharges(series, own.subList(0, own.size() - occurrences.get(occurrences.size() - 1).size()), entry).nanos();
             boolean brief = observed < Math.min(RULES.lastingNanos(), entry.rtoNanos());
             boolean likeEarlier = own.size() > 1 && injections.size() > 1 && observed <= earlier;
             if (brief || likeEarlier) {
@@ -269,11 +270,11 @@ final class FaultRecovery {
         } else if (last == null && requests) {
             doubt = withoutEvidence(series);
         } else if (requests && found.nanos() <= entry.rtoNanos() && entry.rtoNanos() != MeasurePlan.NONE) {
-            doubt = withoutRequests(series);
+            doubt = isRecurring(found) ? "outages were still recurring when the run ended" : withoutRequests(series);
         }
         if (ofClients) {
             charged.add(found);
-            own.forEach(each -> prove(series, each));
+            found.occurrences().forEach(each -> prove(series, each));
             unknown = unknown == null ? doubt : unknown;
         }
         return new SeriesResult(found, !own.isEmpty() || doubt == null, cutShortFrom);
@@ -290,7 +291,7 @@ final class FaultRecovery {
         if (started.isEmpty()) {
             return;
         }
-        Charge longest = new SeriesCharges(series, started).longest();
+        Charge longest = new SeriesCharges(series, started, entry).longest();
         long to = Math.max(
                 mistake.healed(), started.get(started.size() - 1).outage().to());
         Sample sample =
@@ -302,24 +303,46 @@ final class FaultRecovery {
 
     // ---- evidence
 
-    /** Records how much downtime an outage proves. A long silence before its end proves none. */
-    private void prove(RecoverySeries series, Charge charge) {
-        ServiceOutage outage = charge.outage();
-        outageCauses.add(charge.causes());
-        long silence = outage.ended() ? outage.to() - outage.lastEvidence() : 0;
-        long proven = !outage.ended()
-                ? observedNanos(charge)
-                : outage.nanos() - (silence > RULES.lastingNanos() ? silence : 0);
-        long certain = Math.min(proven, charge.certainUntil() - outage.from());
+    /** True if a lasting fault keeps causing outages, so that a longer run would add downtime. */
+    private boolean isRecurring(SeriesCharges found) {
+        List<List<Charge>> occurrences = found.occurrences();
+        List<Charge> last = occurrences.get(occurrences.size() - 1);
+        long pause = 0;
+        for (int i = 1; i < last.size(); i++) {
+            pause = Math.max(pause, last.get(i).outage().from() - last.get(i - 1).outage().to());
+        }
+        return last.size() > 2 && last.get(0).causes().get(0).healed() == NEVER
+                && runEnd - last.get(last.size() - 1).outage().to() <= pause + 2 * entry.withinNanos();
+    }
+
+    /** Records how much downtime the outages of one occurrence prove. A long silence before the end of an outage proves none. */
+    private void prove(RecoverySeries series, List<Charge> occurrence) {
+        long proven = 0;
+        long certain = 0;
+        long silence = 0;
+        String other = null;
+        for (Charge each : occurrence) {
+            ServiceOutage outage = each.outage();
+            outageCauses.add(each.causes());
+            long idle = outage.ended() && outage.to() - outage.lastEvidence() > RULES.lastingNanos() ? outage.to() - outage.lastEvidence() : 0;
+            long own = outage.ended() ? outage.nanos() - idle : observedNanos(each);
+            long alone = Math.max(0, Math.min(own, each.certainUntil() - outage.from()));
+            if (alone < own) {
+                other = plan.faults().get(each.causes().get(1).fault()).id();
+            }
+            proven += own;
+            certain += alone;
+            silence += idle;
+        }
         provenNanos = Math.max(provenNanos, certain);
         if (unknown == null && certain <= entry.rtoNanos() && proven > entry.rtoNanos()) {
-            String other = plan.faults().get(charge.causes().get(1).fault()).id();
             unknown = "the outage is shared with '" + other + "', and this fault may not have prolonged it";
         }
-        if (unknown == null && outage.ended() && proven <= entry.rtoNanos() && outage.nanos() > entry.rtoNanos()) {
+        if (unknown == null && proven <= entry.rtoNanos() && proven + silence > entry.rtoNanos()) {
             unknown = silence(series, silence) + " after the last failure";
         }
-        long injected = charge.causes().get(0).at();
+        ServiceOutage outage = occurrence.get(0).outage();
+        long injected = occurrence.get(0).causes().get(0).at();
         boolean unobserved = series.carriesTransactions()
                 && series.transaction == null
                 && outage.from() > injected

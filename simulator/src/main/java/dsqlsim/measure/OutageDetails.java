@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import java.util.LinkedHashMap;
 import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.event.EventTypes;
@@ -24,24 +25,6 @@ import java.util.Set;
 
 /** Describes the outages that are charged to one fault: their two figures, their phases and the remedies that are left. */
 final class OutageDetails {
-    /** The outages of one series that are charged to the fault, in the order of time. */
-    record SeriesCharges(RecoverySeries series, List<Charge> charges) {
-        /** Null without an outage. */
-        Charge longest() {
-            Charge longest = null;
-            for (Charge each : charges) {
-                if (longest == null || each.outage().nanos() > longest.outage().nanos()) {
-                    longest = each;
-                }
-            }
-            return longest;
-        }
-
-        long nanos() {
-            return charges.isEmpty() ? 0 : longest().outage().nanos();
-        }
-    }
-
     private record DegradedPart(RecoverySeries series, Charge charge, ServiceOutage part) {}
 
     private final RecoveryTimes run;
@@ -61,7 +44,7 @@ final class OutageDetails {
 
     /** The recovery time of a series. {@code workload} is null unless one workload was hit worst. */
     RecoveryTime time(SeriesCharges found, String workload, ServiceReturn service) {
-        RecoverySeries series = found.series;
+        RecoverySeries series = found.series();
         Charge longest = found.longest();
         if (longest == null) {
             return time(series, null, 0.0, Map.of(), workload, null);
@@ -69,29 +52,40 @@ final class OutageDetails {
         ServiceOutage outage = longest.outage();
         OutageMarks marks = run.marks(series, outage.period(), longest.causes());
         RecoveryParts phases = run.parts(series, outage, marks);
-        Map<String, Double> parts = outage.ended() ? phases.parts() : Map.of();
+        Map<String, Double> parts = new LinkedHashMap<>();
+        Map<String, String> timers = new LinkedHashMap<>();
+        if (outage.ended()) {
+            timers.putAll(RecoveryTimers.of(phases.parts(), marks, plan.engine()));
+            for (Charge each : found.worst()) {
+                OutageMarks events = run.marks(series, each.outage().period(), each.causes());
+                Map<String, Double> own = (each.equals(longest) ? phases : run.parts(series, each.outage(), events)).parts();
+                own.forEach((phase, seconds) -> parts.merge(phase, seconds, Double::sum));
+                RecoveryTimers.of(own, events, plan.engine()).forEach(timers::putIfAbsent);
+            }
+        }
         ServiceGrid grid = series.finder(entry).grid();
         Downtime downtime = new Downtime(
                 series.transaction,
-                found.charges.size(),
-                found.charges.stream()
+                found.charges().size(),
+                found.charges().stream()
                                 .mapToLong(each -> each.outage().nanosUntil(run.runEnd()))
                                 .sum()
                         / 1e9,
-                found.charges.get(0).outage().from() / 1e9,
+                found.charges().get(0).outage().from() / 1e9,
                 outage.unserved(),
                 outage.unserved() * grid.failedOfUnserved(outage.period()),
                 grid.hungClients(outage.period()),
                 series.clients,
                 longest.causes().stream().skip(1).map(each -> id(each.fault())).toList(),
-                RecoveryTimers.of(parts, marks, plan.engine()),
+                timers,
                 service,
                 new OutageEvidence(
                         phases.subjects(),
                         remedies(series, longest, phases.parts(), marks),
                         without,
-                        outage.ended() ? null : phases.longest()));
-        Double seconds = outage.ended() ? (Double) (outage.nanos() / 1e9) : null;
+                        outage.ended() ? null : phases.longest()),
+ outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null);
+        Double seconds = outage.ended() ? (Double) (found.nanos() / 1e9) : null;
         return time(series, outage.from() / 1e9, seconds, parts, workload, downtime);
     }
 
@@ -130,8 +124,13 @@ final class OutageDetails {
     /** The two figures of a series and its transaction types. Service is down only if the series as a whole is. */
     ServiceReturn service(SeriesCharges whole, List<SeriesCharges> types) {
         List<Period> down = new ArrayList<>();
-        whole.charges.forEach(each -> down.addAll(whole.series.finder(entry).down(each.outage())));
-        long after = down.stream().mapToLong(Period::nanos).max().orElse(0);
+        long after = 0;
+        for (List<Charge> occurrence : whole.occurrences()) {
+            List<Period> own = new ArrayList<>();
+            occurrence.forEach(each -> own.addAll(whole.series().finder(entry).down(each.outage())));
+            after = Math.max(after, own.stream().mapToLong(Period::nanos).reduce(0, SeriesCharges::sum));
+            down.addAll(own);
+        }
         DegradedPart mix = longestDegraded(whole, down);
         DegradedPart worst = null;
         for (SeriesCharges type : types) {
@@ -143,7 +142,7 @@ final class OutageDetails {
         worst = worst == null ? mix : worst;
         return new ServiceReturn(
                 after == FaultWindows.NEVER ? null : (Double) (after / 1e9),
-                worst == null ? null : degradation(worst, whole.series));
+                worst == null ? null : degradation(worst, whole.series()));
     }
 
     /** True if a transaction type tells more than its mix: it failed for longer, or about as long and more often. */
@@ -164,10 +163,10 @@ final class OutageDetails {
     /** The longest part of the outages of a series in which service was not down; null without one. */
     private DegradedPart longestDegraded(SeriesCharges found, List<Period> down) {
         DegradedPart longest = null;
-        for (Charge charge : found.charges) {
-            for (ServiceOutage part : outside(found.series.finder(entry), charge.outage(), down)) {
+        for (Charge charge : found.charges()) {
+            for (ServiceOutage part : outside(found.series().finder(entry), charge.outage(), down)) {
                 if (longest == null || part.nanos() > longest.part.nanos()) {
-                    longest = new DegradedPart(found.series, charge, part);
+                    longest = new DegradedPart(found.series(), charge, part);
                 }
             }
         }

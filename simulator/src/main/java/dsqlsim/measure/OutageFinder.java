@@ -66,6 +66,48 @@ final class OutageFinder {
         outages.addAll(joined(counted));
     }
 
+    /** Adds the stalls that the outages do not already cover, apart from the latency margin. */
+    void include(List<Period> stalls) {
+        List<ServiceOutage> all = new ArrayList<>(outages);
+        for (Period stall : stalls) {
+            long covered = outages.stream()
+                    .mapToLong(each -> Math.max(0, Math.min(each.to(), stall.to()) - Math.max(each.from(), stall.from())))
+                    .sum();
+            if (stall.nanos() - covered > withinNanos) {
+                grid.stalled(stall);
+                ServiceOutage outage = new ServiceOutage(stall.from(), stall.to(), stall.to(), grid.sample(stall));
+                all.add(outage);
+                lapses.add(outage);
+            }
+        }
+        all.sort(Comparator.comparingLong(ServiceOutage::from));
+        outages.clear();
+        outages.addAll(joined(all));
+    }
+
+    /**
+     * Ends the outages of new connections where transactions were served again, unless connection attempts kept failing. A pool connects
+     * only on demand, so the time until its next attempt is no downtime.
+     */
+    void endWith(List<OutageFinder> transactions) {
+        outages.replaceAll(outage -> {
+            long back = transactions.stream()
+                    .flatMap(each -> each.outages.stream())
+                    .filter(each -> each.period().overlaps(outage.period()))
+                    .mapToLong(ServiceOutage::to)
+                    .reduce(outage.from(), Math::max);
+            Period rest = new Period(back, outage.to());
+            if (outage.to() - back <= withinNanos
+                    || transactions.stream().map(each -> each.grid.sample(rest)).allMatch(each -> each.unserved() >= each.requests())) {
+                return outage;
+            }
+            boolean failing = grid.sample(rest).unserved() >= RULES.fewestUnserved();
+            boolean silent = Math.min(outage.to(), runEnd) - outage.lastEvidence() > RULES.lastingNanos();
+            return part(outage, outage.from(), !failing ? back : silent ? outage.lastEvidence() : outage.to());
+        });
+        outages.removeIf(each -> each.nanos() <= withinNanos);
+    }
+
     /** The periods in which less than the required share was served, in order and without overlap. */
     List<ServiceOutage> outages() {
         return outages;

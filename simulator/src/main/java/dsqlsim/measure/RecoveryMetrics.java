@@ -39,7 +39,7 @@ final class RecoveryMetrics {
             Metric.of(
                             "rto",
                             Unit.DURATION,
-                            "longest outage that faults caused, alone or together, for any workload of a client region",
+                            "downtime of the worst fault, or of overlapping faults, for any workload of a client region",
                             RecoveryMetrics::rto)
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS)
@@ -47,7 +47,7 @@ final class RecoveryMetrics {
             Metric.of(
                             "endpoint-rto",
                             Unit.DURATION,
-                            "longest outage that a fault caused at a region's endpoint",
+                            "downtime that a fault caused at a region's endpoint",
                             part -> worst(part, recovery -> recovery.ofEndpoints))
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS),

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.txn.Attempt;
 import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.kernel.LongMap;
@@ -63,6 +64,10 @@ final class RecoverySeries {
     private final List<Measurement> measurements = new ArrayList<>();
     private final FirstRequests firstRequests = new FirstRequests();
     private FaultWindows windows;
+
+    /** Null until a client's attempt ends. */
+    private StallFinder stalls;
+
     private long open;
     /** Null until a request is unserved. */
     private WaitLog waits;
@@ -136,6 +141,14 @@ final class RecoverySeries {
                 measurement.times.succeeded(number, start, now);
             }
         }
+    }
+
+    /** An attempt of one of the series' transactions has ended. {@code marginNanos} is the smallest latency margin of the run. */
+    void ended(Attempt attempt, long marginNanos) {
+        if (stalls == null) {
+            stalls = new StallFinder(marginNanos);
+        }
+        stalls.ended(attempt);
     }
 
     /** The request that started at a time spent most of its time in a backlog for a connection. */
@@ -215,6 +228,16 @@ final class RecoverySeries {
             measurement.result =
                     new OutageFinder(requests.grid(), windows, requests.normal(), requests.withinNanos(), end);
             measurement.result.find(requests.lapses(), measurement.rules.servedShare(), !carriesConnections());
+            if (stalls != null) {
+                measurement.result.include(requests.stalls(stalls, before.rate()));
+            }
+        }
+    }
+
+    /** See {@link OutageFinder#endWith}. All series must be finished. */
+    void endWith(List<RecoverySeries> transactions) {
+        for (Measurement each : measurements) {
+            each.result.endWith(transactions.stream().filter(RecoverySeries::known).map(series -> series.finder(each.rules)).toList());
         }
     }
 

@@ -47,6 +47,7 @@ final class RecoveryTimes {
     private final List<RecoverySeries> all = new ArrayList<>();
 
     private final WaitRecorder waits;
+    private final long marginNanos;
     /** By workload, the first of its kinds of transaction. The connections of all workloads come before them. */
     private final int[] firstKind;
     /** The time of the last successful transaction, by client region and by endpoint. */
@@ -86,8 +87,8 @@ final class RecoveryTimes {
         for (int id = 0; id < all.size(); id++) {
             all.get(id).id = id;
         }
-        this.waits = new WaitRecorder(
-                plan.faults().stream().mapToLong(FaultEntry::withinNanos).min().orElse(0));
+        this.marginNanos = plan.faults().stream().mapToLong(FaultEntry::withinNanos).min().orElse(0);
+        this.waits = new WaitRecorder(marginNanos);
         this.results = new FaultRecovery[plan.faults().size()];
         this.lastSuccessFrom = new long[plan.regions().size()];
         this.lastSuccessAt = new long[plan.regions().size()];
@@ -244,6 +245,12 @@ final class RecoveryTimes {
         if (injected) {
             waits.ended(attempt);
         }
+        if (!idle()) {
+            origins[index(attempt.region, attempt.plan)].ended(attempt, marginNanos);
+            for (RecoverySeries[] pair : subsets.pairsOf(attempt.plan)) {
+                pair[attempt.plan.readOnly() ? READ : WRITE].ended(attempt, marginNanos);
+            }
+        }
         long known = idle() ? LongMap.ABSENT : attempts.remove(attempt.id);
         if (known != LongMap.ABSENT) {
             boolean answered =
@@ -306,6 +313,9 @@ final class RecoveryTimes {
         }
         for (RecoverySeries each : subsets.all()) { // A workload comes before its transaction types.
             each.finish(end, each.transaction != null && recoveredWithItsMix(each) ? end : -1);
+        }
+        for (int i = 0; i < origins.length; i += SERIES) {
+            origins[i + CONNECT].endWith(List.of(origins[i + READ], origins[i + WRITE]));
         }
         experiments = new FaultExperiments(this, plan, runner);
     }

@@ -108,6 +108,11 @@ final class RequestJudge {
         return grid;
     }
 
+    /** Returns those stalls of the series that count by this judge's rules. The run must be over. */
+    List<Period> stalls(StallFinder finder, double usualRate) {
+        return finder.stalls(windows, limits.marginNanos, slow, usualRate);
+    }
+
     /** The requests that describe the system without faults: the last ones before the first fault if those mostly failed. */
     Sample normal() {
         return isFailing(recent) && recent.share() > baseline.share() ? recent : baseline;

@@ -98,6 +98,18 @@ final class ServiceGrid {
         }
     }
 
+    /** Counts every request of a period as unserved. The grid must be finished. */
+    void stalled(Period period) {
+        int first = index(period.from() + width / 2);
+        for (int i = first; i <= Math.max(first, index(period.to() - width / 2)); i++) {
+            CellCounts cell = cells[i];
+            cell.requests = Math.max(1, cell.requests);
+            cell.unserved = cell.requests;
+            cell.first = Math.min(cell.first, Math.max(period.from(), from(i)));
+            cell.last = Math.max(cell.last, Math.min(period.to(), from(i + 1)));
+        }
+    }
+
     int size() {
         return size;
     }

@@ -27,6 +27,10 @@ final class SlowPeriods {
     private final long[] timeouts;
 
     private final List<SlowPeriod> periods = new ArrayList<>();
+
+    /** The times of all periods so far, joined where they overlap. */
+    private final List<Period> history = new ArrayList<>();
+
     /** The number of the first request that may still start a period. */
     private long next;
 
@@ -73,6 +77,11 @@ final class SlowPeriods {
         return false;
     }
 
+    /** True if service was slow at some time of a period. */
+    boolean overlaps(Period period) {
+        return history.stream().anyMatch(period::overlaps);
+    }
+
     private boolean isLateSuccess(long number) {
         long nanos = log.end(number) - log.start(number);
         int kind = log.kind(number);
@@ -98,6 +107,8 @@ final class SlowPeriods {
         if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
             periods.removeIf(each -> each.to < log.start(log.first()));
             periods.add(new SlowPeriod(from, to, RULES.latencySpread() * lowest));
+            boolean continues = !history.isEmpty() && history.get(history.size() - 1).to() >= from;
+            history.add(new Period(continues ? history.remove(history.size() - 1).from() : from, to));
         }
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.fault.Target;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.UnsafeCommits;
 import dsqlsim.architecture.Deployment.UnsafeCommits.LossCondition;
@@ -161,7 +162,7 @@ final class FaultExposures {
     }
 
     private RpoExposure exposure(UnsafeCommits commits, long now) {
-        boolean clientsCut = cause.action instanceof Partition partition && partition.clients();
+        boolean clientsCut = cause.action instanceof Partition partition && stopsWritesInside(partition);
         if (commits.gap() == SafetyGap.DIVERGENCE && !clientsCut) {
             double seconds = commits.seconds() + (now - cause.at) / 1e9;
             return regionsShareATable()
@@ -176,6 +177,13 @@ final class FaultExposures {
                 commits.seconds(),
                 Math.min(commits.seconds() + backlogNanos / 1e9, deployment.backlogLimitNanos() / 1e9));
         return seconds == 0 ? null : new RpoExposure(seconds, why, commits.setting());
+    }
+
+    /** True if no write reaches an isolated side. Neither users nor a hosted application outside can reach an isolated place. */
+    private boolean stopsWritesInside(Partition partition) {
+        return partition.other() == null && (partition.clients()
+                || (partition.side().stream().allMatch(Target::isPlace)
+                        && scenario.workloads().stream().allMatch(each -> each.hosted() || tablesChanged(each).isEmpty())));
     }
 
     /** True if existing rows of one table can be changed in two regions. */

@@ -36,7 +36,9 @@ class LogBoundsRtoTest implements AnswerProperty {
 
         for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
             List<Double> stops = stops(run.requests(series / 2, series % 2 == 0), run.duration);
-            double least = stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repeats ? Math::max : Double::sum);
+            // Clients that run in step through slow but steady service wait together, again and again. Only the longest wait must count.
+ boolean steady = List.of("slow", "impair", "disk").contains(system.choices.get("fault"));
+double least = stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repeats || steady ? Math::max : Double::sum);
             if (known) {
                 assertThat(reported).as("RTO beside stops of %s", stops).isGreaterThanOrEqualTo(least);
             }
@@ -46,7 +48,9 @@ class LogBoundsRtoTest implements AnswerProperty {
         }
 
         double back = back(run);
-        if (back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
+        // New connections that keep failing are an outage too.
+ boolean connects = run.badConnections.values().stream().filter(each -> each > back - MARGIN).count() < 4;
+if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
             for (FaultResult each : faults) {
                 assertThat(LoggedRun.rto(each.rto())).as("RTO of a service that is back at %s s", back).isLessThanOrEqualTo(back - FAULT_AT + MARGIN);
             }

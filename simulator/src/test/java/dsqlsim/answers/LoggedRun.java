@@ -20,6 +20,10 @@ final class LoggedRun implements Observer {
 
     final RunResult result;
     final double duration;
+
+/** The starts of the connection attempts that failed, hang, or took over a second, by connection. */
+final Map<Long, Double> badConnections = new LinkedHashMap<>();
+
     private final Map<Long, LoggedRequest> log = new LinkedHashMap<>();
 
     LoggedRun(String text, String... overrides) throws InvalidScenario {
@@ -55,6 +59,18 @@ final class LoggedRun implements Observer {
     @Override
     public void finishedWithoutAttempt(long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
         end(transaction, now, false, false);
+    }
+
+    @Override
+    public void connecting(int workload, int region, int endpoint, long connection, long now) {
+        badConnections.put(connection, now / 1e9);
+    }
+
+    @Override
+    public void connected(int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
+        if (succeeded && now - from < 1e9) {
+            badConnections.remove(connection);
+        }
     }
 
     private void end(long transaction, long now, boolean succeeded, boolean conflict) {

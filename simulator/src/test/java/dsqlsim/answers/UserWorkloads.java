@@ -44,11 +44,12 @@ final class UserWorkloads {
 
     private String transactions() {
         String work = "work: " + (choices.get("loop").equals("crowd") ? "300ms" : choices.any("0ms", "20ms", "200ms"));
-        String read = "reads: 2, " + work;
-        String write = choices.any("reads: 1, writes: 1, " + work, "inserts: 1, " + work, "writes: 1, blind: true, " + work,
+        String mix = choices.feature("mix", "reads", "writes", "mixed");
+String read = "reads: 2, " + work;
+        String write = choices.any("reads: 1, writes: 1, " + work, mix.equals("mixed") ? "inserts: 1, " + work : "writes: 2, " + work, "writes: 1, blind: true, " + work,
                 "reads: 1, for-update: 1, writes: 1, statements: 2, " + work,
                 "let: {id: 'random(1, 2000)'}, steps: [{update: orders(id)}, {insert: audit}, {" + work + "}]");
-        return switch (choices.feature("mix", "reads", "writes", "mixed")) {
+        return switch (mix) {
             case "reads" -> "{" + read + "}";
             case "writes" -> "{" + write + "}";
             default -> "[{name: browse, weight: 2, " + read + "}, {name: order, weight: 2, " + write + "}"
