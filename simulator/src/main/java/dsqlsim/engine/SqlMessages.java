@@ -164,7 +164,9 @@ public final class SqlMessages {
                     to.answer(site, new NotTaken(connection, attempt), 0);
                 } else {
                     end.set(session);
-                    session.ask(attempt, ClientRequest.BEGIN, 0);
+                    if (!to.divert(session, attempt, ClientRequest.BEGIN, 0)) {
+                        session.ask(attempt, ClientRequest.BEGIN, 0);
+                    }
                 }
             }
         }
