@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import java.nio.file.Files;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentFolder;
@@ -152,6 +153,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         AssessmentRequest request = new AssessmentRequest(
                 scenario, options.seed(scenario), alternatives, objective("--rto", rto), objective("--rpo", rpo));
         request.refusal().ifPresent(reason -> options.require(false, reason));
+        if (folder == null || !Files.exists(folder.resolve("assessment.json"))) {
+            Optional<String> error = request.errorWithoutFault();
+            if (error.isPresent()) {
+                throw new InvalidScenario(List.of(new Problem(argument, 0, 0, error.get())));
+            }
+        }
         options.require(
                 !risk || scenario.stopAttempts() == 0 && !scenario.failures().isEmpty(),
                 "--risk needs a failure rate above 0, and a scenario without 'stop'");

@@ -108,7 +108,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         }
         long asWritten = AssessmentRequest.AS_WRITTEN;
         AssessmentRequest request = new AssessmentRequest(scenario, scenario.seed(), others, asWritten, asWritten);
-        request.refusal().ifPresent(reason -> {
+        request.refusal().or(request::errorWithoutFault).ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
         SharedRunner runner = new SharedRunner(Runtime.getRuntime().availableProcessors(), null, StudyStore.inMemory());

@@ -1,5 +1,7 @@
 package dsqlsim.kit;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import dsqlsim.report.Judge;
 import dsqlsim.report.ExpectationResult;
@@ -87,11 +89,15 @@ public final class RunOutcome extends Outcome {
         // Only the stored verdict shows an uncovered outage of a later replication.
         boolean missedLater = result.verdict() == RunVerdict.MISSED && result.expectations().stream().allMatch(each -> each.verdict() == Verdict.MET);
         if (missedLater || objectives == Verdict.MISSED || objectives == Verdict.UNKNOWN) {
-            String faults = result.faults().stream()
-                    .filter(each -> each.objective() != null && each.objective().verdict() != Verdict.MET)
-                    .map(each -> " for '" + each.id() + "'")
-                    .collect(Collectors.joining(","));
-            throw failure("objective not met" + faults + ": " + String.join(" ", Judge.of(result).reasons()));
+            List<String> reasons = new ArrayList<>();
+            for (FaultResult each : result.faults()) {
+                if (each.objective() != null && each.objective().verdict() != Verdict.MET) {
+                    reasons.add("objective not met for '" + each.id() + "': the limits are an RTO of "
+                            + Figures.duration(each.objective().rto()) + " and an RPO of " + Figures.duration(each.objective().rpo()) + ". " + Story.loss(each));
+                }
+            }
+            reasons.addAll(Judge.of(result).reasons());
+            throw failure(String.join("\n", reasons));
         }
         return this;
     }

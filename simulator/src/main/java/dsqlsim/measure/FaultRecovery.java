@@ -224,7 +224,7 @@ final class FaultRecovery {
                 || (one.series().finder(entry).grid().hungClients(outage.period()) > 0
                         && other.series().clients == 0
                         && other.series().workload < 0);
-        return sameVerdict && moreTelling && one.nanos() >= RULES.sameLength() * other.nanos();
+        return sameVerdict && moreTelling && one.nanos() >= other.nanos() - entry.withinNanos();
     }
 
     private void addDegraded(RecoverySeries series) {

@@ -1,5 +1,6 @@
 package dsqlsim.answers;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import dsqlsim.testing.Campaign;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ interface AnswerProperty {
             } catch (AssertionError | RuntimeException | InvalidScenario e) {
                 Path file = Files.createDirectories(Path.of("target/answers")).resolve(each.seed + ".yaml");
                 Files.writeString(file, each.withFault());
-                failures.add(file + ": " + (e instanceof RuntimeException ? Throwables.getStackTraceAsString(e) : e.getMessage().replaceAll("\\s+", " ")));
+                failures.add(file + ": " + (e instanceof RuntimeException ? e + " at " + Stream.of(e.getStackTrace()).limit(5).toList() : e.getMessage().replaceAll("\\s+", " ")));
             }
         }
         if (!failures.isEmpty()) {

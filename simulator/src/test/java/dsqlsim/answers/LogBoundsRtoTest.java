@@ -49,7 +49,7 @@ double least = stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repea
 
         double back = back(run);
         // New connections that keep failing are an outage too.
- boolean connects = run.badConnections.values().stream().filter(each -> each > back - MARGIN).count() < 4;
+ boolean connects = run.badConnectionsAfter(back - MARGIN) < 4;
 if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
             for (FaultResult each : faults) {
                 assertThat(LoggedRun.rto(each.rto())).as("RTO of a service that is back at %s s", back).isLessThanOrEqualTo(back - FAULT_AT + MARGIN);
@@ -68,7 +68,7 @@ if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> eac
             double from = next;
             double to = previous;
             for (LoggedRequest each : next - previous > 2 * MARGIN ? requests : List.<LoggedRequest>of()) {
-                if (each.start() < next && each.end() > previous && !isPrompt(each)) {
+                if (each.start() < next && each.end() > previous && !each.isPrompt()) {
                     from = Math.min(from, Math.max(previous, each.start()));
                     to = Math.max(to, Math.min(next, each.end()));
                 }
@@ -83,7 +83,7 @@ if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> eac
 
     /** Returns the time by which each workload has shown that it serves every read and write again. */
     private static double back(LoggedRun run) {
-        double lastProblem = run.requests().stream().filter(each -> !isPrompt(each) && each.start() < run.duration - MARGIN)
+        double lastProblem = run.requests().stream().filter(each -> !each.isPrompt() && each.start() < run.duration - MARGIN)
                 .mapToDouble(LoggedRequest::end).reduce(FAULT_AT, Math::max);
         double back = lastProblem;
         for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
@@ -93,7 +93,5 @@ if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> eac
         return back;
     }
 
-    private static boolean isPrompt(LoggedRequest request) {
-        return request.succeeded() && request.end() - request.start() <= 1;
-    }
+    
 }

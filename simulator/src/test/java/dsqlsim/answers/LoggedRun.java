@@ -16,13 +16,17 @@ import dsqlsim.scenario.ScenarioReader;
 /** A run with the log of its transactions. The log shares no code with the package {@code measure}. Times are in seconds. */
 final class LoggedRun implements Observer {
     /** A transaction with all its retries. One that is still open ends with the run. */
-    record LoggedRequest(int workload, boolean readOnly, double start, double end, boolean succeeded, boolean conflict) {}
+    record LoggedRequest(int workload, boolean readOnly, double start, double end, boolean succeeded, boolean conflict, int endpoint) {
+boolean isPrompt() {
+return succeeded && end - start <= 1;
+}
+}
 
     final RunResult result;
     final double duration;
 
 /** The starts of the connection attempts that failed, hang, or took over a second, by connection. */
-final Map<Long, Double> badConnections = new LinkedHashMap<>();
+private final Map<Long, Double> badConnections = new LinkedHashMap<>();
 
     private final Map<Long, LoggedRequest> log = new LinkedHashMap<>();
 
@@ -41,24 +45,28 @@ final Map<Long, Double> badConnections = new LinkedHashMap<>();
         return log.values().stream().filter(each -> each.workload == workload && each.readOnly == readOnly).toList();
     }
 
-    /** Returns the longest of some recovery times. It is infinite if one has no end. */
+    long badConnectionsAfter(double time) {
+return badConnections.values().stream().filter(each -> each > time).count();
+}
+
+/** Returns the longest of some recovery times. It is infinite if one has no end. */
     static double rto(List<RecoveryTime> times) {
         return times.stream().mapToDouble(each -> each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY).max().orElse(0);
     }
 
     @Override
     public void offered(int workload, int region, long transaction, Plan plan, long now) {
-        log.put(transaction, new LoggedRequest(workload, plan.readOnly(), now / 1e9, duration, false, false));
+        log.put(transaction, new LoggedRequest(workload, plan.readOnly(), now / 1e9, duration, false, false, -1));
     }
 
     @Override
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
-        end(transaction, last.endedAt, succeeded && !last.wrongData, last.outcome.aborted());
+        end(transaction, last.endedAt, succeeded && !last.wrongData, last.outcome.aborted(), last.endpoint);
     }
 
     @Override
     public void finishedWithoutAttempt(long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
-        end(transaction, now, false, false);
+        end(transaction, now, false, false, -1);
     }
 
     @Override
@@ -73,8 +81,8 @@ final Map<Long, Double> badConnections = new LinkedHashMap<>();
         }
     }
 
-    private void end(long transaction, long now, boolean succeeded, boolean conflict) {
-        LoggedRequest open = log.get(transaction);
-        log.put(transaction, new LoggedRequest(open.workload, open.readOnly, open.start, now / 1e9, succeeded, conflict));
+    private void end(long transaction, long now, boolean succeeded, boolean conflict, int endpoint) {
+LoggedRequest open = log.get(transaction);
+        log.put(transaction, new LoggedRequest(open.workload, open.readOnly, open.start, now / 1e9, succeeded, conflict, endpoint));
     }
 }

@@ -109,6 +109,19 @@ public final class UserSystem {
         return withoutFaults + fault;
     }
 
+    /** Returns objectives for some types of disruption, sometimes an expectation, and sometimes replications. */
+    public String questions() {
+        List<String> objectives = new ArrayList<>();
+        for (String type : List.of("application", "infrastructure", "zone", "region")) {
+            if (choices.between(0, 2) > 0) {
+                objectives.add(type + ": {" + choices.any("rto: 2s, rpo: 0s", "rto: 20s, rpo: 0s", "rto: 1h, rpo: 48h", "rto: 25s", "rpo: 5s") + "}");
+            }
+        }
+        return (objectives.isEmpty() ? "" : "objectives: {" + String.join(", ", objectives) + "}\n")
+                + choices.any("", "", "", "", "expect: [rto < 15s]\n", "expect: [lost == 0]\n", "expect: [availability > 90%]\n")
+                + choices.any("", "", "", "", "repeat: 2\n");
+    }
+
     /** Returns the source of further faults for this system. */
     public UserFaults faults() {
         return new UserFaults(choices, architecture, twoRegions);

@@ -54,6 +54,11 @@ public record AssessmentRequest(
         return Optional.empty();
     }
 
+    /** Simulates the system without a fault, and returns the error if it cannot serve. The request must have no {@link #refusal}. */
+    public Optional<String> errorWithoutFault() {
+        return ServiceCheck.error(SystemFile.of(this));
+    }
+
     /** Returns the command that repeats the assessment. */
     String command() {
         String names = alternatives.stream().map(Architecture::name).collect(Collectors.joining(","));

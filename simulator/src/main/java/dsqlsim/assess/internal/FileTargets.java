@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.fault.Restore;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
@@ -94,8 +95,8 @@ final class FileTargets {
     }
 
     private static RunStyle style(FileFault own, boolean answered) {
-        if (own.isMistake()) {
-            return RunStyle.RESTORE;
+        if (own.isMistake() || own.fault().action() instanceof Restore) {
+ return RunStyle.RESTORE;
         }
         if (own.fault().action() instanceof MaintenanceAction) {
             return RunStyle.MAINTENANCE;

@@ -45,7 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts and makes none of its own. */
+/** Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts, except that it counts the RTO of a surge from its end. */
 final class MeasurementReader {
 
     private final Scenario scenario;
@@ -95,16 +95,18 @@ final class MeasurementReader {
         ServiceReturn service = ServiceReturn.of(fault);
         boolean ended = longest == null || longest.seconds() != null;
         Double rto = ended && fault.rtoUnknown() == null ? (Double) (longest == null ? 0 : longest.seconds()) : null;
-        Double back = service.after();
-        Degradation degradation = service.degradation();
+        Double back = isSum(longest) ? longest.seconds() : service.after();
+        String degradation = service.degradation() == null || isSum(longest) ? null : brief(service.degradation());
         Map<String, Double> parts = longest == null ? Map.of() : longest.parts();
         ObjectiveResult objective = fault.objective();
         Verdict rtoVerdict = objective == null ? null : objective.rtoVerdict();
         RunSample sample = outcome.sample();
         if (style == RunStyle.SURGE && rto != null) {
+            String during = degradation != null || rto == 0 ? degradation : "down for " + Figures.duration(rto);
             rto = Math.min(rto, afterRepair());
             back = Math.min(back, rto);
-            degradation = rto > back ? degradation : null;
+            degradation = during == null || (back > 0 && rto <= back) ? null
+                    : during + (rto == 0 ? ", only during the surge" : ", until " + Figures.duration(rto) + " after the surge");
             parts = Map.of();
             // The run's objective includes the surge. An outage that began late must not use that time.
             if (rtoVerdict == Verdict.MET) {
@@ -127,7 +129,7 @@ final class MeasurementReader {
         FailureEffect effect = new FailureEffect(
                 rto,
                 back,
-                degradation == null ? null : brief(degradation),
+                degradation,
                 simulated - fault.at(),
                 dataAtRisk(fault),
                 parts,
@@ -143,6 +145,11 @@ final class MeasurementReader {
                 outcome.seconds(),
                 null,
                 sample);
+    }
+
+    /** Returns true if several outages add up to a recovery time. */
+    private static boolean isSum(RecoveryTime time) {
+        return time != null && time.downtime() != null && time.downtime().longest() != null;
     }
 
     private double afterRepair() {
@@ -236,7 +243,7 @@ final class MeasurementReader {
                 cause.phase(),
                 cause.subject(),
                 outcome.shortfall() == null
-                        ? outage(result, fault, service)
+                        ? outage(service, cause.longest())
                         : "The run had " + outcome.shortfall() + ".",
                 loss(fault),
                 cause.unserved(),
@@ -285,8 +292,11 @@ final class MeasurementReader {
         return 2 * conflicts > all;
     }
 
-    private static String outage(RunResult result, FaultResult fault, ServiceReturn service) {
+    private String outage(ServiceReturn service, RecoveryTime longest) {
         boolean missedRto = fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED;
+        if (missedRto && isSum(longest)) {
+            return "Several outages add up to " + Figures.duration(longest.seconds()) + ".";
+        }
         return missedRto
                 ? service.sentence()
                 : String.join(" ", Judge.of(result).reasons());

@@ -30,6 +30,9 @@ final class StandardFailures {
     /** The roles that order the writes of an architecture. The first one that it has is crashed. */
     private static final List<String> WRITER_ROLES = List.of("adjudicator-leader", "writer", "database", "replica");
 
+    /** The other roles of single servers. Routers, control planes and backup stores are regional services. */
+    private static final List<String> OTHER_SERVERS = List.of("reader", "standby", "query-processor", "journal", "crossbar", "storage");
+
     /** In a rolling restart, each node is down for this long, and the next follows after the same time. */
     private static final long RESTART_SECONDS = 2;
 
@@ -130,17 +133,33 @@ final class StandardFailures {
         return WRITER_ROLES.stream().filter(roles::contains).findFirst().orElse(roles.get(0));
     }
 
+    /** Crashes one server of each kind. The writer comes first, and is shown if the others do no more harm. */
     private void addInstance() {
-        String role = writerRole();
-        if (system.is(Family.DSQL)) {
-            List<FailureTarget> leaders = shardLeaders(role);
-            add("instance", Disruption.INFRASTRUCTURE, leaders, leaders.get(0));
-            return;
+        List<FailureTarget> targets = new ArrayList<>(system.is(Family.DSQL) ? shardLeaders(writerRole()) : List.of(
+                crash(writerRole(), new YamlMap().put("role", writerRole()).put("zone", places.zoneNames(home).get(0)))));
+        for (String role : OTHER_SERVERS) {
+            // Only the readers of a global database differ by region.
+            for (String region : role.equals("reader") ? system.servingRegions() : List.of(home)) {
+                if (hasServer(role, region)) {
+                    targets.add(crash(role.replace('-', ' ') + (region.equals(home) ? "" : " in " + region),
+                            new YamlMap().put("role", role).put("region", region).put("pick", 0)));
+                }
+            }
         }
-        String zone = places.zoneNames(home).get(0);
-        YamlMap crash = writer.fault(
-                "instance", "crash", new YamlMap().put("role", role).put("zone", zone));
-        add("instance", Disruption.INFRASTRUCTURE, writer.target(role + " crashed", crash, writer.parsed(crash)));
+        add("instance", Disruption.INFRASTRUCTURE, targets, targets.get(0));
+    }
+
+    private boolean hasServer(String role, String region) {
+        return system.architecture().roles().contains(role) && switch (role) {
+            case "standby" -> !system.settings().text("self-managed.standby").equals("none");
+            case "reader" -> region.equals(home) ? system.settings().number("aurora.readers") > 0 : system.settings().text("aurora-global.headless").equals("off");
+            default -> true;
+        };
+    }
+
+    private FailureTarget crash(String server, YamlMap selector) {
+        YamlMap crash = writer.fault("instance", "crash", selector);
+        return writer.target(server + " crashed", crash, writer.parsed(crash));
     }
 
     /** Shards differ in their load, so a judged row crashes the leader of each. */
@@ -150,10 +169,9 @@ final class StandardFailures {
                 : 1;
         List<FailureTarget> targets = new ArrayList<>();
         for (int shard = 0; shard < shards; shard++) {
-            YamlMap crash = writer.fault(
-                    "instance", "crash", new YamlMap().put("role", role).put("shard", shard));
+            
             String leader = shards == 1 ? "shard leader" : "leader of shard " + shard;
-            targets.add(writer.target(leader + " crashed", crash, writer.parsed(crash)));
+            targets.add(crash(leader, new YamlMap().put("role", role).put("shard", shard)));
         }
         return targets;
     }

@@ -93,7 +93,7 @@ public record FailureOutcome(
         return fault.rtoUnknown() == null ? fault.findings().whyUnverified() : fault.rtoUnknown();
     }
 
-    /** Returns the longest outage of a fault; infinite if one has no end. */
+    /** Returns the downtime of a fault; infinite if it has no end. */
     static double downtimeSeconds(FaultResult fault) {
         return fault.rto().stream()
                 .mapToDouble(each -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
@@ -108,12 +108,11 @@ public record FailureOutcome(
         return exposure == null ? lost : Math.max(lost, exposure.seconds());
     }
 
-    /** Returns the longest downtime after a moment of the run; infinite if it had not ended. An earlier start does not count. */
+    /** Returns the downtime after a moment of the run; infinite if it had not ended. An earlier start does not count. */
     public double downtimeAfter(double moment) {
         return last.trial().away().stream()
                 .mapToDouble(each -> Math.max(0, each.to() - Math.max(each.from(), moment)))
-                .max()
-                .orElse(0);
+.sum();
     }
 
     /** Returns true if the database was restored from a backup that is older than the run. */

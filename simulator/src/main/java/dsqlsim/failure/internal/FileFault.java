@@ -41,11 +41,10 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
         List<FileFault> causes = List.copyOf(all);
         for (int i = 0; i < faults.size(); i++) {
             Fault order = faults.get(i);
-            boolean restores = order.action() instanceof Restore;
-            Optional<FileFault> cause = isOrder(order) ? latest(causes, order.atNanos(), restores) : Optional.empty();
+            Optional<FileFault> cause = isOrder(order) ? cause(causes, order.atNanos(), order.action() instanceof Restore) : Optional.empty();
             if (cause.isPresent()) {
                 cause.get().responses.add(i);
-            } else if (order.action() instanceof Operate) {
+            } else if (isOrder(order)) {
                 all.add(new FileFault(i, order, List.of(), List.of()));
             }
         }
@@ -59,10 +58,7 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
             }
             // A step that waits for another belongs to the same runbook.
             if (steps.get(i).after() == null) {
-                long at = steps.get(i).atNanos();
-                cause = order.action().equals(Restore.NAME)
-                        ? latest(causes, at, true).or(() -> latest(causes, at, false))
-                        : latest(causes, at, false);
+                cause = cause(causes, steps.get(i).atNanos(), order.action().equals(Restore.NAME));
             }
             if (cause.isPresent()) {
                 cause.get().operations.add(i);
@@ -74,6 +70,11 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
 
     static boolean isOrder(Fault fault) {
         return fault.action() instanceof Operate || fault.action() instanceof Restore;
+    }
+
+    /** Returns the fault to which an order responds. A restore responds to a mistake if there is one. */
+    private static Optional<FileFault> cause(List<FileFault> causes, long atNanos, boolean restores) {
+        return latest(causes, atNanos, restores).or(() -> latest(causes, atNanos, false));
     }
 
     /** Returns the latest mistake, or the latest other fault, that is active at a time. */

@@ -59,7 +59,7 @@ public final class LabAssessment implements AssessmentListener {
         }
         this.request = new AssessmentRequest(
                 scenario, scenario.seed(), alternatives, AssessmentRequest.AS_WRITTEN, AssessmentRequest.AS_WRITTEN);
-        Optional<String> reason = request.refusal();
+        Optional<String> reason = request.refusal().or(request::errorWithoutFault);
         if (reason.isPresent()) {
             throw refusal(path, reason.get());
         }

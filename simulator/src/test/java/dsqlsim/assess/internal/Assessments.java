@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.PassStatus;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Verdict;
@@ -16,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Scenarios and assessments for the tests of this package. */
-final class Assessments {
+public final class Assessments {
     /** The override with which one clear run passes. Tests of other things than the verdict use it to save time. */
     static final String FEW_RUNS = "measure.pass-share=75%";
 
@@ -64,6 +65,12 @@ final class Assessments {
 
     static Trials trials() {
         return new Trials(CellRun::simulate, Tasks.IN_TURN, () -> {});
+    }
+
+    /** Returns the status of one row, from few runs. */
+    public static PassStatus statusOfRow(String text, String failure) {
+        SystemFile system = system(text, FEW_RUNS);
+        return PassStatus.of(TargetTrial.worst(trials().row(system, row(system, failure))).measured().verdict());
     }
 
     /** Runs the first target of a row until its verdict is settled. */

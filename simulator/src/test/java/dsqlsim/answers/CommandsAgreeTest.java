@@ -1,0 +1,71 @@
+package dsqlsim.answers;
+
+import dsqlsim.cli.CommandAnswer;
+import java.util.ArrayList;
+import dsqlsim.assess.internal.Assessments;
+import dsqlsim.scenario.InvalidScenario;
+import java.util.List;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.RunResult;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static dsqlsim.answers.UserSystem.FAULT_AT;
+import static dsqlsim.answers.UserSystem.HOME;
+
+import dsqlsim.testing.Campaign;
+
+/**
+ * {@code compare} and {@code assess} judge a failure as {@code run} does, if the runs are far from the objective. The objectives are
+ * shorter than the time of the operator whom only those commands add.
+ */
+@Tag("slow")
+class CommandsAgreeTest implements AnswerProperty {
+    private static final String FEW_RUNS = "measure.pass-share=75%";
+    private static final int SEEDS = 4;
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(12, 150, 1000)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        int limit = Integer.parseInt(system.choices.any("3", "10", "45"));
+        String objectives = UserSystem.objectives("rto: " + limit + "s");
+        String text = system.withFault() + objectives;
+        PassStatus compared = CommandAnswer.of(text, "compare", "--as-written", "--architectures", system.architecture, "--set", FEW_RUNS).badge();
+        requireAgreement("compare", compared, text, limit);
+        requireAgreement("assess", Assessments.statusOfRow(text, "first"), text, limit);
+
+        // A standard row speaks for every failure of its kind.
+        String row = system.choices.any("instance", "instance", "zone");
+        if (Assessments.statusOfRow(system.withoutFaults() + objectives, row) == PassStatus.PASS) {
+            Stream<String> failures = row.equals("zone")
+                    ? Stream.of("a", "b", "c").map(each -> "zone-outage: " + HOME + each)
+                    : system.faults().servers().stream().map(each -> "crash: {role: " + each + ", pick: 0}");
+            for (String each : failures.toList()) {
+                requireAgreement(row + " with " + each, PassStatus.PASS,
+                        system.withoutFaults() + objectives + "faults: [{at: " + FAULT_AT + "s, " + each + "}]", limit);
+            }
+        }
+    }
+
+    /** Fails if every run clearly contradicts a status. */
+    private static void requireAgreement(String subject, PassStatus status, String text, int limit) throws InvalidScenario {
+        List<Double> downtimes = new ArrayList<>();
+        for (int seed = 1; seed <= (status == PassStatus.FAIL ? 3 * SEEDS : SEEDS); seed++) {
+            RunResult run = new LoggedRun(text, "seed=" + seed, "duration=" + (status == PassStatus.FAIL ? "6m" : "2m")).result;
+            double rto = LoggedRun.rto(run.faults().get(0).rto());
+            boolean contradicts = status == PassStatus.FAIL
+                    ? PassStatus.of(run) == PassStatus.PASS && rto < 0.5 * limit
+                    : PassStatus.of(run) == PassStatus.FAIL && rto > 1.5 * limit;
+            if (!contradicts) {
+                return;
+            }
+            downtimes.add(rto);
+        }
+        throw new AssertionError(subject + ": " + status + " for an RTO of " + limit + " s, but run gives " + downtimes);
+    }
+}

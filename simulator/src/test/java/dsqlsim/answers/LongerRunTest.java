@@ -1,0 +1,48 @@
+package dsqlsim.answers;
+
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.report.FaultResult;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import dsqlsim.report.Verdict;
+import static org.assertj.core.api.Assertions.assertThat;
+import static dsqlsim.answers.UserSystem.DURATION;
+import static org.assertj.core.api.Assertions.within;
+
+import dsqlsim.answers.LoggedRun.LoggedRequest;
+import dsqlsim.testing.Campaign;
+
+/** A longer run changes no settled figure. A figure is settled if the longer run serves every further request. */
+@Tag("slow")
+class LongerRunTest implements AnswerProperty {
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(40, 500, 5000)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        String text = system.withFault() + UserSystem.objectives("rto: 30s, rpo: 10s");
+        FaultResult shorter = new LoggedRun(text).result.faults().get(0);
+        LoggedRun run = new LoggedRun(text, "duration=" + (DURATION + 80) + "s");
+        FaultResult longer = run.result.faults().get(0);
+
+        if (shorter.objective() != null && shorter.objective().rtoVerdict() == Verdict.MISSED) {
+            assertThat(longer.objective().rtoVerdict()).as("a missed RTO").isEqualTo(Verdict.MISSED);
+        }
+        List<LoggedRequest> further = run.requests().stream().filter(each -> each.end() > DURATION - 25 && each.start() < run.duration - 1).toList();
+        if (!further.stream().allMatch(LoggedRequest::isPrompt) || run.badConnectionsAfter(DURATION - 25) > 0) {
+            return;
+        }
+        assertThat(longer.rtoUnknown()).isEqualTo(shorter.rtoUnknown());
+        assertThat(LoggedRun.rto(longer.rto())).as("RTO").isCloseTo(LoggedRun.rto(shorter.rto()), within(0.01));
+
+        // Regions that both take writes keep diverging while a fault lasts.
+        long writers = further.stream().filter(each -> !each.readOnly()).map(LoggedRequest::endpoint).distinct().count();
+        if (writers < 2 || longer.healed() != null) {
+            assertThat(FailureOutcome.dataAtRiskSeconds(longer)).as("data at risk").isCloseTo(FailureOutcome.dataAtRiskSeconds(shorter), within(0.01));
+        }
+    }
+}

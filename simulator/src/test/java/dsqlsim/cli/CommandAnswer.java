@@ -1,0 +1,38 @@
+package dsqlsim.cli;
+
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import dsqlsim.report.PassStatus;
+import java.nio.file.Path;
+import java.io.PrintWriter;
+import java.util.stream.Stream;
+import java.io.StringWriter;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+/** The outputs of a command for a scenario. Only {@code run} has a JUnit file. */
+public record CommandAnswer(int status, String text, String junit) {
+    public static CommandAnswer of(String scenario, String command, String... options) throws IOException {
+        Path file = Files.writeString(Files.createTempFile("system", ".yaml"), scenario);
+        Path junit = Files.createTempFile("junit", ".xml");
+        try {
+            List<String> arguments = new ArrayList<>(List.of(command, file.toString(), "--threads", "1"));
+            arguments.addAll(command.equals("run") ? List.of("--junit", junit.toString()) : List.of());
+            arguments.addAll(List.of(options));
+            StringWriter out = new StringWriter();
+            StringWriter err = new StringWriter();
+            int status = Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
+            assertThat(status).as("%s: %s", command, err).isIn(0, 1, 3);
+            return new CommandAnswer(status, out.toString(), Files.readString(junit));
+        } finally {
+            Files.delete(file);
+            Files.delete(junit);
+        }
+    }
+
+    public PassStatus badge() {
+        return Stream.of(PassStatus.values()).filter(each -> text.startsWith(each.label())).findFirst().orElseThrow(() -> new AssertionError(text));
+    }
+}
