@@ -229,7 +229,7 @@ final class RecoverySeries {
                     new OutageFinder(requests.grid(), windows, requests.normal(), requests.withinNanos(), end);
             measurement.result.find(requests.lapses(), measurement.rules.servedShare(), !carriesConnections());
             if (stalls != null) {
-                measurement.result.include(requests.stalls(stalls, before.rate()));
+                measurement.result.include(requests.stalls(stalls));
             }
         }
     }

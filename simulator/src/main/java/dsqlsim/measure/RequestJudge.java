@@ -109,8 +109,8 @@ final class RequestJudge {
     }
 
     /** Returns those stalls of the series that count by this judge's rules. The run must be over. */
-    List<Period> stalls(StallFinder finder, double usualRate) {
-        return finder.stalls(windows, limits.marginNanos, slow, usualRate);
+    List<Period> stalls(StallFinder finder) {
+        return finder.stalls(windows, limits.marginNanos, slow);
     }
 
     /** The requests that describe the system without faults: the last ones before the first fault if those mostly failed. */

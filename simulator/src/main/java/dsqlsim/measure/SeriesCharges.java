@@ -6,12 +6,12 @@ import java.util.List;
 import dsqlsim.measure.Attribution.Charge;
 
 /** The outages of one series that are charged to a fault, in the order of time. The outages of one occurrence of the fault add up. */
-record SeriesCharges(RecoverySeries series, List<Charge> charges, MeasurePlan.FaultEntry fault) {
-    /** Returns the outages of each occurrence. A random fault stands for many failures, so each of its outages is judged alone. */
+record SeriesCharges(RecoverySeries series, List<Charge> charges) {
+    /** Returns the outages of each occurrence.  */
     List<List<Charge>> occurrences() {
         List<List<Charge>> all = new ArrayList<>();
         for (int i = 0; i < charges.size(); i++) {
-            if (i == 0 || fault.kind().equals("random") || !charges.get(i).causes().get(0).equals(charges.get(i - 1).causes().get(0))) {
+            if (i == 0 ||  !charges.get(i).causes().get(0).equals(charges.get(i - 1).causes().get(0))) {
                 all.add(new ArrayList<>());
             }
             all.get(all.size() - 1).add(charges.get(i));

@@ -19,7 +19,10 @@ final class StallFinder {
         /** The time for which the preceding success used its connection, without the client's work. */
         long serviceNanos;
 
-        /** The span of the waits and failures in the gap. */
+        /** The successes per second up to the gap. */
+ double rate;
+
+/** The span of the waits and failures in the gap. */
         long from = FaultWindows.NEVER;
 
         long to;
@@ -40,6 +43,7 @@ final class StallFinder {
     private final List<SuccessGap> gaps = new ArrayList<>();
 
     private SuccessGap current = new SuccessGap();
+private long successes;
 
     /** {@code marginNanos} is the smallest latency margin of any objective. */
     StallFinder(long marginNanos) {
@@ -58,23 +62,32 @@ final class StallFinder {
         }
         long due = Math.min(now, attempt.startedAt + workNanos);
         boolean succeeded = attempt.outcome == Outcome.COMMITTED && !attempt.wrongData;
+        long began = Math.max(attempt.startedAt, attempt.beganAt);
         if (!succeeded || now - due > marginNanos) {
-            current.include(due, now);
-            for (int i = gaps.size() - 1; i >= 0 && gaps.get(i).endNanos > due; i--) {
-                gaps.get(i).include(due, now);
+            // An attempt that hangs while others succeed says nothing about the later gaps.
+            long overdue = began + workNanos + marginNanos;
+            for (int i = gaps.size(); i >= 0 && gap(i).endNanos > due; i--) {
+                if (gap(i).startNanos <= overdue) {
+                    gap(i).include(due, now);
+                }
             }
         }
         if (succeeded) {
-            long began = Math.max(attempt.startedAt, attempt.beganAt);
             long serviceNanos = now - began - workNanos;
             // A prompt transaction shows that the database has served since it began.
             close(serviceNanos <= marginNanos ? began : now);
             current.startNanos = now;
+ successes++;
+current.rate = successes * 1e9 / Math.max(1, now);
             current.serviceNanos = serviceNanos;
         }
     }
 
-    private void close(long endNanos) {
+    private SuccessGap gap(int index) {
+return index == gaps.size() ? current : gaps.get(index);
+}
+
+private void close(long endNanos) {
         if (endNanos - current.startNanos > marginNanos) {
             if (!gaps.isEmpty() && gaps.get(gaps.size() - 1).nanos() <= marginNanos) {
                 gaps.remove(gaps.size() - 1);
@@ -86,12 +99,8 @@ final class StallFinder {
         current.from = FaultWindows.NEVER;
     }
 
-    /**
-     * Returns the stalls after the first fault that ended, and that exceed those of normal operation by more than a margin.
-     *
-     * @param rate the usual requests per second
-     */
-    List<Period> stalls(FaultWindows windows, long withinNanos, SlowPeriods slow, double rate) {
+    /** Returns the stalls after the first fault that ended, and that exceed those of normal operation by more than a margin. */
+    List<Period> stalls(FaultWindows windows, long withinNanos, SlowPeriods slow) {
         long normalNanos = 0;
         List<Period> stalls = new ArrayList<>();
         for (SuccessGap gap : gaps) {
@@ -99,7 +108,7 @@ final class StallFinder {
             if (to <= windows.next(0)) {
                 // The first gap includes the opening of the pool.
                 normalNanos = gap.startNanos == 0 ? 0 : Math.max(normalNanos, gap.nanos());
-            } else if (gap.nanos() > withinNanos + 2 * normalNanos && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap, rate))) {
+            } else if (gap.nanos() > withinNanos + Math.min(withinNanos, gap.serviceNanos) + 2 * normalNanos && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 long injected = windows.last(gap.from);
                 boolean sinceFault = injected >= gap.startNanos - withinNanos && gap.from - injected < RULES.lastingNanos();
                 stalls.add(new Period(sinceFault ? injected : gap.from, to));
@@ -109,7 +118,7 @@ final class StallFinder {
     }
 
     /** Slow service has gaps too: as long as a transaction if clients run in step, and by chance if requests are rare. */
-    private static boolean isUsualWhenSlow(SuccessGap gap, double rate) {
-        return gap.nanos() <= RULES.latencySpread() * gap.serviceNanos || rate * gap.nanos() / 1e9 <= RULES.significance();
+    private static boolean isUsualWhenSlow(SuccessGap gap) {
+        return gap.nanos() <= RULES.latencySpread() * gap.serviceNanos || gap.rate * gap.nanos() / 1e9 <= RULES.significance();
     }
 }

@@ -65,7 +65,8 @@ final class FaultExposures {
         if (takenOver && cause == null && current != null) {
             // The failover itself gave up commits. Like its measured loss, that belongs to the fault that it responds
             // to.
-            cause = widestSince(0) == null ? answered : widestSince(0);
+            Occurrence widest = widestSince(0);
+            cause = widest == null || (answered != null && isWider(answered, widest)) ? answered : widest;
             unsafe = current;
             ofFailover = cause == null
                     ? new RpoExposure(current.seconds(), RpoExposure.REPLICATION_LAG, current.setting())
@@ -132,7 +133,7 @@ final class FaultExposures {
     private Occurrence widestSince(long nanos) {
         Occurrence widest = null;
         for (Occurrence each : active) {
-            boolean wider = widest == null || each.action.disruption().compareTo(widest.action.disruption()) > 0;
+            boolean wider = widest == null || isWider(each, widest);
             if (each.at >= nanos && wider && !(each.action instanceof Operate)) {
                 widest = each;
             }
@@ -140,7 +141,11 @@ final class FaultExposures {
         return widest;
     }
 
-    /** Must be called when the run has ended. */
+    private static boolean isWider(Occurrence one, Occurrence other) {
+return one.action.disruption().compareTo(other.action.disruption()) > 0;
+}
+
+/** Must be called when the run has ended. */
     void finish(long now) {
         settle(now);
         if (cause != null

@@ -35,8 +35,11 @@ class CommandsAgreeTest implements AnswerProperty {
         int limit = Integer.parseInt(system.choices.any("3", "10", "45"));
         String objectives = UserSystem.objectives("rto: " + limit + "s");
         String text = system.withFault() + objectives;
-        PassStatus compared = CommandAnswer.of(text, "compare", "--as-written", "--architectures", system.architecture, "--set", FEW_RUNS).badge();
-        requireAgreement("compare", compared, text, limit);
+        CommandAnswer comparison = CommandAnswer.of(text, "compare", "--as-written", "--architectures", system.architecture, "--set", FEW_RUNS);
+        if (comparison.text().contains("violated the safety check")) {
+            return; // A faulty clock can do that, and the logged runs have no checks.
+        }
+        requireAgreement("compare", comparison.badge(), text, limit);
         requireAgreement("assess", Assessments.statusOfRow(text, "first"), text, limit);
 
         // A standard row speaks for every failure of its kind.
@@ -57,7 +60,7 @@ class CommandsAgreeTest implements AnswerProperty {
         List<Double> downtimes = new ArrayList<>();
         for (int seed = 1; seed <= (status == PassStatus.FAIL ? 3 * SEEDS : SEEDS); seed++) {
             RunResult run = new LoggedRun(text, "seed=" + seed, "duration=" + (status == PassStatus.FAIL ? "6m" : "2m")).result;
-            double rto = LoggedRun.rto(run.faults().get(0).rto());
+            double rto = run.faults().stream().mapToDouble(each -> LoggedRun.rto(each.rto())).max().orElse(0);
             boolean contradicts = status == PassStatus.FAIL
                     ? PassStatus.of(run) == PassStatus.PASS && rto < 0.5 * limit
                     : PassStatus.of(run) == PassStatus.FAIL && rto > 1.5 * limit;

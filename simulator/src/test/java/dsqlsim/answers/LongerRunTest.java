@@ -25,9 +25,14 @@ class LongerRunTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         String text = system.withFault() + UserSystem.objectives("rto: 30s, rpo: 10s");
-        FaultResult shorter = new LoggedRun(text).result.faults().get(0);
+        List<FaultResult> faults = new LoggedRun(text).result.faults();
         LoggedRun run = new LoggedRun(text, "duration=" + (DURATION + 80) + "s");
-        FaultResult longer = run.result.faults().get(0);
+        for (int i = 0; i < faults.size(); i++) {
+            requireSettled(faults.get(i), run.result.faults().get(i), run);
+        }
+    }
+
+    private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run) {
 
         if (shorter.objective() != null && shorter.objective().rtoVerdict() == Verdict.MISSED) {
             assertThat(longer.objective().rtoVerdict()).as("a missed RTO").isEqualTo(Verdict.MISSED);

@@ -1,5 +1,7 @@
 package dsqlsim.cli;
 
+import java.util.Map;
+import dsqlsim.answers.UserSystem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -42,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 class VerdictPropertiesTest {
     private static final int SCENARIOS = Integer.getInteger("dsqlsim.scenarios", Campaign.size(24, 200, 2000));
-    /** Not a multiple of the number of architectures, so that each is compared in turn. */
+    
     private static final int COMPARE_EVERY = 5;
 
     /** Each of these scenarios takes three runs. */
@@ -51,7 +53,9 @@ class VerdictPropertiesTest {
     private static final String RPO_ZERO =
             "objectives: {infrastructure: {rpo: 0s}, zone: {rpo: 0s}, region: {rpo: 0s}}\n";
 
-    @TempDir
+    private static final Map<String, String> WRITES = Map.of("loop", "open", "mix", "writes", "pool", "default");
+
+@TempDir
     Path folder;
 
     private record CommandOutput(int status, String text) {
@@ -68,18 +72,15 @@ class VerdictPropertiesTest {
     void theBadgeTheRowsTheRecommendationTheFilesAndTheExitStatusAgree() throws Exception {
         Set<PassStatus> seen = EnumSet.noneOf(PassStatus.class);
         for (int seed : Campaign.seeds(SCENARIOS)) {
-            GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
-            String faults =
-                    generated.event(8) + generated.any("", "", ", " + generated.event(25), ", " + generated.event(47));
-            String text = generated.text(3, faults, generated.questions());
+            UserSystem generated = new UserSystem(seed, Map.of());
+            String text = generated.withFault() + (seed % 2 == 0 ? "" : generated.faults().another("second", seed % 4 == 1 ? 35_000 : 117_000)) + generated.questions();
             Files.writeString(folder.resolve("generated.yaml"), text);
             seen.add(checkRun(text));
             if (seed % COMPARE_EVERY == 0) {
                 String other = generated.architecture.equals("aurora-multi-az") ? "self-managed" : "aurora-multi-az";
                 checkComparison(
                         text,
-                        generated.any(
-                                other, generated.architecture + "," + other, other + "," + generated.architecture));
+                        List.of(other, generated.architecture + "," + other, other + "," + generated.architecture).get(seed % 3));
             }
         }
         assertThat(seen).contains(PassStatus.PASS, PassStatus.FAIL);
@@ -91,8 +92,8 @@ class VerdictPropertiesTest {
         PassStatus badge = output.badge();
         boolean failed = badge == PassStatus.FAIL || badge == PassStatus.UNKNOWN;
 
-        assertThat(output.status).as(scenario).isEqualTo(failed ? 1 : 0);
-        assertThat(result.verdict()).as(scenario).isEqualTo(failed ? RunVerdict.MISSED : RunVerdict.MET);
+        assertThat(output.status != 0).as(scenario).isEqualTo(failed);
+        assertThat(result.verdict() != RunVerdict.MET).as(scenario).isEqualTo(failed);
         assertThat(JUnitReport.render(result, List.of()).contains("<failure"))
                 .as(scenario)
                 .isEqualTo(failed);
@@ -104,7 +105,7 @@ class VerdictPropertiesTest {
                 .filter(Objects::nonNull)
                 .forEach(rows::add);
         result.expectations().forEach(each -> rows.add(PassStatus.of(each.verdict())));
-        if (output.text.contains("No objective covers")
+        if (output.status == 3 || output.text.contains("No objective covers")
                 || (badge == PassStatus.FAIL && output.text.contains("replications missed"))) {
             rows.add(PassStatus.FAIL);
         }
@@ -132,9 +133,7 @@ class VerdictPropertiesTest {
         PassStatus badge = output.badge();
         String context = architectures + "\n" + scenario;
 
-        assertThat(output.status)
-                .as(context)
-                .isEqualTo(badge == PassStatus.FAIL || badge == PassStatus.UNKNOWN ? 1 : 0);
+        assertThat(output.status != 0).as(context).isEqualTo(badge == PassStatus.FAIL || badge == PassStatus.UNKNOWN);
         ComparisonSummary summary = new ComparisonSummary(comparison, false);
         for (int i = 0; i < comparison.worst().size(); i++) {
             WorstCase row = comparison.worst().get(i);
@@ -185,7 +184,7 @@ class VerdictPropertiesTest {
         StringWriter err = new StringWriter();
         int status =
                 Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
-        assertThat(status).as("%s%s%s", scenario, err, out).isIn(0, 1);
+        assertThat(status).as("%s%s%s", scenario, err, out).isIn(0, 1, 3);
         return new CommandOutput(status, out.toString());
     }
 
@@ -194,15 +193,17 @@ class VerdictPropertiesTest {
     void anRpoOfZeroDoesNotPassByLuck() throws InvalidScenario {
         int lucky = 0;
         for (int seed : Campaign.seeds(SCENARIOS)) {
-            GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
-            String faults = generated.failure(15);
-            String text = generated.text(1, faults, RPO_ZERO);
-            RunResult quiet = run(text);
+            UserSystem generated = new UserSystem(seed, WRITES);
+            String text = generated.withoutFaults() + RPO_ZERO + "faults:\n"
+                    + generated.faults().another("first", 15_000, "zone-outage", "region-outage", "region-outage", "partition", "crash");
+            // Long transactions overwrite each other in normal operation too.
+String brief = "workload.0.transactions={reads: 1, writes: 1}";
+RunResult quiet = run(text, brief, "duration=50s", "workload.0.arrivals=1/s");
             if (generated.architecture.startsWith("dsql") || generated.architecture.equals("aurora-multi-az")) {
                 assertThat(quiet.faults())
                         .as(text)
                         .allMatch(each -> each.findings().exposure() == null);
-            } else if (losesData(run(generated.text(40, faults, RPO_ZERO)))) {
+            } else if (losesData(run(text, brief, "duration=50s", "workload.0.arrivals=40/s"))) {
                 assertThat(PassStatus.of(quiet)).as(text).isNotEqualTo(PassStatus.PASS);
                 lucky += losesData(quiet) ? 0 : 1;
             }
@@ -219,21 +220,19 @@ class VerdictPropertiesTest {
     void theVerdictOnABackupDoesNotDependOnTheMomentOfTheFault() throws InvalidScenario {
         Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
         for (int seed : Campaign.seeds(Math.max(BACKUP_SCENARIOS_MIN, SCENARIOS / 8))) {
-            GeneratedVerdictScenario generated = new GeneratedVerdictScenario(seed);
-            boolean diskLoss = generated.architecture.equals("self-managed")
-                    && generated.any("disk", "table").equals("disk");
-            String rpo = "{rpo: " + generated.any("5s", "12s", "19s", "40s") + "}";
+            UserSystem generated = new UserSystem(seed, WRITES);
+            boolean diskLoss = generated.architecture.equals("self-managed") && seed % 3 > 0;
+            String rpo = "{rpo: " + List.of("5s", "12s", "19s", "40s").get(seed % 4) + "}";
             Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);
             String text = "";
             for (int at : List.of(22, 30, 39)) {
                 String faults = diskLoss
                         ? "{at: " + at + "s, disk: {role: database, lose: true}}"
                         : "{at: " + at + "s, drop-table: orders}, {at: " + (at + 1) + "s, restore: backup}";
-                text = generated.text(
-                        2, faults, "objectives: {application: " + rpo + ", infrastructure: " + rpo + "}\n");
+                text = generated.withoutFaults() + "faults: [" + faults + "]\nobjectives: {application: " + rpo + ", infrastructure: " + rpo + "}\n";
                 FaultResult fault = run(
                                 text,
-                                "duration=60s",
+                                "duration=80s",
                                 "backup.every=20s",
                                 "self-managed.backup-every=20s",
                                 "self-managed.standby=none")

@@ -200,7 +200,20 @@ class MisleadingVerdictsTest {
 
     @Test
     void theBacklogOfAPartitionIsNotChargedToAnOlderFault() throws InvalidScenario {
-        RunResult result = new ObservedRun(new GeneratedOutage(1205).withBothFaults()).trial.result();
+        RunResult result = new ObservedRun("""
+                dsqlsim: 1
+                duration: 75s
+                warmup: 1s
+                seed: 1205
+                topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2], shards: 1, partitions: 1}
+                settings: {adjudicator.promise-interval: 200ms, membership.stable-time: 10s, aurora-global.failover-time: 10s}
+                workload:
+                  - {name: orders, arrivals: 8/s, transactions: {reads: 1, writes: 1}, timeout: 2s, retry: none, keys: {space: 3}, routing: {failover: [us-east-2]}}
+                objectives: {application: {rto: 30s, rpo: 0s, within: 1s}, infrastructure: {rto: 30s, rpo: 0s, within: 1s}, zone: {rto: 30s, rpo: 0s, within: 1s}, region: {rto: 30s, rpo: 0s, within: 1s}}
+                faults:
+                  - {id: first, at: 15000ms, zone-outage: us-east-1a}
+                  - {id: second, at: 37921ms, for: 15s, partition: {isolate: [us-east-1], clients: true}}
+                """).trial.result();
 
         assertThat(fault(result, "first").rpo().overwritten()).isZero();
         assertThat(fault(result, "second").rpo().overwritten()).isPositive();

@@ -1,5 +1,7 @@
 package dsqlsim.measure;
 
+import java.util.Objects;
+import dsqlsim.answers.UserSystem;
 import static dsqlsim.measure.OutageOracle.NEVER;
 import static dsqlsim.measure.Run.MS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class OutagePropertiesTest {
     private static final int FROM = Integer.getInteger("dsqlsim.outage.from", 0);
     private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(36, 300, 2_000));
-    private static final long FAULT = GeneratedOutage.FIRST_AT * 1_000 * MS;
+    private static final long FAULT = UserSystem.FAULT_AT * 1_000 * MS;
     private static final long END = 75_000 * MS;
     /** Two measurements of one outage differ by the latency margin and the gaps between requests. */
     private static final double EDGE_SECONDS = 2.5;
@@ -49,6 +51,11 @@ class OutagePropertiesTest {
             "dns", List.of(EventTypes.REROUTED),
             "reroute", List.of(EventTypes.REROUTED));
 
+    /** The oracle judges a single series of an open loop. */
+    private static final Map<String, String> ONE_SERIES = Map.of("loop", "open", "mix", "writes", "workloads", "one", "application", "external");
+
+    private static final String[] KINDS = {"zone-outage", "region-outage", "partition", "crash", "pause", "connection-failure"};
+
     private int outages;
     private int partial;
     private int controlled;
@@ -58,20 +65,27 @@ class OutagePropertiesTest {
         List<String> failures = new ArrayList<>();
         for (int seed = FROM; seed < FROM + RUNS; seed++) {
             Campaign.running("seed " + seed);
-            GeneratedOutage scenario = new GeneratedOutage(seed);
-            ObservedRun one = new ObservedRun(scenario.withFirstFault());
-            ObservedRun both = new ObservedRun(scenario.withBothFaults());
+            UserSystem system = new UserSystem(seed, ONE_SERIES);
+            SplittableRandom random = new SplittableRandom(-seed);
+            boolean strict = random.nextInt(4) > 0;
+            String[] kinds = system.architecture.startsWith("dsql") && random.nextInt(4) == 0 ? new String[] {"conflict"} : KINDS;
+            String first = system.withoutFaults() + UserSystem.objectives("rto: " + random.nextInt(5, 31) + "s, rpo: 0s" + (strict ? ", within: 1s" : ""))
+                    + "faults:\n" + system.faults().another("first", (int) (FAULT / MS), kinds);
+            String text = first + (random.nextInt(4) == 0 ? "  - {id: second, at: " + random.nextInt(20, 40) + "s, for: 15s, load: {factor: x1}}\n"
+                    : system.faults().another("second", (int) (FAULT / MS) + random.nextInt(200, 30_000), KINDS));
+            ObservedRun one = new ObservedRun(first, "duration=75s", "warmup=1s");
+            ObservedRun both = new ObservedRun(text, "duration=75s", "warmup=1s");
             try {
                 anotherFaultDoesNotWorsenTheFirst(one.trial.result(), both.trial.result());
                 healthyTrafficHidesNoOutage(one.ops(), seed);
                 phasesAddUpAndHappened(one);
                 phasesAddUpAndHappened(both);
-                if (scenario.strict) {
+                if (strict) {
                     theOracleAgrees(one);
                     noPassHidesALongOutage(both);
                 }
             } catch (AssertionError e) {
-                failures.add("seed " + seed + ": " + e.getMessage() + "\n" + scenario.withBothFaults());
+                failures.add("seed " + seed + ": " + e.getMessage() + "\n" + text);
             }
         }
         assertThat(failures).isEmpty();
@@ -178,7 +192,7 @@ class OutagePropertiesTest {
                     assertThat(ServiceReturn.of(time).after())
                             .as("return of %s", time)
                             .isBetween(0.0, time.seconds() + 1e-6);
-                    if (isOfThisRun(time)) {
+                    if (isOfThisRun(time) && time.downtime().longest() == null) {
                         time.parts()
                                 .keySet()
                                 .forEach(phase -> assertThat(happened(phase, time, run))
@@ -235,7 +249,7 @@ class OutagePropertiesTest {
         for (RecoveryTime time : run.trial.result().faults().get(0).workloadRto()) {
             if (time.downtime() != null) {
                 long from = (long) (time.from() * 1e9);
-                long to = time.recovered() ? from + (long) (time.seconds() * 1e9) : NEVER;
+                long to = time.recovered() ? from + (long) (Objects.requireNonNullElse(time.downtime().longest(), time.seconds()) * 1e9) : NEVER;
                 assertThat(oracle.unservedShare(from - 1_000 * MS, to == NEVER ? to : to + 1))
                         .as("unserved share in %s", time)
                         .isGreaterThan(0.01);

@@ -178,7 +178,7 @@ final class StandardFailures {
 
     /**
      * The first zone of a region holds its leader or writer, and the second holds the first reader or standby. Other zones hold less,
-     * unless an application runs only there.
+     * unless a workload runs only there.
      */
     private void addZones() {
         List<String> zones = new ArrayList<>();
@@ -187,7 +187,7 @@ final class StandardFailures {
             places.zoneNames(region).stream().limit(hasStandby ? 2 : 1).forEach(zones::add);
         }
         system.scenario().workloads().stream()
-                .filter(FasterLoadBalancer::isInOneZone)
+                .filter(each -> each.zone() != null)
                 .forEach(each -> zones.add(each.zone()));
         Map<String, YamlMap> faults = new LinkedHashMap<>();
         zones.forEach(zone -> faults.put(zone + " lost", writer.fault("zone", "zone-outage", zone)));

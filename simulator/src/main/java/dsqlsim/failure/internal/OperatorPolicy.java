@@ -155,13 +155,14 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
                 .anyMatch(each -> each.region() != null && (region == null || region.equals(each.region())));
     }
 
-    /** A failover to where the writer already is would be an outage of its own. */
+    /** Removes the orders that would move the writer to its own region. A failover there promotes a reader, and stays unless another region fails. */
     private static Scenario withoutIdle(Scenario scenario) {
         List<Fault> kept = new ArrayList<>(scenario.faults());
         String writer = home(scenario);
         for (Fault each : orders(scenario)) {
             String to = ((Operate) each.action()).to().region();
-            if (to.equals(writer)) {
+            boolean elsewhere = scenario.topology().places().fullRegionNames().stream().anyMatch(region -> !region.equals(to) && strikes(scenario, region));
+            if (to.equals(writer) && (elsewhere || !each.kind().equals("failover"))) {
                 kept.remove(each);
             }
             writer = to;
