@@ -8,7 +8,8 @@
  *   <li><b>Requests to outages.</b> {@code RecoveryTimes} sorts requests into one {@code RecoverySeries} per region, workload,
  *       transaction type and endpoint. {@code RequestJudge} decides whether each request was served and counts it in a
  *       {@code ServiceGrid}; {@code RequestsBeforeFaults} does so where no baseline exists. {@code OutageFinder} defines an outage on
- *       that grid, and divides it into the time until service returned and the degradation that remained.
+ *       that grid, and divides it into the time until service returned and the degradation that remained. {@code StallFinder} adds
+ *       the times without any success.
  *   <li><b>Outages to faults.</b> {@code Attribution} lists the faults that can have caused an outage. If there are several,
  *       {@code FaultExperiments} decides by control runs. {@code FaultRecovery} selects the worst series of a fault, and states when
  *       the evidence is too thin.

@@ -1,0 +1,66 @@
+package dsqlsim.answers;
+
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.report.PassStatus;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Rules for verdicts that the generated systems seldom reach. */
+class CorrectedVerdictsTest {
+    private static final String AURORA = """
+            dsqlsim: 1
+            duration: 100s
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            workload: [{name: web, arrivals: 10/s, transactions: {writes: 1}, timeout: 2s, retry: none}]
+            """ + UserSystem.objectives("rto: 40s");
+
+    private static final String TWO_WRITERS = """
+            dsqlsim: 1
+            duration: 100s
+            topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
+            workload:
+              - {region: us-east-1, arrivals: 2/s, transactions: {writes: 1}, application: {standby: us-east-2}}
+              - {region: us-east-2, arrivals: 2/s, transactions: {writes: 1}, application: {standby: us-east-1}}
+            objectives: {region: {rpo: 30s}}
+            """;
+
+    private static PassStatus status(String system, String fault, String... overrides) throws InvalidScenario {
+        return PassStatus.of(new LoggedRun(system + "faults: [{at: 20s, " + fault + "}]", overrides).result);
+    }
+
+    @Test
+    void outagesThatStillRecurCannotPass() throws Exception {
+        String fault = "for: 5m, schema-change: {lock-timeout: 6s, retry-after: 15s}";
+        assertThat(status(AURORA, fault)).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(status(AURORA, fault, "duration=6m")).isEqualTo(PassStatus.FAIL);
+        assertThat(CommandAnswer.of(AURORA + "faults: [{at: 20s, " + fault + "}]", "compare", "--architectures", "aurora-multi-az").badge()).isEqualTo(PassStatus.FAIL);
+    }
+
+    @Test
+    void eachOccurrenceOfARepeatingFaultIsJudgedAlone() throws InvalidScenario {
+        assertThat(status(AURORA, "for: 6s, every: 21s, count: 12, schema-change: {}", "duration=6m")).isEqualTo(PassStatus.PASS);
+    }
+
+    @Test
+    void regionsDivergeOnlyIfBothTakeWrites() throws InvalidScenario {
+        assertThat(status(TWO_WRITERS, "partition: {isolate: [us-east-1]}")).isEqualTo(PassStatus.PASS);
+        assertThat(status(TWO_WRITERS, "partition: {between: [[us-east-1], [us-east-2]], clients: true}")).isEqualTo(PassStatus.FAIL);
+    }
+
+    @Test
+    void anOperationRespondsToFailingReads() throws InvalidScenario {
+        assertThat(status(TWO_WRITERS + "operations: [{at: 50s, take-out: us-east-1}]\n",
+                "disruption: region, connection-failure: {target: us-east-1, share: 100%, mode: drop}",
+                "workload.0.transactions={reads: 1}", "workload.0.retry=none", "workload.0.application.switch=operator", "duration=3m", "objectives.region.rto=2m"))
+                .isEqualTo(PassStatus.PASS);
+    }
+
+    @Test
+    void assessNamesTheErrorOfASystemThatCannotServe() {
+        Dsqlsim broken = Dsqlsim.yaml(AURORA).set("workload.0.transactions.work", "3s");
+        assertThatThrownBy(broken::assess).isInstanceOf(IllegalArgumentException.class).hasMessageContainingAll("'web'", "without a fault", "writes failed", "'timeout'");
+    }
+}
