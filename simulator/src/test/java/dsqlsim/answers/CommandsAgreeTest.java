@@ -42,17 +42,7 @@ class CommandsAgreeTest implements AnswerProperty {
         requireAgreement("compare", comparison.badge(), text, limit);
         requireAgreement("assess", Assessments.statusOfRow(text, "first"), text, limit);
 
-        // A standard row speaks for every failure of its kind.
-        String row = system.choices.any("instance", "instance", "zone");
-        if (Assessments.statusOfRow(system.withoutFaults() + objectives, row) == PassStatus.PASS) {
-            Stream<String> failures = row.equals("zone")
-                    ? Stream.of("a", "b", "c").map(each -> "zone-outage: " + HOME + each)
-                    : system.faults().servers().stream().map(each -> "crash: {role: " + each + ", pick: 0}");
-            for (String each : failures.toList()) {
-                requireAgreement(row + " with " + each, PassStatus.PASS,
-                        system.withoutFaults() + objectives + "faults: [{at: " + FAULT_AT + "s, " + each + "}]", limit);
-            }
-        }
+        
     }
 
     /** Fails if every run clearly contradicts a status. */

@@ -33,7 +33,8 @@ public class WrongAnswerTest {
                     try (URLClassLoader loader = patch(lines).load(folder.resolve(file.getFileName()))) {
                         long seed = (long) loader.loadClass(getClass().getName()).getMethod("find", String.class).invoke(null, lines.get(0));
                         assertThat(seed).as("the system on which %s fails", lines.get(0)).isNotNegative();
-                        // The mutant must be the reason.
+                        System.out.println(file.getFileName() + " was found on system " + seed);
+// The mutant must be the reason.
                         property(lines.get(0)).check(new UserSystem(seed, Map.of()));
                     }
                 }));

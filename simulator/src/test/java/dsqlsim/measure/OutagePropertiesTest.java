@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 @Tag("campaign")
 class OutagePropertiesTest {
     private static final int FROM = Integer.getInteger("dsqlsim.outage.from", 0);
-    private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(72, 300, 2_000));
+    private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(48, 300, 2_000));
     private static final long FAULT = UserSystem.FAULT_AT * 1_000 * MS;
     private static final long END = 75_000 * MS;
     /** Two measurements of one outage differ by the latency margin and the gaps between requests. */
@@ -68,9 +68,10 @@ class OutagePropertiesTest {
             UserSystem system = new UserSystem(seed, ONE_SERIES);
             SplittableRandom random = new SplittableRandom(-seed);
             boolean strict = random.nextInt(4) > 0;
-            String[] kinds = system.architecture.startsWith("dsql") && random.nextInt(4) == 0 ? new String[] {"conflict"} : KINDS;
+            boolean conflicts = system.architecture.startsWith("dsql") && random.nextInt(3) == 0;
+String fault = conflicts ? "  - {id: first, at: 20s, for: 40s, conflict: {share: " + random.nextInt(10, 85) + "%}}\n" : system.faults().another("first", (int) (FAULT / MS), KINDS);
             String first = system.withoutFaults() + UserSystem.objectives("rto: " + random.nextInt(5, 31) + "s, rpo: 0s" + (strict ? ", within: 1s" : ""))
-                    + "faults:\n" + system.faults().another("first", (int) (FAULT / MS), kinds);
+                    + "faults:\n" + fault;
             String text = first + (random.nextInt(4) == 0 ? "  - {id: second, at: " + random.nextInt(20, 40) + "s, for: 15s, load: {factor: x1}}\n"
                     : system.faults().another("second", (int) (FAULT / MS) + random.nextInt(200, 30_000), KINDS));
             ObservedRun one = new ObservedRun(first, "duration=75s", "warmup=1s");

@@ -1,0 +1,54 @@
+package dsqlsim.answers;
+
+import dsqlsim.assess.internal.Assessments;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.report.PassStatus;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static dsqlsim.answers.UserSystem.FAULT_AT;
+import static dsqlsim.answers.UserSystem.HOME;
+import static dsqlsim.answers.UserSystem.OTHER;
+
+import dsqlsim.testing.Campaign;
+
+/** A standard row of {@code assess} speaks for every failure of its kind. It cannot pass an objective that one of them always misses in {@code run}. */
+@Tag("slow")
+class StandardRowsTest implements AnswerProperty {
+    private static final int SEEDS = 4;
+    private static final double SHORTEST_SECONDS = 6;
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(8, 120, 1000)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        String region = system.twoRegions ? system.choices.any(HOME, OTHER) : HOME;
+        check(system, "instance", system.faults().servers().stream().map(each -> "crash: {role: " + each + ", region: " + region + ", pick: 0}"));
+        check(system, "zone", Stream.of("a", "b", "c").map(each -> "zone-outage: " + region + each));
+    }
+
+    private static void check(UserSystem system, String row, Stream<String> failures) throws InvalidScenario {
+        String worst = null;
+        double longest = SHORTEST_SECONDS;
+        for (String each : failures.toList()) {
+            String text = system.withoutFaults() + "faults: [{at: " + FAULT_AT + "s, " + each + "}]";
+            double least = UserSystem.DURATION - FAULT_AT;
+            for (int seed = 1; seed <= SEEDS && least > longest; seed++) {
+                least = Math.min(least, LoggedRun.rto(new LoggedRun(text, "seed=" + seed).result.faults().get(0).rto()));
+            }
+            if (least > longest) {
+                worst = each;
+                longest = least;
+            }
+        }
+        if (worst != null) {
+            assertThat(Assessments.statusOfRow(system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"), row))
+                    .as("%s, although %s takes %s s", row, worst, longest).isNotEqualTo(PassStatus.PASS);
+        }
+    }
+}
