@@ -1,5 +1,7 @@
 package dsqlsim.answers;
 
+import java.util.List;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.assess.internal.Assessments;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.report.PassStatus;
@@ -39,7 +41,9 @@ class StandardRowsTest implements AnswerProperty {
             String text = system.withoutFaults() + "faults: [{at: " + FAULT_AT + "s, " + each + "}]";
             double least = UserSystem.DURATION - FAULT_AT;
             for (int seed = 1; seed <= SEEDS && least > longest; seed++) {
-                least = Math.min(least, LoggedRun.rto(new LoggedRun(text, "seed=" + seed).result.faults().get(0).rto()));
+                // Chance decides whether a share near the tolerated 1 % is an outage.
+List<RecoveryTime> clear = new LoggedRun(text, "seed=" + seed).result.faults().get(0).rto().stream().filter(time -> time.downtime() != null && time.downtime().unserved() > 0.05).toList();
+least = Math.min(least, LoggedRun.rto(clear));
             }
             if (least > longest) {
                 worst = each;

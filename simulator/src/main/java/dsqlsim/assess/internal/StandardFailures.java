@@ -31,7 +31,7 @@ final class StandardFailures {
     private static final List<String> WRITER_ROLES = List.of("adjudicator-leader", "writer", "database", "replica");
 
     /** The other roles of single servers. Routers, control planes and backup stores are regional services. */
-    private static final List<String> OTHER_SERVERS = List.of("reader", "standby", "query-processor", "journal", "crossbar", "storage");
+    private static final List<String> OTHER_SERVERS = List.of("reader", "standby", "replica", "query-processor", "journal", "crossbar", "storage");
 
     /** In a rolling restart, each node is down for this long, and the next follows after the same time. */
     private static final long RESTART_SECONDS = 2;
@@ -138,8 +138,8 @@ final class StandardFailures {
         List<FailureTarget> targets = new ArrayList<>(system.is(Family.DSQL) ? shardLeaders(writerRole()) : List.of(
                 crash(writerRole(), new YamlMap().put("role", writerRole()).put("zone", places.zoneNames(home).get(0)))));
         for (String role : OTHER_SERVERS) {
-            // Only the readers of a global database differ by region.
-            for (String region : role.equals("reader") ? system.servingRegions() : List.of(home)) {
+            
+            for (String region : system.servingRegions()) {
                 if (hasServer(role, region)) {
                     targets.add(crash(role.replace('-', ' ') + (region.equals(home) ? "" : " in " + region),
                             new YamlMap().put("role", role).put("region", region).put("pick", 0)));
@@ -149,11 +149,14 @@ final class StandardFailures {
         add("instance", Disruption.INFRASTRUCTURE, targets, targets.get(0));
     }
 
-    private boolean hasServer(String role, String region) {
+    /** Returns true if a region has a further server of a role, and requests can depend on it. */
+private boolean hasServer(String role, String region) {
         return system.architecture().roles().contains(role) && switch (role) {
             case "standby" -> !system.settings().text("self-managed.standby").equals("none");
             case "reader" -> region.equals(home) ? system.settings().number("aurora.readers") > 0 : system.settings().text("aurora-global.headless").equals("off");
-            default -> true;
+            case "replica" -> !region.equals(home);
+            case "journal" -> true;
+            default -> system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region));
         };
     }
 
