@@ -2179,7 +2179,7 @@ measure.served-share:
   plausible: 90% to 99.9%
 
 measure.pass-share:
-  note: Share of a failure's runs that must meet the objective for a PASS of assess, compare, decide or risk. A lower share needs fewer runs.
+  note: Share of a failure's runs that must meet the objective for a PASS of assess, compare, decide or risk. A lower share needs fewer runs. The runs are a sample, so 95% proves a share of 85%.
   choice: 95%, 99%, 90%, 75%
   inferred: a common threshold for error-rate alarms
 

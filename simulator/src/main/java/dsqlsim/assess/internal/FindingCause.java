@@ -167,7 +167,7 @@ record FindingCause(String kind, String title) {
                     + "), but an application fails with its region. Where does yours run? State 'application' for each workload: its standby, or 'external' if it runs elsewhere.";
         }
         sentences.add("Worst case: " + trial.target().label() + ".");
-        if (trial.share().met() > 0) {
+        if (trial.share().met() > 0 && trial.share().runs() > 1) {
             sentences.add("The objective was " + trial.share().text().replace(RunShare.MARGINAL + ": ", "")
                     + (trial.share().marginal() ? ", which is too close to call." : "."));
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The spread of a few runs says little about the next one. DNS caching groups recovery times, and a client can hang in one failover out
  * of five. This test therefore counts verdicts, and assumes no distribution. It examines the runs in order, and stops at the first
- * boundary. The numbers below hold for the default share of 95 %.
+ * boundary. The numbers below hold for the default share of 95 %. A pass then proves 85 %, as {@link RunShare#rule} says.
  *
  * <ul>
  *   <li>If every run stays below half of the objective, 20 runs pass. A failure that misses in 20 % of its runs gets there once in 87.

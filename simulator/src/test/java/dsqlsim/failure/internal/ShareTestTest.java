@@ -6,10 +6,14 @@ import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The error rates of the test, on failures whose miss rate is known. */
 class ShareTestTest {
@@ -51,6 +55,30 @@ class ShareTestTest {
         assertThat(passing(0.2, false)).isLessThan(0.02);
         assertThat(passing(0.2, true)).isLessThan(0.002);
         assertThat(passing(0.1, true)).isLessThan(0.06);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.9, 0.95, 0.99})
+    void aPassProvesTheShareThatReportsClaim(double required) {
+        String rule = new RunShare(20, 20, required, null).rule();
+        double claimed = Integer.parseInt(rule.replaceFirst(".*?at least (\\d+) %.*", "$1")) / 100.0;
+        Random random = new Random(1);
+        ShareTest.RunSource<RunSample> source = (from, to, verified) -> IntStream.range(from, to)
+                .mapToObj(number -> run(random.nextDouble() < claimed ? Verdict.MET : Verdict.MISSED, false))
+                .toList();
+
+        long passed = IntStream.range(0, 10_000)
+                .filter(seed -> ShareTest.of(required, source, each -> each).verdict() == Verdict.MET)
+                .count();
+
+        assertThat(passed).isLessThan(500);
+    }
+
+    @Test
+    void oneRunHasNoShare() {
+        RunShare share = new RunShare(ShareTest.runsOfClearPass(0.75), 1, 0.75, null);
+
+        assertThat(share.text() + share.rule()).doesNotContain("%");
     }
 
     @Test
