@@ -1,6 +1,5 @@
 package dsqlsim.compare;
 
-import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.FaultResult;
@@ -9,8 +8,6 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.Story;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
-import dsqlsim.run.ShortRun;
-import dsqlsim.run.Shortening;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.run.internal.RangeStudy;
@@ -133,9 +130,7 @@ public final class RecoveryRanges {
     /** Runs a scenario for its recovery times. A recovery that outlasts the scenario is followed to its end. */
     static List<FaultResult> follow(Scenario scenario, long seed) {
         FailureRun run = new FailureRun(scenario, seed, Options.STANDARD.withoutChecks()).forDowntime();
-        // Random and repeating faults would go on for as long as the run does.
-        FailureOutcome outcome = ShortRun.canExtend(scenario) ? run.toTheEnd() : run.simulate(Shortening.SETTLED);
-        return outcome.last().trial().result().faults();
+        return run.simulate().last().trial().result().faults();
     }
 
     /** Returns the longest outage after some faults. */

@@ -170,7 +170,7 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                     .on(model, fidelity)
                     .withoutDatabaseFigure()
                     .forDowntime()
-                    .toTheEnd();
+                    .simulate();
             double end = run.result().run().simulated();
             return outcome(episode.until(end - begin), begin, end, run);
         }

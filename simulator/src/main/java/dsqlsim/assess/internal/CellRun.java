@@ -1,16 +1,13 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
-import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ScaleModel;
-import dsqlsim.fault.Fault;
-import dsqlsim.fault.MaintenanceAction;
+import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
-import dsqlsim.run.Shortening;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -20,6 +17,7 @@ import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One simulation of an assessment. Its measurement depends only on these fields, so it can be stored, or made by another process.
@@ -50,16 +48,20 @@ public record CellRun(
 
     /** Simulates the scenario until the failure's outcome is known. */
     public CellMeasurement simulate() {
+        return simulate(null);
+    }
+
+    /** Does the same, and reports every event to a listener. The listener can end the simulation by throwing. */
+    public CellMeasurement simulate(@Nullable EventListener listener) {
         Scenario scenario = read();
         if (scenario.faults().isEmpty()) {
             Scenario scaled = model.apply(scenario, fidelity);
             TransactionTally tally = new TransactionTally(scaled);
-            Options options = Options.STANDARD.withoutChecks().observing(tally);
+            Options options = Options.STANDARD.withoutChecks().observing(tally).listening(listener);
             RunResult result = Experiment.run(scaled, scenario.topology().design(), seed, options);
             return MeasurementReader.ofBaseline(result, tally.types());
         }
-        Fault failure = scenario.faults().get(0);
-        FailureRun run = new FailureRun(scenario, seed, FailureRun.checkedIfUnsafe(scenario))
+        FailureRun run = new FailureRun(scenario, seed, FailureRun.checkedIfUnsafe(scenario).listening(listener))
                 .on(model, fidelity)
                 .withTypesVerified(typesVerified);
         if (!twoFigures) {
@@ -68,9 +70,7 @@ public record CellRun(
         if (style == RunStyle.OPERATED) {
             run.awaitingOperator();
         }
-        boolean endsByItself = style == RunStyle.RESTORE || failure.action() instanceof MaintenanceAction;
-        FailureOutcome outcome = endsByItself ? run.toTheEnd() : run.simulate(Shortening.WAITS);
-        return new MeasurementReader(scenario, style, model.factor(fidelity), outcome).read();
+        return new MeasurementReader(scenario, style, model.factor(fidelity), run.simulate()).read();
     }
 
     CellRun on(ScaleModel other, RunFidelity form, boolean verified) {

@@ -114,8 +114,14 @@ public final class FailureRun {
         return unsafe ? Options.STANDARD : Options.STANDARD.withoutChecks();
     }
 
-    /** Runs a failure that ends by itself or by an order, such as maintenance or a restore. The scenario's duration is no limit if it has a fault. */
-    public FailureOutcome toTheEnd() {
+    /** Runs the failure for its outcome alone. The faults determine how the run ends, and it may be shorter than the scenario. */
+    public FailureOutcome simulate() {
+        boolean hasSteps = scenario.faults().stream()
+                .anyMatch(each -> each.action() instanceof Mistake || each.action() instanceof MaintenanceAction);
+        // Random and repeating faults would go on for as long as the run does.
+        if (judging ? !hasSteps : !ShortRun.canExtend(scenario)) {
+            return simulate(judging ? Shortening.WAITS : Shortening.SETTLED);
+        }
         // A run settles only after a fault. A scenario with operations alone would run for the whole limit.
         return outcomeAfter(
                 scenario.faults().isEmpty() ? scenario.durationNanos() : MAX_NANOS, Shortening.UNTIL_RECOVERED);

@@ -41,6 +41,9 @@ final class RunExtension {
     /** The heartbeats of an idle DSQL cluster cost as much as this many transactions per second. */
     private static final double HEARTBEAT_TRANSACTIONS = 200;
 
+    /** After this long, {@link Shortening#UNTIL_RECOVERED} follows a restore at less than one transaction per second and workload. */
+    private static final double RESTORE_FULL_LOAD_SECONDS = 7_200;
+
     /** One try, with the observer that counted its transaction types. */
     record Try(ShortRun run, Optional<TypeEvidence> types, RunResult result, double seconds) {
         long endNanos() {
@@ -86,7 +89,7 @@ final class RunExtension {
     }
 
     private Try again(long limit, Shortening shortening) {
-        Options with = FailureRun.checkedIfUnsafe(scenario);
+        Options with = FailureRun.checkedIfUnsafe(scenario).listening(options.listener());
         return attempt(
                 scenario.without(List.of()).lasting(limit),
                 options.controlRuns() ? with : with.withoutControlRuns(),
@@ -132,7 +135,11 @@ final class RunExtension {
             long recovered =
                     !watching && run.down() && scenario.around().monitors().isEmpty() ? MAX_NANOS : grown;
             boolean reachedLimit = tried.endNanos() >= limit - SECOND && limit < MAX_NANOS;
-            if (run.recovering() && reachedLimit && recovered <= affordable) {
+            long restoreLimit = watching ? 0 : restoreLimitNanos(tried);
+            if (restoreLimit > limit) {
+                limit = restoreLimit;
+                shortening = Shortening.UNTIL_RECOVERED;
+            } else if (run.recovering() && reachedLimit && recovered <= affordable) {
                 limit = recovered;
                 shortening = watching ? waiting : Shortening.UNTIL_RECOVERED;
             } else if (!judging && reachedLimit && watched < AFTER_REPAIR_NANOS) {
@@ -157,6 +164,22 @@ final class RunExtension {
             tried = next;
         }
         return tried;
+    }
+
+    /** Returns the time up to which a restore after a mistake is followed; 0 if none is pending. Only its end shows the data loss. */
+    private long restoreLimitNanos(Try tried) {
+        if (!tried.run.recovering() || tried.result.faults().stream().noneMatch(FaultResult::leavesDamage)) {
+            return 0;
+        }
+        boolean undecided = Judge.objectives(tried.result.faults(), tried.result.workloads()) == Verdict.UNKNOWN;
+        double transactions = undecided ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS;
+        double left = transactions - LoadEstimate.rate(scenario) * RESTORE_FULL_LOAD_SECONDS;
+        double reduced = left / (scenario.workloads().size() + heartbeatRate()) * 1e9;
+        return (long) Math.min((double) MAX_NANOS, Math.max(reduced, affordableNanos(tried.run, transactions)));
+    }
+
+    private double heartbeatRate() {
+        return scenario.topology().design().family() == Family.DSQL ? HEARTBEAT_TRANSACTIONS : 0;
     }
 
     /** Returns the time at which the last fault begins or ends. */
@@ -189,8 +212,7 @@ final class RunExtension {
 
     /** Returns the simulated time that a budget buys. A database that is down gets almost no load. */
     private double affordableNanos(ShortRun run, double transactions) {
-        boolean heartbeats = scenario.topology().design().family() == Family.DSQL;
-        double perSecond = LoadEstimate.rate(scenario) + (heartbeats ? HEARTBEAT_TRANSACTIONS : 0);
+        double perSecond = LoadEstimate.rate(scenario) + heartbeatRate();
         return run.down() || !judging ? Double.POSITIVE_INFINITY : transactions / perSecond * 1e9;
     }
 
