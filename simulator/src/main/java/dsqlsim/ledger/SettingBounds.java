@@ -1,6 +1,7 @@
 package dsqlsim.ledger;
 
 import dsqlsim.kernel.Durations;
+import dsqlsim.yaml.Shape;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,11 @@ public final class SettingBounds {
         add(
                 new ValidRange("a duration of at most 35d", false, value -> nanos(value) <= 35 * 86_400_000_000_000L),
                 "backup.point-in-time-window");
+        add(atLeast(1, false), "connections.wait", "assess.restart-after", "assess.surge-for");
+        add(
+                new ValidRange("a factor of at most x" + Shape.FACTOR_MAX, false, value -> (Double) value <= Shape.FACTOR_MAX),
+                "assess.slow-factor",
+                "assess.surge-factor");
         add(atLeast(60_000_000_000L, false), "monitoring.every");
         add(atLeast(1_000_000_000L, false), "cost.month");
         add(

@@ -4,12 +4,14 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.Fit;
 import dsqlsim.kernel.Durations;
 import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The input of an assessment.
@@ -51,7 +53,34 @@ public record AssessmentRequest(
                         + (reason == null ? "the scenario has settings that it cannot use" : reason));
             }
         }
-        return Optional.empty();
+        return Stream.concat(Stream.of(own), alternatives.stream().map(each -> Refit.to(own, each).orElseThrow()))
+                .flatMap(system -> invalidRun(system).map(problem -> blame(system) + problem).stream())
+                .findFirst();
+    }
+
+    /** The standard failures take their times and sizes from settings. A fault has stricter rules than a setting. */
+    private static Optional<String> invalidRun(SystemFile system) {
+        try {
+            system.failures().forEach(row -> CellScenario.of(system, row, row.targets().get(0), 0).read());
+            return Optional.empty();
+        } catch (IllegalStateException e) {
+            if (e.getCause() instanceof InvalidScenario invalid) {
+                return Optional.of(invalid.problems().get(0).message());
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the start of a refusal. It names the settings without which every run is valid. */
+    private static String blame(SystemFile system) {
+        String settings = system.settings().all().stream()
+                .filter(each -> each.overridden()
+                        && system.edited(file -> file.map("settings").remove(each.assumption().id()))
+                                .filter(without -> invalidRun(without).isEmpty())
+                                .isPresent())
+                .map(each -> each.assumption().id() + " = " + each.text())
+                .collect(Collectors.joining(" and "));
+        return "assess cannot simulate its standard failures" + (settings.isEmpty() ? "" : " with " + settings) + ": ";
     }
 
     /** Returns the command that repeats the assessment. */

@@ -182,10 +182,13 @@ final class EverydayFailures {
     FailureTarget migration() {
         YamlMap change = new YamlMap().put("table", LoadEstimate.busiestTable(system.scenario()));
         if (settings.overridden(LOCK_TIMEOUT)) {
-            change.put("lock-timeout", settings.text(LOCK_TIMEOUT));
+            // As in PostgreSQL, 0 turns the timeout off.
+            change.put("lock-timeout", settings.nanos(LOCK_TIMEOUT) == 0 ? "never" : settings.text(LOCK_TIMEOUT));
         }
-        YamlMap fault =
-                writer.fault(MIGRATION, "schema-change", change).put("for", settings.text("assess.long-transaction"));
+        YamlMap fault = writer.fault(MIGRATION, "schema-change", change);
+        if (settings.nanos("assess.long-transaction") > 0) {
+            fault.put("for", settings.text("assess.long-transaction"));
+        }
         return writer.unattended("schema change of the busiest table", RunStyle.AUTOMATIC, fault);
     }
 
