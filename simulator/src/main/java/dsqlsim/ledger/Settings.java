@@ -48,7 +48,22 @@ public final class Settings {
                     each.id(),
                     each.value(text).orElseThrow(() -> new IllegalArgumentException(each.id() + ": " + text)));
         }
+        deriveDefaults();
+    }
+
+    private void deriveDefaults() {
+        inherit("self-managed.data-size", "backup.data-size");
+        inherit("self-managed.backup-every", "backup.every");
         beatOftenEnough();
+    }
+
+    /** A fact that a scenario states under its general name also holds for an architecture with a name of its own. */
+    private void inherit(String id, String general) {
+        String text = setting(general).text();
+        if (overridden(general) && !overridden(id) && Ledger.problem(id, text).isEmpty()) {
+            settings.put(id, new Setting(setting(id).assumption(), text, false));
+            values.put(id, values.get(general));
+        }
     }
 
     /**
@@ -121,7 +136,7 @@ public final class Settings {
         Assumption assumption = setting(id).assumption();
         others.settings.put(id, new Setting(assumption, assumption.usualSpelling(text), overridden));
         others.values.put(id, assumption.value(text).orElseThrow(() -> new IllegalArgumentException(id + ": " + text)));
-        others.beatOftenEnough();
+        others.deriveDefaults();
         return others;
     }
 

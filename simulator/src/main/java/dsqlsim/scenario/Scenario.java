@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One experiment, as its file states it and complete: every default is filled in and every rule of the language holds.
@@ -259,10 +260,27 @@ public record Scenario(
                 .anyMatch(each -> each.routing().by() == RoutingSpec.By.DNS
                         || (each.hosted() && each.application().standby() != null));
         boolean ofNames = assumption.startsWith("route53.") || assumption.equals("routing.dns-ttl");
-        boolean ofSwitch = assumption.equals("monitoring.reaction")
-                && workloads.stream()
-                        .anyMatch(each -> each.hosted() && each.application().switchKind() == SwitchKind.OPERATOR);
-        return settings.overridden(assumption) || ofSwitch || (byDns || !ofNames) && around.follows(assumption);
+        if (settings.overridden(assumption)) {
+            return true;
+        }
+        List<MonitorSpec> monitors = around.monitors();
+        return switch (assumption) {
+            case "monitoring.notification" -> hasDefault(assumption, monitors.stream().map(MonitorSpec::notification));
+            case "monitoring.reaction" -> hasDefault(assumption, monitors.stream().map(MonitorSpec::reaction))
+                    || hasDefault(assumption, workloads.stream()
+                            .filter(each -> each.hosted() && !around.takesOut(each.region()))
+                            .filter(each -> each.application().switchKind() == SwitchKind.OPERATOR)
+                            .map(each -> each.application().decision()));
+            default -> (byDns || !ofNames) && around.follows(assumption);
+        };
+    }
+
+    /** Returns true if any of some times is the default from a setting. It reads a copy, so that the setting does not count as used. */
+    private boolean hasDefault(String id, Stream<Distribution> times) {
+        return times.anyMatch(each -> {
+            Distribution assumed = settings.remembering().distribution(id);
+            return each.median() == assumed.median() && each.mean() == assumed.mean();
+        });
     }
 
     /** Which rules between its parts are broken, in words; none of a scenario that was read. */
@@ -374,6 +392,12 @@ public record Scenario(
         /** The same with other operations. */
         Surroundings with(List<ScheduledOrder> others) {
             return new Surroundings(others, monitors, cache);
+        }
+
+        /** Returns true if an operation or a monitor takes a region out of service. The operator of a traffic switch then does not. */
+        boolean takesOut(String region) {
+            return Stream.concat(operations.stream().map(ScheduledOrder::order), monitors.stream().map(MonitorSpec::order))
+                    .anyMatch(each -> each != null && each.action().equals("take-out") && region.equals(each.region()));
         }
 
         /** True if anything here follows an assumption of the ledger that is about what stands around a database. */

@@ -921,7 +921,7 @@ self-managed.promote-time:
   plausible: 1s to 5m
 
 self-managed.backup-every:
-  note: Interval between backups.
+  note: Interval between backups. If a scenario sets only backup.every, that value applies.
   duration: 24h
   or: never
   plausible: 1h to 168h
@@ -994,7 +994,7 @@ self-managed.provision:
   inferred: <custom>
 
 self-managed.data-size:
-  note: Amount of data that a restore or a new standby must copy.
+  note: Amount of data that a restore or a new standby must copy. If a scenario sets only backup.data-size, that value applies.
   size: 500GB
   plausible: 1GB to 10000GB
   inferred: <custom>
@@ -2162,7 +2162,7 @@ assess.long-transaction:
   inferred: a report or an export
 
 assess.migration-lock-timeout:
-  note: The lock_timeout that your schema changes set on PostgreSQL. The row migration of assess uses it.
+  note: The lock_timeout that your schema changes set on PostgreSQL. The row migration of assess uses it. 0 means never.
   duration: never
   or: never
   documented: PostgreSQL's lock_timeout is off by default

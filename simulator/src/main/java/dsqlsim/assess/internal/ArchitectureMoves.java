@@ -39,7 +39,7 @@ final class ArchitectureMoves {
     private static SystemChange move(SystemFile system, Architecture to, List<String> regions) {
         Function<SystemFile, Optional<SystemFile>> edit = changed -> Refit.to(changed, to, regions)
                 .flatMap(FailoverEndpoint::added)
-                .flatMap(moved -> Refit.withFactsOf(changed, moved));
+                .flatMap(moved -> Refit.withAssumedSizeOf(changed, moved));
         String key = " (" + to.name() + ")";
         boolean several = to.span().several();
         if (to.family() == system.architecture().family()) {

@@ -54,7 +54,7 @@ final class FasterTrafficSwitch implements Remedy {
                 "A short disturbance can then move all users. The accelerator's cost is not included.");
     }
 
-    private static boolean hasStandby(YamlMap application) {
+    static boolean hasStandby(YamlMap application) {
         return application.has("standby") && !"none".equals(application.text("standby"));
     }
 

@@ -10,6 +10,7 @@ import dsqlsim.ledger.Ledger;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,11 +19,6 @@ import java.util.stream.Stream;
 final class Refit {
     /** Sections that can name roles, regions or faults which the other architecture lacks. */
     private static final List<String> OPTIONAL_SECTIONS = List.of("expect", "sweep", "clocks", "risk");
-
-    /** The parameters of one fact in a managed service, and in a self-managed database. */
-    private static final List<List<String>> SAME_FACTS = List.of(
-            List.of("backup.data-size", "self-managed.data-size"),
-            List.of("backup.every", "self-managed.backup-every"));
 
     private Refit() {}
 
@@ -123,6 +119,7 @@ final class Refit {
             if (!file.toString().equals(before)) {
                 // The removed orders showed how long the operator takes.
                 OperatorPolicy.statedNanos(system.scenario(), false)
+                        .or(() -> statedReactionNanos(system))
                         .ifPresent(each -> file.map("settings")
                                 .put(OperatorPolicy.DECISION_TIME, Durations.format((double) each)));
             }
@@ -130,10 +127,7 @@ final class Refit {
         if (architecture.family() != Family.DSQL) {
             removeResizes(file);
         }
-        if (ArchitectureChange.losesPointInTime(system.scenario(), architecture)) {
-            file.map("settings").put("backup.point-in-time", "on");
-        }
-
+        ArchitectureChange.settings(system.scenario(), architecture).forEach((id, value) -> file.map("settings").put(id, value));
         ArchitectureChange change = ArchitectureChange.of(system.scenario(), architecture);
         if (change.adapted() != null) {
             change.writeRouting(file);
@@ -150,37 +144,23 @@ final class Refit {
         }
     }
 
-    /** Returns a moved system with the data size and the backups that the original states, under the names of its own architecture. */
-    static Optional<SystemFile> withFactsOf(SystemFile original, SystemFile moved) {
+    private static Optional<Long> statedReactionNanos(SystemFile system) {
+        return system.scenario().around().monitors().stream()
+                .filter(each -> each.order() != null && UserFact.statesReaction(system, each))
+                .map(each -> each.reaction().median())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** The two defaults of the data size differ widely, and an option must restore the same data as the original. */
+    static Optional<SystemFile> withAssumedSizeOf(SystemFile original, SystemFile moved) {
+        String id = "self-managed.data-size";
         boolean toOwn = moved.architecture().selfOperated();
-        if (toOwn == original.architecture().selfOperated()) {
+        if (toOwn == original.architecture().selfOperated()
+                || original.settings().overridden(id)
+                || !original.settings().text("backup.data-size").equals("auto")) {
             return Optional.of(moved);
         }
-        return moved.edited(file -> {
-            for (List<String> names : SAME_FACTS) {
-                String from = names.get(toOwn ? 0 : 1);
-                String to = names.get(toOwn ? 1 : 0);
-                if (original.settings().overridden(from)
-                        && !original.settings().overridden(to)
-                        && Ledger.problem(to, original.settings().text(from)).isEmpty()) {
-                    file.map("settings").put(to, original.settings().text(from));
-                }
-            }
-            // The two defaults of the data size differ widely, and an option must restore the same data.
-            if (!original.settings().overridden("self-managed.data-size")
-                    && original.settings().text("backup.data-size").equals("auto")) {
-                file.map("settings")
-                        .put(
-                                toOwn ? "self-managed.data-size" : "backup.data-size",
-                                toOwn
-                                        ? Ledger.find("self-managed.data-size")
-                                                .orElseThrow()
-                                                .low()
-                                        : original.settings().text("self-managed.data-size"));
-            }
-            if (toOwn && (original.is(Family.AURORA) || original.settings().on("backup.point-in-time"))) {
-                file.map("settings").put("self-managed.log-every", "1m");
-            }
-        });
+        String size = toOwn ? Ledger.find(id).orElseThrow().low() : original.settings().text(id);
+        return moved.edited(file -> file.map("settings").put(toOwn ? id : "backup.data-size", size));
     }
 }

@@ -198,7 +198,7 @@ final class Trials {
                 .toList();
         RunFidelity fidelity = trial.measured().outage().dependsOnLoad() ? RunFidelity.SCALED : RunFidelity.LIGHT;
         return RangeStudy.of(
-                trial.target().style() == RunStyle.RESTORE ? scenario : OperatorPolicy.withoutFaults(scenario),
+                trial.target().style() == RunStyle.RESTORE ? scenario : OperatorPolicy.withoutFaults(scenario).answered(List.of()),
                 trial.measured().outage(),
                 seeds,
                 (variation, replication) -> varied(trial, variation, replication, fidelity));

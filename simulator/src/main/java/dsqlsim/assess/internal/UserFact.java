@@ -14,11 +14,13 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.surroundings.MonitorSpec;
+import dsqlsim.surroundings.Order;
 import dsqlsim.workload.ApplicationSpec;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,14 @@ record UserFact(
         OtherSetup otherwise) {
     private static final double GIGABYTE = 1e9;
     private static final String REACTION = "monitoring.reaction";
+    private static final String TAKE_OUT = "take-out";
+
+    /** The median time in which an operator acts on an alarm or a failed health check. */
+    private record ReactionTime(double seconds, boolean stated) {
+        static ReactionTime of(SystemFile system, MonitorSpec monitor) {
+            return new ReactionTime(monitor.reaction().median() / 1e9, statesReaction(system, monitor));
+        }
+    }
 
     /** A setup that differs from the assumed one. {@code text} completes "fails with". */
     record OtherSetup(String text, Consumer<YamlMap> edit) {}
@@ -71,6 +81,9 @@ record UserFact(
         if (RecoveryPhase.TRAFFIC_SWITCH.isIn(effect.parts())) {
             trafficSwitch(trial).ifPresent(facts::add);
         }
+        if (outage) {
+            facts.addAll(SwitchFacts.behind(trial));
+        }
         if (trial.target().fault().action() instanceof SchemaChange && RecoveryPhase.TABLE_LOCK.isIn(effect.parts())) {
             facts.add(longTransaction(trial));
         }
@@ -92,25 +105,14 @@ record UserFact(
         SystemFile system = trial.system();
         Settings settings = system.settings();
         Optional<Long> stated = OperatorPolicy.statedNanos(system.scenario(), mistake);
-        List<MonitorSpec> monitors = system.scenario().around().monitors();
-        List<MonitorSpec> acting =
-                monitors.stream().filter(each -> each.order() != null).toList();
+        List<MonitorSpec> acting = system.scenario().around().monitors().stream().filter(each -> each.order() != null).toList();
         String id = OperatorPolicy.DECISION_TIME;
         double seconds = OperatorPolicy.decisionNanos(system.scenario(), mistake) / 1e9;
         boolean isStated = stated.isPresent();
         if (!mistake && trial.measured().evidence().alarmed() && !acting.isEmpty()) {
-            id = REACTION;
-            seconds = acting.stream()
-                            .mapToLong(each -> each.reaction().median())
-                            .max()
-                            .orElseThrow()
-                    / 1e9;
-            List<YamlMap> written = SystemFile.maps(system.file(), "monitoring");
-            isStated = settings.overridden(id)
-                    || acting.stream()
-                            .allMatch(
-                                    each -> written.get(monitors.indexOf(each)).has("reaction"));
-        } else if (!mistake
+            return slowest(trial, "operator's time", acting.stream().map(each -> ReactionTime.of(system, each)).toList()).orElseThrow();
+        }
+        if (!mistake
                 && system.architecture().selfOperated()
                 && (!isStated || OperatorPolicy.SELF_MANAGED_TIMES.stream().anyMatch(settings::overridden))) {
             seconds = OperatorPolicy.SELF_MANAGED_TIMES.stream()
@@ -125,9 +127,11 @@ record UserFact(
                 seconds = TimerMargins.seconds(settings, id);
             }
         }
+        // A stated response to an outage says nothing about the time to notice wrong data.
+        boolean apart = mistake && !isStated && (!acting.isEmpty() || OperatorPolicy.statedNanos(system.scenario(), false).isPresent());
         return ofTime(
                 trial,
-                "operator's time",
+                apart ? "time to order a restore" : "operator's time",
                 isStated,
                 Figures.duration(seconds),
                 id,
@@ -140,21 +144,36 @@ record UserFact(
         SystemFile system = trial.system();
         List<WorkloadSpec> workloads = system.scenario().workloads();
         List<YamlMap> written = SystemFile.maps(system.file(), "workload");
-        boolean stated = true;
-        double seconds = -1;
+        List<ReactionTime> times = new ArrayList<>();
         for (int i = 0; i < workloads.size(); i++) {
             ApplicationSpec application = workloads.get(i).application();
-            if (application != null && application.switchKind() == SwitchKind.OPERATOR) {
-                stated &= system.settings().overridden(REACTION)
-                        || written.get(i).map("application").has("decision-time");
-                seconds = Math.max(seconds, application.decision().median() / 1e9);
+            String region = workloads.get(i).region();
+            if (application == null
+                    || application.switchKind() != SwitchKind.OPERATOR
+                    || trial.target().operations().stream().anyMatch(each -> each.has(TAKE_OUT))) {
+                continue;
             }
+            // A monitor that takes the region out replaces the operator of the switch.
+            List<ReactionTime> monitored = system.scenario().around().monitors().stream()
+                    .filter(each -> new Order(TAKE_OUT, Map.of(Order.REGION, region)).equals(each.order()))
+                    .map(each -> ReactionTime.of(system, each))
+                    .toList();
+            boolean stated = system.settings().overridden(REACTION) || written.get(i).map("application").has("decision-time");
+            times.addAll(monitored.isEmpty() ? List.of(new ReactionTime(application.decision().median() / 1e9, stated)) : monitored);
         }
-        String name = "time to switch traffic";
-        return seconds < 0
-                ? Optional.empty()
-                : Optional.of(
-                        ofTime(trial, name, stated, Figures.duration(seconds), REACTION, seconds, ObjectivePart.RTO));
+        return slowest(trial, "time to switch traffic", times);
+    }
+
+    /** Returns the assumed time if there is one, and otherwise the longest stated time. */
+    private static Optional<UserFact> slowest(TargetTrial trial, String name, List<ReactionTime> times) {
+        return times.stream()
+                .min(Comparator.comparing(ReactionTime::stated).thenComparing(each -> -each.seconds))
+                .map(each -> ofTime(trial, name, each.stated, Figures.duration(each.seconds), REACTION, each.seconds, ObjectivePart.RTO));
+    }
+
+    static boolean statesReaction(SystemFile system, MonitorSpec monitor) {
+        int index = system.scenario().around().monitors().indexOf(monitor);
+        return system.settings().overridden(REACTION) || SystemFile.maps(system.file(), "monitoring").get(index).has("reaction");
     }
 
     private static UserFact longTransaction(TargetTrial trial) {
@@ -201,8 +220,10 @@ record UserFact(
     /** The margin raises the time that copying the data takes, because that adds to the outage second for second. */
     private static UserFact dataSize(TargetTrial trial) {
         Settings settings = trial.system().settings();
-        String id = trial.system().architecture().selfOperated() ? "self-managed.data-size" : "backup.data-size";
-        String group = id.substring(0, id.indexOf('.'));
+        String group = trial.system().architecture().selfOperated() ? "self-managed" : "backup";
+        // The self-managed default applies only to the loss of a server.
+        boolean general = trial.target().style() == RunStyle.RESTORE || !settings.text("backup.data-size").equals("auto");
+        String id = general && !settings.overridden(group + ".data-size") ? "backup.data-size" : group + ".data-size";
         boolean automatic = settings.text(id).equals("auto");
         String value = automatic ? "only the rows of the file's tables" : settings.text(id);
         if (settings.text(group + ".restore-bandwidth").equals("unlimited")) {
@@ -239,7 +260,7 @@ record UserFact(
         UserFact timed = ofTime(
                 trial,
                 name,
-                settings.overridden(id),
+                settings.overridden(id) || settings.overridden("backup.every"),
                 "a backup every " + Figures.duration(seconds),
                 id,
                 seconds,

@@ -3,13 +3,14 @@ package dsqlsim.failure.internal;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.RegionSpan;
 import dsqlsim.architecture.Topology;
-import dsqlsim.fault.Mistake;
+import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The edits that move a system to another architecture. They are made once, on the scenario. Their sentences and their YAML are both read
@@ -19,8 +20,6 @@ import java.util.List;
  * @param reason the reason why it does not fit; null if it does
  */
 public record ArchitectureChange(Scenario original, Scenario adapted, String reason) {
-    private static final String POINT_IN_TIME = "backup.point-in-time";
-
     /** Fits a scenario to an architecture. Clients, arrivals, keys, places and faults stay as they are. */
     public static ArchitectureChange of(Scenario scenario, Architecture architecture) {
         RegionSpan span = architecture.span();
@@ -50,7 +49,7 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
                             : each)
                     .toList();
         }
-        Scenario base = losesPointInTime(scenario, architecture) ? scenario.assuming(POINT_IN_TIME, "on") : scenario;
+        Scenario base = new Variation(settings(scenario, architecture)).applyTo(scenario);
         Scenario adapted = base.on(own, workloads, span.most() > 1 && regions > 1);
         List<String> broken = adapted.broken();
         if (!broken.isEmpty()) {
@@ -68,15 +67,9 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
         return written.family() == Architecture.Family.AURORA && written.span().several();
     }
 
-    /** Returns true if a system has point-in-time recovery, and would lack it on another architecture unless it is turned on. */
-    public static boolean losesPointInTime(Scenario scenario, Architecture to) {
-        Architecture written = scenario.topology().design();
-        boolean has = written.family() == Architecture.Family.AURORA
-                || (written.selfOperated() && scenario.settings().nanos("self-managed.log-every") != Long.MAX_VALUE);
-        return has
-                && to.family() != Architecture.Family.AURORA
-                && !to.selfOperated()
-                && !scenario.settings().overridden(POINT_IN_TIME);
+    /** Returns the settings with which a system keeps its stated facts on another architecture. */
+    public static Map<String, String> settings(Scenario scenario, Architecture to) {
+        return new CarriedFacts(scenario, to).settings;
     }
 
     private static ArchitectureChange refused(Scenario scenario, String reason) {
@@ -143,10 +136,7 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
         if (span.most() == 1 && names.size() > 1) {
             changes.add("runs only in " + names.get(0) + "; clients in other regions connect across regions");
         }
-        if (losesPointInTime(original, adapted.topology().design())
-                && original.faults().stream().anyMatch(each -> each.action() instanceof Mistake)) {
-            changes.add("has point-in-time recovery, as the scenario's own architecture has");
-        }
+        changes.addAll(new CarriedFacts(original, adapted.topology().design()).sentences);
         if (span.several() && !adapted.workloads().equals(original.workloads()) && followsWriter(original)) {
             changes.add("gives the clients failover endpoints, in place of an endpoint that follows the writer");
         } else if (span.several() && !adapted.workloads().equals(original.workloads())) {

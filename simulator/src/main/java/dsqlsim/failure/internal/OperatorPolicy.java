@@ -9,6 +9,7 @@ import dsqlsim.fault.Partition;
 import dsqlsim.fault.Restore;
 import dsqlsim.fault.Target;
 import dsqlsim.kernel.Durations;
+import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Order;
@@ -53,7 +54,16 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         return FileFault.of(scenario).stream()
                 .filter(each -> each.isMistake() == mistake)
                 .flatMap(each -> each.responseDelayNanos(scenario).stream())
-                .max(Comparator.naturalOrder());
+                .max(Comparator.naturalOrder())
+                .or(() -> selfManagedNanos(scenario).filter(each -> mistake));
+    }
+
+    /** Returns the usual time of the operator of a self-managed database, if the scenario states any part of it. */
+    static Optional<Long> selfManagedNanos(Scenario scenario) {
+        Settings settings = scenario.settings();
+        return scenario.topology().design().selfOperated() && SELF_MANAGED_TIMES.stream().anyMatch(settings::overridden)
+                ? Optional.of(SELF_MANAGED_TIMES.stream().mapToLong(each -> settings.distribution(each).median()).sum())
+                : Optional.empty();
     }
 
     /** Returns the stated time, or else the default. */
