@@ -60,7 +60,7 @@ public final class RecoveryRanges {
         List<RecoveryTime> times = new ArrayList<>(fault.rto());
         times.replaceAll(time -> time.seconds() == null
                 ? time
-                : time.ranging(RangeStudy.of(
+                : time.ranging(RangeStudy.thorough(
                         scenario,
                         MeasuredOutage.of(time),
                         seeds(result, fault, time),

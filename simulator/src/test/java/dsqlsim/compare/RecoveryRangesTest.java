@@ -90,6 +90,23 @@ class RecoveryRangesTest {
     }
 
     @Test
+    void timersThatHideEachOtherAreBothVaried() throws InvalidScenario {
+        RecoveryRange range = range(scenario(FAILURES.get(1), "workload.app.transactions={reads: 1}"));
+
+        assertThat(range.high()).isGreaterThan(20);
+        assertThat(range.restsOn()).contains("aurora.demotion-time");
+    }
+
+    @Test
+    void aRegionalSwitchDoesNotRestOnTheLoadBalancer() throws InvalidScenario {
+        SampleFailure loss = new SampleFailure("active-active-lww, regions: [us-east-1, us-east-2]", "region-outage: us-east-1", "route53.interval: 10s");
+
+        RecoveryRange range = range(scenario(loss, "workload.app.application={standby: us-east-2, switch: accelerator}"));
+
+        assertThat(range.restsOn()).containsExactly("route53.propagation");
+    }
+
+    @Test
     void aRangeSaysSoIfNothingWasVaried() throws InvalidScenario {
         Scenario scenario = scenario(FAILURES.get(0));
         for (String id : range(scenario).varied()) {
@@ -104,7 +121,7 @@ class RecoveryRangesTest {
     }
 
     @Test
-    void aRangeTakesAtMostFourRunsBesideTheSeeds() throws InvalidScenario {
+    void aRangeTakesAtMostTenRunsBesideTheSeeds() throws InvalidScenario {
         Scenario scenario = scenario(FAILURES.get(0));
         List<Double> seeds =
                 IntStream.range(0, 7).mapToObj(i -> run(scenario, i).seconds()).toList();
@@ -115,7 +132,7 @@ class RecoveryRangesTest {
             return run(variation.applyTo(scenario), replication);
         });
 
-        assertThat(runs).hasSizeBetween(2, 4).doesNotContain(Variation.NONE);
+        assertThat(runs).hasSizeBetween(2, 10);
     }
 
     @Test
@@ -154,7 +171,7 @@ class RecoveryRangesTest {
         return RecoveryRanges.longest(RecoveryRanges.follow(scenario, Experiment.seedOf(1, replication)));
     }
 
-    private static Scenario scenario(SampleFailure failure) throws InvalidScenario {
+    private static Scenario scenario(SampleFailure failure, String... overrides) throws InvalidScenario {
         String text = """
                 dsqlsim: 1
                 duration: 100s
@@ -168,6 +185,6 @@ class RecoveryRangesTest {
                         failure.settings,
                         failure.topology.startsWith("dsql-multi") ? ", region: us-east-2" : "",
                         failure.fault);
-        return ScenarioReader.read("range.yaml", text, List.of());
+        return ScenarioReader.read("range.yaml", text, List.of(overrides));
     }
 }

@@ -28,7 +28,7 @@ public final class WorkEstimate {
 
     private static final double APPLICATION_SECONDS = 15;
 
-    private static final int RANGE_RUNS = 6;
+    private static final int RANGE_RUNS = 9;
 
     private final Scenario scenario;
     private final ScaleModel model;

@@ -6,9 +6,13 @@ import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * Computes the range of an RTO over the seeds and the unpublished parameters. The median RTO stays inside it while any one parameter moves
@@ -18,23 +22,34 @@ import java.util.Set;
  * takes two steps. One run sets all parameters to that end, and shows which phase moves most. If other phases moved much too, a second run
  * sets only the parameters of that phase. The first run also finds parameters that the outage did not show, such as a lease that was too
  * short to notice.
+ *
+ * <p>Phases only suggest a cause. A parameter is named only if two runs that differ in nothing else have different outages.
  */
 public final class RangeStudy {
     /** A smaller share of an outage is not worth a run or a mention. It also limits the allowance for the seeds at each end. */
     private static final double MINOR_SHARE = 0.15;
 
-    /** The least allowance at the slow end. Seeds that all had no outage show no spread, but a longer outage has one. */
+    /** The least allowance at an end. Seeds that all had no outage show no spread, but a longer outage has one. */
     private static final double LEAST_ALLOWANCE = 0.03;
 
     /** An outage below this many times {@code measure.served-within} may go unnoticed. */
     private static final double UNNOTICED_LIMITS = 1.5;
 
-    /** Seeds are added up to this number, or up to {@link #SPREAD_SEEDS} if their outages differ by more than a minor share. */
-    private static final int MIN_SEEDS = 3;
+    /** The seeds of a range beside a verdict. They are doubled if they, and not the parameters, make most of the range. */
+    private static final int BRIEF_SEEDS = 6;
 
-    private static final int SPREAD_SEEDS = 7;
+    /** The seeds of a range that a user has asked for. So many show an outcome of one run in seven 95 times in 100. */
+    private static final int THOROUGH_SEEDS = 20;
 
-    /** A writer that returns late as a reader keeps pools from connecting to it, so this is varied only if the outage waited for it. */
+    /** The spread of n seeds is widened by this many n-ths at each end. For a uniform distribution, one n-th is missing on average. */
+    private static final double SEED_GAPS = 5;
+
+    /** Once a parameter has been named, no more than this many are tried alone. */
+    private static final int BRIEF_SUSPECTS = 2;
+
+    private static final int THOROUGH_SUSPECTS = 6;
+
+    /** A writer that returns as a reader can end an outage or prolong it. Unless the outage waited for it, this is varied apart. */
     private static final String DEMOTION = "aurora.demotion-time";
 
     /** The fast end also shortens this time. That stands for the seed with which a cached DNS answer expires just after the update. */
@@ -51,7 +66,16 @@ public final class RangeStudy {
     private final Rerun rerun;
     private final List<Double> seeds;
     private final Set<String> varied = new LinkedHashSet<>();
-    private final List<MeasuredOutage> jointEnds = new ArrayList<>();
+    private final Set<String> named = new LinkedHashSet<>();
+    private final List<SuspectParameter> suspects = new ArrayList<>();
+    private final Map<RangeRun, MeasuredOutage> runs = new LinkedHashMap<>();
+    private double low = Double.POSITIVE_INFINITY;
+    private double high;
+
+    private record RangeRun(Variation variation, int replication) {}
+
+    /** A parameter of a run whose outage moved. {@code weight} grows with the movement of its phase. */
+    private record SuspectParameter(String id, boolean slow, int replication, double weight) {}
 
     private RangeStudy(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
         this.scenario = scenario;
@@ -61,61 +85,113 @@ public final class RangeStudy {
     }
 
     /**
-     * Returns the range of an outage. It takes two to four runs, and more only if the caller has too few seeds.
+     * Returns the range of an outage. It usually takes two to ten runs, and more if the caller has too few seeds.
      *
      * @param typical the outage of any replication that recovered
      * @param seeds the outage in seconds of the replications from 0 that have run; infinite for one that did not recover
      */
     public static RecoveryRange of(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
-        return new RangeStudy(scenario, typical, seeds, rerun).range();
+        return new RangeStudy(scenario, typical, seeds, rerun).range(BRIEF_SEEDS, BRIEF_SUSPECTS);
     }
 
-    private RecoveryRange range() {
-        while (seeds.size() < MIN_SEEDS || (seeds.size() < SPREAD_SEEDS && seedsDiffer())) {
-            seeds.add(rerun.run(Variation.NONE, seeds.size()).seconds());
-        }
+    /** Does the same with more seeds, and names more parameters. */
+    public static RecoveryRange thorough(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
+        return new RangeStudy(scenario, typical, seeds, rerun).range(THOROUGH_SEEDS, THOROUGH_SUSPECTS);
+    }
+
+    private RecoveryRange range(int minSeeds, int maxSuspects) {
+        addSeeds(minSeeds);
         for (RecoveryPhase phase : RecoveryPhase.values()) {
             varied.addAll(Variation.behind(phase, scenario));
         }
-        varied.removeIf(id -> Variation.isStated(id, scenario)
-                || (id.equals(DEMOTION) && !RecoveryPhase.REBUILD.isIn(typical.parts())));
+        varied.removeIf(id -> Variation.isStated(id, scenario));
+        boolean demotionApart = !RecoveryPhase.REBUILD.isIn(typical.parts()) && varied.remove(DEMOTION);
+        if (!varied.isEmpty()) {
+            coverParameters();
+            nameSuspects(maxSuspects);
+        }
+        if (demotionApart && Stream.of(RecoveryPhase.ELECT, RecoveryPhase.DNS).anyMatch(each -> each.isIn(typical.parts()))) {
+            coverDemotion();
+        }
+        if (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low) {
+            addSeeds(2 * BRIEF_SEEDS);
+        }
+        coverSeeds();
+        return new RecoveryRange(
+                low, Double.isFinite(high) ? (Double) high : null, List.copyOf(named), List.copyOf(varied), seeds.size());
+    }
 
+    private void addSeeds(int count) {
+        while (seeds.size() < count) {
+            seeds.add(outage(Variation.NONE, seeds.size()).seconds());
+        }
+    }
+
+    private void cover(double seconds) {
+        low = Math.min(low, seconds);
+        high = Math.max(high, seconds);
+    }
+
+    /** Covers the seeds that were not run too. The low end is widened by a factor, so that a long tail does not push it to zero. */
+    private void coverSeeds() {
+        seeds.forEach(this::cover);
+        double least = Math.min(typical.seconds(), Collections.min(seeds));
+        double most = seeds.stream().filter(Double::isFinite).reduce(typical.seconds(), Math::max);
+        double widening = SEED_GAPS / seeds.size();
+        cover(least == 0 ? 0 : least * Math.min(1 - LEAST_ALLOWANCE, FastMath.pow(least / most, widening)));
+        cover(most + Math.max(LEAST_ALLOWANCE * most, widening * (most - least)));
+    }
+
+    private void coverParameters() {
         List<Double> sorted = seeds.stream().sorted().toList();
         double least = Math.min(typical.seconds(), sorted.get(0));
         double median = sorted.get(sorted.size() / 2);
         double most = Math.max(typical.seconds(), sorted.get(sorted.size() - 1));
-        double low = least;
-        double high = most;
-        if (!varied.isEmpty()) {
-            // An end is a single run, so it gets an allowance for the seeds that it did not have.
-            double slow = end(true, seedsDiffer() ? seeds.indexOf(median) : 0);
-            high = Math.max(
-                    high,
-                    Double.isFinite(most)
-                            ? slow + Math.max(LEAST_ALLOWANCE * slow, Math.min(most - median, MINOR_SHARE * slow))
-                            : most);
-            double fast = least == 0 ? 0 : end(false, seedsDiffer() ? seeds.indexOf(sorted.get(0)) : 0);
-            high = Math.max(high, fast);
-            low = Math.min(low, Math.min(slow, Math.max(fast - (median - least), (1 - MINOR_SHARE) * fast)));
-            // A stall near the limit for a served request is no outage with most seeds.
-            if (fast < UNNOTICED_LIMITS * scenario.settings().nanos("measure.served-within") / 1e9) {
-                low = 0;
-            }
+        double slow = end(true, middleSeed());
+        double fast = least == 0 ? 0 : end(false, seedsDiffer() ? seeds.indexOf(sorted.get(0)) : 0);
+        List.of(least, most, slow, fast).forEach(this::cover);
+        // An end is a single run, so it gets an allowance for the seeds that it did not have.
+        if (Double.isFinite(most)) {
+            cover(slow + Math.max(LEAST_ALLOWANCE * slow, Math.min(most - least, MINOR_SHARE * slow)));
         }
-        return new RecoveryRange(
-                low, Double.isFinite(high) ? (Double) high : null, deciding(), List.copyOf(varied), seeds.size());
+        if (Double.isFinite(fast)) {
+            cover(fast - Math.min(median - least, MINOR_SHARE * fast));
+        }
+        // A stall near the limit for a served request is no outage with most seeds.
+        if (fast < UNNOTICED_LIMITS * scenario.settings().nanos("measure.served-within") / 1e9) {
+            cover(0);
+        }
+    }
+
+    /** Reads resume with the DNS update or with the return of the old writer, whichever is first. Each hides the other's slow end. */
+    private void coverDemotion() {
+        varied.add(DEMOTION);
+        List<String> dns = parameters(RecoveryPhase.DNS);
+        double both = run(Stream.concat(dns.stream(), Stream.of(DEMOTION)).toList(), true, middleSeed()).seconds();
+        if (both > high && differ(both, run(dns, true, middleSeed()).seconds())) {
+            named.add(DEMOTION);
+        }
+        cover(both);
+    }
+
+    private int middleSeed() {
+        return seedsDiffer() ? seeds.indexOf(seeds.stream().sorted().toList().get(seeds.size() / 2)) : 0;
+    }
+
+    private static boolean differ(double one, double other) {
+        return (1 + MINOR_SHARE) * Math.min(one, other) < Math.max(one, other);
     }
 
     private boolean seedsDiffer() {
-        return Collections.min(seeds) < (1 - MINOR_SHARE) * Collections.max(seeds);
+        return differ(Collections.min(seeds), Collections.max(seeds));
     }
 
     /** Returns the outage with the parameters of the phase that moves it most at their slow or fast end. */
     private double end(boolean slow, int replication) {
         MeasuredOutage joint = run(List.copyOf(varied), slow, replication);
-        double base = seeds.get(replication);
-        if (Math.abs(joint.seconds() - base) > MINOR_SHARE * base) {
-            jointEnds.add(joint);
+        if (differ(joint.seconds(), seeds.get(replication))
+                && differ(joint.seconds(), outage(Variation.NONE, replication).seconds())) {
+            varied.forEach(id -> suspects.add(new SuspectParameter(id, slow, replication, weight(id, joint))));
         }
         RecoveryPhase main = Collections.max(
                 List.of(RecoveryPhase.values()), Comparator.comparingDouble(each -> movement(each, joint, slow)));
@@ -139,7 +215,11 @@ public final class RangeStudy {
         if (!slow && varied.contains("aurora.planned-dns-update") && !Variation.isStated(DNS_CACHE, scenario)) {
             ids.add(DNS_CACHE);
         }
-        return rerun.run(Variation.toEnd(scenario, ids, slow), replication);
+        return outage(Variation.toEnd(scenario, ids, slow), replication);
+    }
+
+    private MeasuredOutage outage(Variation variation, int replication) {
+        return runs.computeIfAbsent(new RangeRun(variation, replication), key -> rerun.run(variation, replication));
     }
 
     /** Returns the seconds by which a phase is longer at the slow end, or shorter at the fast end. */
@@ -151,30 +231,40 @@ public final class RangeStudy {
         return phase.parameters().stream().filter(varied::contains).toList();
     }
 
-    /** Returns the parameters of the phases that moved the outage, the strongest first. If a timer ended a phase, only it is named. */
-    private List<String> deciding() {
-        List<RecoveryPhase> phases = new ArrayList<>(List.of(RecoveryPhase.values()));
-        phases.removeIf(each -> largestMovement(each) <= MINOR_SHARE * typical.seconds());
-        phases.sort(Comparator.comparingDouble(each -> -largestMovement(each)));
-        List<String> timers = new ArrayList<>(typical.timers());
-        jointEnds.forEach(each -> timers.addAll(each.timers()));
-        Set<String> ids = new LinkedHashSet<>();
-        for (RecoveryPhase phase : phases) {
-            List<String> fired =
-                    timers.stream().filter(parameters(phase)::contains).toList();
-            ids.addAll(fired);
-            ids.addAll(fired.isEmpty() ? parameters(phase) : Variation.coupled(fired.get(0)));
+    /** Returns the largest movement of a parameter's phases. It counts for little if the timer of another parameter ended the phase. */
+    private double weight(String id, MeasuredOutage end) {
+        double weight = 0;
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            List<String> fired = Stream.concat(typical.timers().stream(), end.timers().stream())
+                    .filter(phase.parameters()::contains)
+                    .toList();
+            if (phase.parameters().contains(id)) {
+                double share = fired.isEmpty() || fired.contains(id) ? 1 : MINOR_SHARE;
+                weight = Math.max(weight, share * Math.abs(movement(phase, end, true)));
+            }
         }
-        ids.retainAll(varied);
-        return List.copyOf(ids);
+        return weight;
     }
 
-    /** An end that does not recover has no phases, so all phases of the typical outage count as moved. */
-    private double largestMovement(RecoveryPhase phase) {
-        double largest = 0;
-        for (MeasuredOutage end : jointEnds) {
-            largest = Math.max(largest, Math.abs(movement(phase, end, true)));
+    /** Varies the likeliest parameters alone, and names those that move the outage. */
+    private void nameSuspects(int limit) {
+        suspects.sort(Comparator.comparingDouble(each -> -each.weight));
+        int tried = 0;
+        for (SuspectParameter each : suspects) {
+            if (!named.isEmpty() && (tried >= limit || each.weight == 0)) {
+                return;
+            }
+            if (named.contains(each.id)) {
+                continue;
+            }
+            tried++;
+            List<String> ids = Variation.coupled(each.id).stream().filter(varied::contains).toList();
+            double alone = outage(Variation.toEnd(scenario, ids, each.slow), each.replication).seconds();
+            cover(alone);
+            // The caller's own run of this seed may have had another load.
+            if (differ(alone, outage(Variation.NONE, each.replication).seconds())) {
+                named.addAll(ids);
+            }
         }
-        return largest;
     }
 }
