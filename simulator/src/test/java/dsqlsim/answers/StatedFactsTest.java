@@ -56,7 +56,7 @@ class StatedFactsTest implements AnswerProperty {
             String name = fit.architecture().name();
             for (Scenario run : runs) {
                 Settings settings = run.settings();
-                assertThat(settings.number(own ? "self-managed.data-size" : "backup.data-size")).as("data size on %s", name).isEqualTo(gigabytes * 1e9);
+                assertThat(settings.text(own ? "self-managed.data-size" : "backup.data-size")).as("data size on %s", name).isEqualTo(gigabytes + "GB");
                 assertThat(settings.nanos(own ? "self-managed.backup-every" : "backup.every")).as("backups on %s", name).isEqualTo(hours * 3_600 * SECOND);
                 assertThat(own || settings.nanos("compare.decision-time") == seconds * SECOND).as("operator on %s", name).isTrue();
                 assertThat(hasPointInTime(run) || !hasPointInTime(scenario)).as("point-in-time recovery on %s", name).isTrue();
