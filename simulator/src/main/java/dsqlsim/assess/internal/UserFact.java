@@ -220,10 +220,11 @@ record UserFact(
     /** The margin raises the time that copying the data takes, because that adds to the outage second for second. */
     private static UserFact dataSize(TargetTrial trial) {
         Settings settings = trial.system().settings();
-        String group = trial.system().architecture().selfOperated() ? "self-managed" : "backup";
+        String own = trial.system().architecture().selfOperated() ? "self-managed.data-size" : "backup.data-size";
+        String group = own.substring(0, own.indexOf('.'));
         // The self-managed default applies only to the loss of a server.
         boolean general = trial.target().style() == RunStyle.RESTORE || !settings.text("backup.data-size").equals("auto");
-        String id = general && !settings.overridden(group + ".data-size") ? "backup.data-size" : group + ".data-size";
+        String id = general && !settings.overridden(own) ? "backup.data-size" : own;
         boolean automatic = settings.text(id).equals("auto");
         String value = automatic ? "only the rows of the file's tables" : settings.text(id);
         if (settings.text(group + ".restore-bandwidth").equals("unlimited")) {
