@@ -9,13 +9,15 @@ import java.util.List;
 /**
  * The facts of a run that {@code drill} measured on a real system. A simulated run has none.
  *
- * @param onSchedule false if the measuring machine was too slow for the result to verify anything
+ * @param onSchedule false if the measuring machine was too slow for its latencies and rates to be reliable
  * @param longestDelay the longest time in seconds by which the machine sent a request late
  * @param interrupted true if the user ended the run early
  * @param loadScale the share of the scenario's load that was offered
  * @param audit null if the marks of the writes could not be read back, so that the data loss is unknown
+ * @param rtoError the most seconds by which the machine's delays can have changed an RTO; null in older results
+ * @param commands a clause for each of the user's commands, which says whether it ran and how it ended
  */
-@JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit"})
+@JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit", "rto-error", "commands"})
 public record DrillFacts(
         @JsonProperty(value = "on-schedule", required = true)
         boolean onSchedule,
@@ -25,9 +27,23 @@ public record DrillFacts(
 
         @JsonProperty(required = true) boolean interrupted,
         @JsonProperty(value = "load-scale", required = true) double loadScale,
-        @JsonInclude(JsonInclude.Include.NON_NULL) CommitAudit audit) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) CommitAudit audit,
 
-    /** Returns the reason why the run verifies nothing, as a clause; null if it kept its schedule. */
+        @JsonProperty("rto-error") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Double rtoError,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> commands) {
+
+    public DrillFacts {
+        commands = Frozen.list(commands);
+    }
+
+    /** Creates the facts without an error bound and commands. */
+    public DrillFacts(boolean onSchedule, double longestDelay, boolean interrupted, double loadScale, CommitAudit audit) {
+        this(onSchedule, longestDelay, interrupted, loadScale, audit, null, List.of());
+    }
+
+    /** Returns the reason why the run verifies no latency or rate, as a clause; null if it kept its schedule. */
     public String whyUnverified() {
         return onSchedule
                 ? null
@@ -54,6 +70,9 @@ public record DrillFacts(
         }
         if (interrupted) {
             all.add("The drill was ended early.");
+        }
+        if (!commands.isEmpty()) {
+            all.add(Story.capitalized(String.join("; ", commands)) + ".");
         }
         return String.join(" ", all);
     }

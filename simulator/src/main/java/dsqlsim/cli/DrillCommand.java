@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Run a scenario's workloads against real PostgreSQL endpoints while you cause a fault, and measure"
-                        + " RTO, RPO, aborts and latency. It works in one new schema, which it drops at the end. The"
+                        + " RTO, RPO, aborts and latency. By default it works in one new schema, which it drops at the end. The"
                         + " scenario's own faults are not injected. Ctrl-C ends the run early, with a full report.",
         footer = {
             "",
@@ -65,17 +65,17 @@ final class DrillCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "SCENARIO",
+            arity = "0..1",
             completionCandidates = ScenarioNames.class,
             description = "Scenario file, or the name of a bundled scenario.")
     private String argument;
 
     @Option(
             names = "--url",
-            required = true,
             paramLabel = "[REGION=]URL",
             description = "An endpoint, as postgresql://USER@HOST:PORT/DATABASE?sslmode=MODE. A URL without a region"
-                    + " serves all other regions. Repeatable.")
-    private List<String> urls;
+                    + " serves all other regions. Repeatable. Required, except with --print-sql.")
+    private List<String> urls = List.of();
 
     @Option(
             names = "--password-command",
@@ -96,6 +96,21 @@ final class DrillCommand implements Callable<Integer> {
             description = "Run a shell command that causes a fault. Repeatable. Without it, each outage that is seen"
                     + " becomes a fault.")
     private List<String> injections = List.of();
+
+    @Option(
+            names = "--cleanup",
+            paramLabel = "COMMAND",
+            description = "Shell command that undoes the faults. It runs once at the end, also after Ctrl-C or an error.")
+    private String cleanup = "";
+
+    @Option(
+            names = "--schema",
+            paramLabel = "NAME",
+            description = "Run no DDL, and use the tables that you created in this schema. NAME begins with 'dsqlsim'.")
+    private String schema;
+
+    @Option(names = "--print-sql", description = "Print the SQL that creates the tables for --schema, and exit.")
+    private boolean printSql;
 
     @Option(
             names = "--trust-inject",
@@ -140,12 +155,22 @@ final class DrillCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException, IOException {
-        governing.require(!argument.contains("://"), "expected a scenario, not a URL; give endpoints with --url");
-        Scenario scenario = governing.load(argument);
-        DrillRequest request = request(scenario);
-        files.require(List.of(scenario));
-        baseline.require(List.of(scenario));
+        // The prefix keeps a drill from writing to an application's tables that have the same names.
+        governing.require(
+                schema == null || schema.matches("dsqlsim[a-z0-9_]{0,56}"),
+                "--schema: expected a name that begins with 'dsqlsim' and has only a-z, 0-9 and _, such as dsqlsim_drill");
         try {
+            if (printSql) {
+                driller().setupSql(schema == null ? "dsqlsim_drill" : schema).forEach(new Output(spec)::verbatim);
+                return 0;
+            }
+            governing.require(argument != null, "Missing required parameter: 'SCENARIO'");
+            governing.require(!argument.contains("://"), "expected a scenario, not a URL; give endpoints with --url");
+            governing.require(!urls.isEmpty(), "Missing required option: '--url=[REGION=]URL'");
+            Scenario scenario = governing.load(argument);
+            DrillRequest request = request(scenario);
+            files.require(List.of(scenario));
+            baseline.require(List.of(scenario));
             PreparedDrill drill = driller().prepare(request);
             drill.plan().forEach(this::log);
             if (!yes && !confirmed()) {
@@ -234,7 +259,9 @@ final class DrillCommand implements Callable<Integer> {
                 commands,
                 trustInject,
                 type(scenario),
-                quiet);
+                quiet,
+                schema == null ? "" : schema,
+                cleanup);
     }
 
     /** The text is not quoted in the error, because without its time it is a part of a command that may hold a secret. */

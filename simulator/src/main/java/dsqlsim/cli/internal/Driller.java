@@ -12,6 +12,9 @@ public interface Driller {
     /** Checks the request and logs in to each endpoint. It changes nothing. */
     PreparedDrill prepare(DrillRequest request) throws DrillException;
 
+    /** Returns the lines of the SQL script that creates a drill's tables in a schema. */
+    List<String> setupSql(String schema);
+
     /** A drill that is ready to start. */
     interface PreparedDrill {
         /** The lines that tell the user what it will do. */
@@ -29,6 +32,8 @@ public interface Driller {
      * @param loadedRows the most rows of each table that are loaded before the run
      * @param trustsCommands true if a command that no client noticed counts as a fault
      * @param quiet true if no line is to be logged for each second
+     * @param schema the schema in which the user has created the tables; empty if the drill creates its own
+     * @param cleanup the shell command that runs at the end; empty without one
      */
     record DrillRequest(
             Scenario scenario,
@@ -41,7 +46,9 @@ public interface Driller {
             List<FaultCommand> injections,
             boolean trustsCommands,
             Disruption faultType,
-            boolean quiet) {}
+            boolean quiet,
+            String schema,
+            String cleanup) {}
 
     /** A shell command of the user, and the time of the run at which it starts. */
     record FaultCommand(long atNanos, String command) {}

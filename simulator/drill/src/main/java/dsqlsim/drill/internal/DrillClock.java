@@ -16,8 +16,13 @@ final class DrillClock {
     private long requests;
     private long late;
     private long longestDelayNanos;
+    /** The total length of the stalls since the first fault. */
+    private long stalledNanos;
+    /** The time up to which stalls have been counted. */
+    private long countedToNanos;
 
-    DrillClock(long checkedFromNanos) {
+    DrillClock(long checkedFromNanos, long firstFaultNanos) {
+        countedToNanos = firstFaultNanos;
         this.checkedFromNanos = checkedFromNanos;
     }
 
@@ -43,7 +48,21 @@ final class DrillClock {
 
     /** The clients' thread has only now reached a time. */
     synchronized void reached(long dueNanos) {
-        longestDelayNanos = Math.max(longestDelayNanos, now() - Math.max(dueNanos, checkedFromNanos));
+        long now = now();
+        longestDelayNanos = Math.max(longestDelayNanos, now - Math.max(dueNanos, checkedFromNanos));
+        if (now - dueNanos > STALL_NANOS && now > countedToNanos) {
+            stalledNanos += now - Math.max(dueNanos, countedToNanos);
+            countedToNanos = now;
+        }
+    }
+
+    synchronized boolean stalled() {
+        return stalledNanos > 0;
+    }
+
+    /** Each stall can add to the downtime or hide a part of it, and a shorter delay can move each of its ends. */
+    synchronized double rtoErrorSeconds() {
+        return (stalledNanos + 2 * Math.min(longestDelayNanos, STALL_NANOS)) / 1e9;
     }
 
     synchronized boolean wasKept() {

@@ -26,14 +26,21 @@ final class DrillFaults {
     private static final String INJECTION = "injection";
     private static final String UNNOTICED =
             "no client noticed the command: if you know that it caused the fault, pass --trust-inject";
+    private static final String OWN_STALL = "the drill saw no outage that its own stall does not explain";
     /** An outage that began less long before a command may consist of requests that the command itself interrupted. */
     private static final long IN_FLIGHT_NANOS = 1_000_000_000L;
+
+    /** An error without an outage shows a command's effect only if it occurs within this time of the command's end. */
+    private static final long ERROR_NANOS = 3_000_000_000L;
 
     private record Start(String id, String kind, String description, long atNanos) {}
 
     /** It must observe the replay. */
     final FaultEvidence evidence;
 
+    final InjectedCommands commands;
+
+    private final boolean stalled;
     private final DrillRequest request;
     private final List<Start> starts = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
@@ -41,17 +48,24 @@ final class DrillFaults {
     private final Map<String, String> failures = new HashMap<>(); // Looked up, never iterated.
 
     /** {@code firstLossNanos} is the time at which the first lost commit was acknowledged. */
-    DrillFaults(DrillRequest request, InjectedCommands commands, List<UsersAway> outages, OptionalLong firstLossNanos) {
+    DrillFaults(DrillRequest request, InjectedCommands commands, LivePass.LiveResult live, OptionalLong firstLossNanos) {
+        this.commands = commands;
+        stalled = live.schedule().stalled();
         this.request = request;
         if (request.injections().isEmpty()) {
-            addOutages(outages);
+            addOutages(live.outages());
         } else {
-            addCommands(commands, outages);
+            addCommands(live.outages());
         }
         if (starts.isEmpty() && firstLossNanos.isPresent()) {
             starts.add(new Start("data-loss", "data-loss", "observed", firstLossNanos.getAsLong()));
         }
-        evidence = new FaultEvidence(all(), request.scenario().workloads().size());
+        // A stall of the drill causes timeouts and an outage of its own.
+        evidence = new FaultEvidence(
+                all(),
+                request.scenario().workloads().size(),
+                stalled ? live.schedule().rtoErrorSeconds() : 0,
+                now -> !stalled && commands.ranAt(now, ERROR_NANOS));
     }
 
     /** The time from which the live pass looks for outages. */
@@ -80,7 +94,7 @@ final class DrillFaults {
     }
 
     /** A command during an outage, such as a promotion or a restart, belongs to the fault that caused the outage. */
-    private void addCommands(InjectedCommands commands, List<UsersAway> outages) {
+    private void addCommands(List<UsersAway> outages) {
         for (int i = 0; i < commands.started(); i++) {
             long at = request.injections().get(i).atNanos();
             boolean joins = !starts.isEmpty()
@@ -106,6 +120,9 @@ final class DrillFaults {
         }
         for (int i = commands.started(); i < request.injections().size(); i++) {
             warnings.add(InjectedCommands.name(i) + " did not run, because the drill ended early.");
+            if (!starts.isEmpty()) {
+                failures.putIfAbsent(last().id, "the drill ended before " + InjectedCommands.name(i));
+            }
         }
     }
 
@@ -134,6 +151,7 @@ final class DrillFaults {
         return Optional.ofNullable(failures.get(fault.id()))
                 .or(evidence::missingBaseline)
                 .or(() -> evidence.hiddenStall(fault))
+                .or(() -> unnoticed && stalled ? Optional.of(OWN_STALL) : Optional.empty())
                 .or(() -> unnoticed && fault.kind().equals(INJECTION) ? Optional.of(UNNOTICED) : Optional.empty());
     }
 

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.cli.internal.Driller.DrillException;
 import dsqlsim.cli.internal.Driller.DrillRequest;
 import dsqlsim.report.Figures;
+import dsqlsim.report.internal.DrillReading;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Verb;
@@ -29,6 +30,8 @@ final class DrillPlan {
     private static final int MOST_TRANSACTION_ROWS = 30_000;
 
     private static final int SAMPLED_TRANSACTIONS = 200;
+
+    private static final int HEALTH_CHECK_SESSIONS = 4;
 
     final Keyspace keyspace;
     /** The kinds of statement that typical transactions use. */
@@ -83,6 +86,25 @@ final class DrillPlan {
                 .sum();
     }
 
+    /** The most sessions on one server: the pools, the emulated health checks, and one for the drill's own work. */
+    long sessions() {
+        boolean checksHealth = routesByDns() || scenario.workloads().stream().anyMatch(WorkloadSpec::hosted);
+        return connections() + (checksHealth ? HEALTH_CHECK_SESSIONS : 0) + 1;
+    }
+
+    private boolean routesByDns() {
+        return scenario.workloads().stream().anyMatch(each -> each.routing().by() != RoutingSpec.By.CLIENT);
+    }
+
+    /** The time for which the clients cache an address. If the scenario has no TTL, the system's resolver applies the real one. */
+    long dnsSeconds() {
+        boolean aurora = scenario.topology().design().family() == Family.AURORA;
+        String ttl = aurora ? "aurora.dns-ttl" : "routing.dns-ttl";
+        return aurora || routesByDns() || scenario.settings().overridden(ttl)
+                ? Math.min(Integer.MAX_VALUE, Math.round(scenario.settings().nanos(ttl) / 1e9))
+                : 1;
+    }
+
     /** Notes how many connections a server has free. Aurora DSQL does not tell, and its limit is far above that of a drill. */
     void checkConnectionLimit(Connection connection) {
         if (scenario.topology().design().family() == Family.DSQL) {
@@ -106,22 +128,35 @@ final class DrillPlan {
             lines.add("  endpoint  " + each.address() + " for " + String.join(", ", endpoints.regionsOf(each)));
         }
         for (WorkloadSpec each : scenario.workloads()) {
-            lines.add("  load      " + each.name() + ": " + load(each.arrivals()) + ", up to "
-                    + Figures.counted(each.connections().pool(), "connection"));
+            lines.add("  load      " + each.name() + ": " + load(each.arrivals()) + ", with a pool of "
+                    + Figures.count(each.connections().pool()));
         }
+        lines.add("  sessions  up to " + Figures.counted(sessions(), "connection") + " to each server");
+        lines.add("  DNS       addresses are cached for " + Figures.duration((double) dnsSeconds()));
         long rows = keyspace.tables().stream()
                 .mapToLong(each -> Math.min(each.rows(), request.loadedRows()))
                 .sum();
         lines.add("  duration  " + Figures.duration(request.durationNanos() / 1e9));
         lines.add("  rows      " + Figures.count(rows) + " of " + Figures.count(sql.rowBytes)
-                + " bytes, and those that the load writes, in the new schema " + sql.schema);
+                + " bytes, and those that the load writes, in the "
+                + (request.schema().isEmpty() ? "new" : "existing") + " schema " + sql.schema);
         for (int i = 0; i < request.injections().size(); i++) {
             lines.add("  fault     " + InjectedCommands.name(i) + " at "
                     + Figures.moment(request.injections().get(i).atNanos() / 1e9));
         }
         lines.add("  type      " + request.faultType().label()
                 + (request.injections().isEmpty() ? ", for each outage that is seen" : ""));
-        if (connections() >= freeConnections) {
+        if (!request.cleanup().isEmpty()) {
+            lines.add("  clean-up  your command runs at the end, also after Ctrl-C or an error");
+        } else if (request.injections().size() > 1) {
+            lines.add("  warning   Ctrl-C skips the later commands. If one undoes a fault, also give it as --cleanup.");
+        }
+        if (request.schema().isEmpty() && (sql.onDsql || scenario.topology().design().family() == Family.AURORA)) {
+            lines.add("  warning   The drill's DDL "
+                    + (sql.onDsql ? "can abort transactions of other sessions with OC001" : "can break a blue/green deployment")
+                    + ". To avoid it, " + DrillSchema.WITHOUT_DDL + ".");
+        }
+        if (sessions() > freeConnections) {
             lines.add("  warning   An outage fills the pools, but a server has only "
                     + Figures.counted(freeConnections, "free connection")
                     + ". Your application could be locked out; lower connections.pool.");
@@ -148,10 +183,14 @@ final class DrillPlan {
         if (scenario.workloads().stream().anyMatch(each -> each.routing().reads() == RoutingSpec.Reads.READER)) {
             caveats.add("Reads went to the same URLs as writes, although the scenario sends them to readers.");
         }
-        if (scenario.workloads().stream().anyMatch(each -> each.routing().by() != RoutingSpec.By.CLIENT)) {
+        if (routesByDns()) {
             caveats.add(
                     "The drill emulated DNS routing with its own health checks. To measure real DNS, give its name as"
                             + " the only --url.");
+        }
+        if (DrillReading.stopsApplications(request.faultType().label())
+                && scenario.workloads().stream().anyMatch(each -> each.application() == null)) {
+            caveats.add("These figures cover only the database: the file does not say where the application runs.");
         }
         boolean locks = verbs.contains(Verb.LOCK) || verbs.contains(Verb.REFERENCES);
         if (locks && keyspace.tables().stream().anyMatch(each -> each.rows() > request.loadedRows())) {

@@ -4,13 +4,16 @@ import dsqlsim.cli.internal.Driller.DrillException;
 import dsqlsim.txn.Verb;
 import dsqlsim.workload.Keyspace;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/** Creates, fills and drops the one schema that a drill works in. */
+/** Creates, fills and drops the one schema that a drill works in. It runs no DDL in a schema that the user has created. */
 final class DrillSchema {
     /** A batch stays far below the limits of a transaction on Aurora DSQL. */
     private static final int BATCH_ROWS = 1000;
@@ -20,25 +23,77 @@ final class DrillSchema {
     private static final long RETRY_MILLIS = 500;
     private static final int STATEMENT_MILLIS = 60_000;
 
+    static final String PREFIX = "dsqlsim_drill_";
+    static final String WITHOUT_DDL = "create the tables beforehand with the SQL of --print-sql, and pass --schema";
+
+    private final boolean exists;
     private final DrillSql sql;
     private final List<RealEndpoint> endpoints;
     /** True from the time at which the schema may exist. */
     private boolean created;
 
-    DrillSchema(DrillSql sql, List<RealEndpoint> endpoints) {
+    DrillSchema(DrillSql sql, List<RealEndpoint> endpoints, boolean exists) {
+        this.exists = exists;
         this.sql = sql;
         this.endpoints = endpoints;
+    }
+
+    static List<String> tableStatements(String schema) {
+        return List.of(
+                "CREATE TABLE " + schema + ".item (id bigint PRIMARY KEY, n bigint, payload text)",
+                "CREATE TABLE " + schema + ".mark (id bigint PRIMARY KEY)");
+    }
+
+    /** Refuses to create tables that a publication would include, because a subscriber stops at a table that it lacks. */
+    void requireUnpublished(RealEndpoint endpoint, Connection connection) throws DrillException {
+        try {
+            if (!exists && !names(connection, "SELECT pubname FROM pg_publication WHERE puballtables").isEmpty()) {
+                throw endpoint.problem("a publication FOR ALL TABLES would include the drill's tables, and stop its"
+                        + " subscribers. To drill without DDL, " + WITHOUT_DDL + ". Every subscriber needs the tables too");
+            }
+        } catch (SQLException e) {
+            if (!sql.onDsql && !SqlErrors.isMissingTable(e) && !SqlErrors.state(e).equals("0A000")) {
+                throw endpoint.problem("cannot check for publications: " + SqlErrors.describe(e) + "; " + WITHOUT_DDL);
+            }
+        }
+    }
+
+    /** Returns a warning for each schema that another drill has created. */
+    List<String> leftovers(Connection connection) {
+        try {
+            return names(connection, "SELECT nspname FROM pg_namespace WHERE nspname LIKE 'dsqlsim%'").stream()
+                    .filter(each -> each.matches(PREFIX + "[0-9a-f]{16}") && !each.equals(sql.schema))
+                    .map(each -> "Another drill is running, or left the schema " + each + " behind. If it was killed,"
+                            + " undo its fault and run: " + String.join("; ", dropStatements(each)) + ";")
+                    .toList();
+        } catch (SQLException e) {
+            return List.of("The drill could not look for schemas of earlier drills: " + SqlErrors.describe(e) + ".");
+        }
+    }
+
+    private static List<String> names(Connection connection, String query) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(query);
+                ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) {
+                names.add(rows.getString(1));
+            }
+        }
+        return names;
     }
 
     /** Creates the tables on the first endpoint that accepts writes, loads their first rows, and tries each kind of statement. */
     void create(Keyspace keyspace, int rowsPerTable, Set<Verb> verbs, BooleanSupplier interrupted)
             throws DrillException, InterruptedException {
-        RealEndpoint writer = createSchema();
+        RealEndpoint writer = findWriter();
         String step = "create the drill's tables";
         try (Connection connection = writer.connect()) {
             connection.setNetworkTimeout(Runnable::run, STATEMENT_MILLIS);
-            run(connection, "CREATE TABLE " + sql.schema + ".item (id bigint PRIMARY KEY, n bigint, payload text)");
-            run(connection, "CREATE TABLE " + sql.schema + ".mark (id bigint PRIMARY KEY)");
+            if (!exists) {
+                for (String statement : tableStatements(sql.schema)) {
+                    run(connection, statement);
+                }
+            }
             step = "load the rows";
             int batch = Math.max(1, Math.min(BATCH_ROWS, BATCH_BYTES / Math.max(1, sql.rowBytes)));
             for (Keyspace.KeyTable table : keyspace.tables()) {
@@ -66,22 +121,42 @@ final class DrillSchema {
         }
     }
 
-    private RealEndpoint createSchema() throws DrillException, InterruptedException {
+    /** Returns the first endpoint that creates the schema, or accepts a write to the user's tables. */
+    private RealEndpoint findWriter() throws DrillException, InterruptedException {
         DrillException readOnly = null;
         for (RealEndpoint each : endpoints) {
             try (Connection connection = each.connect()) {
-                created = true;
-                run(connection, "CREATE SCHEMA " + sql.schema);
+                if (exists) {
+                    retried(connection, sql.batch().begin().mark(0).add("ROLLBACK"));
+                } else {
+                    requireUnpublished(each, connection); // The user may have taken long to confirm the plan.
+                    created = true;
+                    run(connection, "CREATE SCHEMA " + sql.schema);
+                }
                 return each;
             } catch (SQLException e) {
                 created &= SqlErrors.ofRequest(e, false) == WireAnswer.LOST;
-                readOnly = each.problem("create a schema", e);
+                readOnly = each.problem(refusal(e));
                 if (!SqlErrors.state(e).equals(SqlErrors.READ_ONLY)) {
                     break;
                 }
             }
         }
         throw readOnly;
+    }
+
+    private String refusal(SQLException failure) {
+        if (exists) {
+            return "cannot write to the tables in " + sql.schema + ": " + SqlErrors.describe(failure)
+                    + ". --print-sql prints the statements that create them and grant access";
+        }
+        String need = switch (SqlErrors.state(failure)) {
+            case "42501" -> sql.onDsql ? "On DSQL, only admin can" : "The user needs the privilege CREATE on the database";
+            case "54000" -> "DSQL allows 10 schemas, so drop one";
+            default -> "";
+        };
+        return "cannot create a schema: " + SqlErrors.describe(failure)
+                + (need.isEmpty() ? "" : ". " + need + ". To drill without DDL, " + WITHOUT_DDL);
     }
 
     /** A replica needs a moment to see the tables. A URL of another database never does. */
@@ -104,7 +179,7 @@ final class DrillSchema {
         boolean dropped = !created;
         for (RealEndpoint each : created ? reachable : List.<RealEndpoint>of()) {
             try (Connection connection = each.connect()) {
-                for (String statement : dropStatements()) {
+                for (String statement : dropStatements(sql.schema)) {
                     run(connection, statement);
                 }
                 dropped = true;
@@ -116,11 +191,11 @@ final class DrillSchema {
     }
 
     /** Without CASCADE, which Aurora DSQL lacks and which could reach other objects. */
-    List<String> dropStatements() {
+    static List<String> dropStatements(String schema) {
         return List.of(
-                "DROP TABLE IF EXISTS " + sql.schema + ".item",
-                "DROP TABLE IF EXISTS " + sql.schema + ".mark",
-                "DROP SCHEMA IF EXISTS " + sql.schema);
+                "DROP TABLE IF EXISTS " + schema + ".item",
+                "DROP TABLE IF EXISTS " + schema + ".mark",
+                "DROP SCHEMA IF EXISTS " + schema);
     }
 
     private void run(Connection connection, String statement) throws SQLException, InterruptedException {

@@ -6,6 +6,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Verb;
+import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -26,11 +27,18 @@ final class DrillSql {
 
     final String schema;
     final int rowBytes;
+    final boolean onDsql;
     private final String begin;
+    /** The most rows that a transaction may change. */
+    private final long rowLimit;
+    /** Keeps this drill's keys apart from those that other drills wrote to the same tables. */
+    private final long salt = new SecureRandom().nextLong();
 
     DrillSql(String schema, Scenario scenario) {
         this.schema = schema;
         rowBytes = (int) Math.min(MOST_ROW_BYTES, scenario.settings().number("limits.row-size"));
+        onDsql = scenario.topology().design().family() == Family.DSQL;
+        rowLimit = onDsql ? (long) scenario.settings().number("limits.rows") : Long.MAX_VALUE;
         begin = "BEGIN ISOLATION LEVEL " + isolation(scenario);
     }
 
@@ -44,8 +52,8 @@ final class DrillSql {
     }
 
     /** Returns the key of an attempt's mark. The mapping is one to one, and spreads the keys over a partitioned index. */
-    static long markOf(long attempt) {
-        return Randomness.mix(attempt);
+    long markOf(long attempt) {
+        return Randomness.mix(attempt ^ salt);
     }
 
     SqlBatch batch() {
@@ -73,12 +81,17 @@ final class DrillSql {
                 mark(markOf(attempt.id));
             }
             Set<Long> rows = new LinkedHashSet<>();
+            // In a transaction that is exactly at the row limit, the mark takes the place of one written row.
+            int omitted = plan.limitedWrites() == rowLimit ? plan.rows.length - 1 : -1;
             int end = plan.to(statement);
             for (int access = plan.from(statement); access < end; access++) {
                 int index = plan.index(access);
-                // A new row of a table without a key gets a random negative key, like a UUID.
-                rows.add(index < plan.newFrom ? plan.rows[index] : Randomness.key(attempt.id, index) | Long.MIN_VALUE);
-                if (access + 1 == end || plan.verb(access + 1) != plan.verb(access)) {
+                if (index != omitted) {
+                    // A new row of a table without a key gets a random negative key, like a UUID.
+                    long random = Randomness.key(attempt.id ^ salt, index) | Long.MIN_VALUE;
+                    rows.add(index < plan.newFrom ? plan.rows[index] : random);
+                }
+                if (!rows.isEmpty() && (access + 1 == end || plan.verb(access + 1) != plan.verb(access))) {
                     access(plan.verb(access), rows);
                     rows.clear();
                 }

@@ -11,6 +11,7 @@ import dsqlsim.txn.Plan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
 final class FaultEvidence implements Observer {
     /** The time by which a stall may exceed the RTO, unless the objective tolerates more latency. */
     private static final double MARGIN_SECONDS = 1;
+
+    /** One failed request, or a shorter outage, can occur without a fault. */
+    private static final double STRAY_SECONDS = 0.5;
 
     /** The counts before the first fault, or from one fault to the next. */
     private static final class FaultTally {
@@ -55,7 +59,14 @@ final class FaultEvidence implements Observer {
     private int current;
     private boolean offersWrites;
 
-    FaultEvidence(List<Fault> faults, int workloads) {
+    /** The downtime that stalls of the drill itself can explain. */
+    private final double ownSeconds;
+    /** Tests whether an error at a time can be attributed to a command. */
+    private final LongPredicate attributable;
+
+    FaultEvidence(List<Fault> faults, int workloads, double ownSeconds, LongPredicate attributable) {
+        this.ownSeconds = ownSeconds;
+        this.attributable = attributable;
         this.faults = faults;
         tallies = Stream.generate(FaultTally::new).limit(faults.size() + 1L).toList();
         commits = new CommitGaps[workloads][];
@@ -78,7 +89,7 @@ final class FaultEvidence implements Observer {
     public void connected(
             int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         if (!succeeded) {
-            at(now).errors++;
+            countError(now);
         }
     }
 
@@ -94,6 +105,13 @@ final class FaultEvidence implements Observer {
                 tally.writes++;
             }
         } else if (!attempt.outcome.aborted()) {
+            countError(attempt.endedAt);
+        }
+    }
+
+    private void countError(long nowNanos) {
+        FaultTally tally = at(nowNanos);
+        if (current == 0 || attributable.test(nowNanos)) {
             tally.errors++;
         }
     }
@@ -113,15 +131,15 @@ final class FaultEvidence implements Observer {
         Double within = fault.objective() == null ? null : fault.objective().within();
         double explained =
                 rto(fault) + tallies.get(0).stallNanos / 1e9 + Math.max(MARGIN_SECONDS, within == null ? 0 : within);
-        return stall > explained
+        return stall > explained + ownSeconds
                 ? Optional.of("transactions stalled for " + Figures.duration(stall)
                         + ", which was not counted as an outage: service was slow before or after it, so lower --scale")
                 : Optional.empty();
     }
 
-    /** Returns true if a fault caused an outage, a loss or errors of a load that had none. */
+    /** Returns true if a fault caused an outage, a loss or several errors of a load that had none. */
     boolean wasNoticed(FaultResult fault) {
-        return rto(fault) > 0 || fault.rpo().lost() > 0 || (after(fault).errors > 0 && tallies.get(0).errors == 0);
+        return rto(fault) > Math.max(STRAY_SECONDS, ownSeconds) || fault.rpo().lost() > 0 || (after(fault).errors > 1 && tallies.get(0).errors == 0);
     }
 
     private FaultTally after(FaultResult fault) {

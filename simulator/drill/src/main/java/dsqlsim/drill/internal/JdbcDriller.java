@@ -1,6 +1,9 @@
 package dsqlsim.drill.internal;
 
 import dsqlsim.cli.internal.Driller;
+import dsqlsim.cli.internal.Driller.DrillException;
+import dsqlsim.cli.internal.Driller.DrillRequest;
+import dsqlsim.cli.internal.Driller.PreparedDrill;
 import dsqlsim.drill.internal.LivePass.LiveResult;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.Figures;
@@ -8,11 +11,14 @@ import dsqlsim.report.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.security.Security;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -24,43 +30,72 @@ public final class JdbcDriller implements Driller {
     }
 
     @Override
+    public List<String> setupSql(String schema) {
+        List<String> lines = new ArrayList<>(List.of(
+                "-- Run each statement in its own transaction, and then drill with --schema " + schema + ".",
+                "-- With logical replication, run them on every subscriber first, and refresh its subscription afterwards.",
+                "-- For a blue/green deployment, run them before you create it.",
+                "CREATE SCHEMA " + schema + ";"));
+        DrillSchema.tableStatements(schema).forEach(each -> lines.add(each + ";"));
+        lines.add("-- If the drill logs in as another role:");
+        lines.add("-- GRANT USAGE ON SCHEMA " + schema + " TO drill_role;");
+        lines.add("-- GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".item, " + schema + ".mark TO drill_role;");
+        return lines;
+    }
+
+    @Override
     public PreparedDrill prepare(DrillRequest request) throws DrillException {
         DrillPlan plan = new DrillPlan(request);
-        RealEndpoints endpoints = new RealEndpoints(request, System.getenv());
+        // Java reads these at its first lookup. Its defaults of 30 s and 10 s would prolong a failover by DNS.
+        Security.setProperty("networkaddress.cache.ttl", Long.toString(plan.dnsSeconds()));
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        RealEndpoints endpoints = new RealEndpoints(request, System.getenv(), plan.sessions());
+        boolean exists = !request.schema().isEmpty();
+        String fresh = DrillSchema.PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+        DrillSql sql = new DrillSql(exists ? request.schema() : fresh, request.scenario());
+        DrillSchema schema = new DrillSchema(sql, endpoints.all(), exists);
+        Set<String> leftovers = new TreeSet<>();
         for (RealEndpoint each : endpoints.all()) {
             try (Connection connection = each.connect()) {
                 plan.checkConnectionLimit(connection);
+                schema.requireUnpublished(each, connection);
+                leftovers.addAll(schema.leftovers(connection));
             } catch (SQLException e) {
                 throw each.problem("connect", e);
             }
         }
-        String schema = "dsqlsim_drill_" + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
-        return new JdbcDrill(request, plan, endpoints, new DrillSql(schema, request.scenario()));
+        return new JdbcDrill(request, plan, endpoints, sql, schema, leftovers);
     }
 
-    private record JdbcDrill(DrillRequest request, DrillPlan load, RealEndpoints endpoints, DrillSql sql)
+    private record JdbcDrill(
+            DrillRequest request, DrillPlan load, RealEndpoints endpoints, DrillSql sql, DrillSchema schema, Set<String> leftovers)
             implements PreparedDrill {
         @Override
         public List<String> plan() {
-            return load.lines(endpoints, sql);
+            List<String> lines = new ArrayList<>(load.lines(endpoints, sql));
+            leftovers.forEach(each -> lines.add("  warning   " + each));
+            return lines;
         }
 
         @Override
         public RunResult run(Consumer<String> log, BooleanSupplier interrupted)
                 throws DrillException, InterruptedException {
+            InjectedCommands commands = new InjectedCommands(request.injections(), request.cleanup(), log);
             try (AnswerRecording recording = new AnswerRecording()) {
-                return run(recording, log, interrupted);
+                return run(recording, commands, log, interrupted);
             } catch (IOException | UncheckedIOException e) {
                 throw new DrillException("cannot write a temporary file: " + e.getMessage());
+            } finally {
+                commands.cleanUp();
+                endpoints.limit.disconnectAll();
             }
         }
 
-        private RunResult run(AnswerRecording recording, Consumer<String> log, BooleanSupplier interrupted)
+        private RunResult run(AnswerRecording recording, InjectedCommands commands, Consumer<String> log, BooleanSupplier interrupted)
                 throws DrillException, InterruptedException {
-            DrillSchema schema = new DrillSchema(sql, endpoints.all());
-            InjectedCommands commands = new InjectedCommands(request.injections(), log);
             MarkAudit audit = new MarkAudit(sql, recording);
             List<String> notes = new ArrayList<>(load.caveats());
+            notes.addAll(leftovers);
             LiveResult live;
             try {
                 schema.create(load.keyspace, request.loadedRows(), load.verbs, interrupted);
@@ -70,7 +105,14 @@ public final class JdbcDriller implements Driller {
                 live = new LivePass(request, endpoints, sql, recording, commands).run(log, interrupted);
                 commands.await();
                 log.accept("Reading the writes back.");
-                audit.run(endpoints.all(), interrupted.getAsBoolean() ? 0 : auditPatienceNanos());
+                if (!request.cleanup().isEmpty()) {
+                    // The clean-up may bring back a former writer, whose data would falsify the audit.
+                    audit.run(endpoints.all(), 0);
+                    commands.cleanUp();
+                }
+                if (audit.writers().isEmpty()) {
+                    audit.run(endpoints.all(), interrupted.getAsBoolean() ? 0 : auditPatienceNanos());
+                }
                 if (!audit.writers().isEmpty()
                         && audit.writers().size() < endpoints.all().size()) {
                     notes.add(
@@ -78,23 +120,31 @@ public final class JdbcDriller implements Driller {
                                     + endpoints.all().size() + " endpoints. The others were down or read-only.");
                 }
             } finally {
+                commands.cleanUp();
                 if (!schema.drop(audit.writers().isEmpty() ? endpoints.all() : audit.writers())) {
                     String advice = "The drill could not drop its schema. Run: "
-                            + String.join("; ", schema.dropStatements()) + ";";
+                            + String.join("; ", DrillSchema.dropStatements(sql.schema)) + ";";
                     log.accept(advice);
                     notes.add(advice);
                 }
             }
             live.otherErrors()
                     .forEach(
-                            (error, count) -> notes.add(Figures.counted(count, "request") + " failed: " + error + "."));
-            DrillFaults faults = new DrillFaults(request, commands, live.outages(), audit.firstLossNanos());
+                            (error, count) -> notes.add(Figures.counted(count, "request") + " failed: " + error
+                                    + ". The table of errors shows the nearest simulated cause."));
+            if (endpoints.limit.heldBack()) {
+                notes.add("Logins waited for abandoned sessions to end, to keep within " + load.sessions()
+                        + " sessions. Your application may open more, and recover sooner or exhaust the server.");
+            }
+            DrillFaults faults = new DrillFaults(request, commands, live, audit.firstLossNanos());
             DrillFacts measurement = new DrillFacts(
                     live.schedule().wasKept(),
                     live.schedule().longestDelaySeconds(),
                     live.endNanos() < request.durationNanos(),
                     request.scale(),
-                    audit.counts().orElse(null));
+                    audit.counts().orElse(null),
+                    live.schedule().rtoErrorSeconds(),
+                    commands.outcomes());
             return MeasuredResult.of(replay(recording, live, audit, faults), request, measurement, faults, notes);
         }
 

@@ -14,11 +14,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.postgresql.PGConnection;
 
 /** Performs each request through JDBC on a worker thread, and queues its answer. Only the clients' thread may call it. */
 final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
     /** An answer, and the time of the run at which it arrived. */
     record TimedAnswer(long atNanos, long connection, WireAnswer answer) {}
+
+    private static final long SILENCE_CHECK_NANOS = 20_000_000L;
 
     private final RealEndpoints endpoints;
     private final DrillSql sql;
@@ -30,6 +33,8 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
     private final Map<String, Long> otherErrors = new ConcurrentSkipListMap<>();
     /** The requests that were made before the clock started; null afterwards. */
     private List<Runnable> early = new ArrayList<>();
+
+    private long silenceCheckedNanos;
 
     JdbcWire(RealEndpoints endpoints, DrillSql sql, DrillClock schedule) {
         this.endpoints = endpoints;
@@ -44,6 +49,10 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
 
     /** Returns the next answer, or null if none arrives in time. */
     TimedAnswer poll(long timeoutNanos) throws InterruptedException {
+        if (schedule.now() - silenceCheckedNanos >= SILENCE_CHECK_NANOS) {
+            silenceCheckedNanos = schedule.now();
+            sessions.values().forEach(JdbcSession::checkSilence);
+        }
         return arrivals.poll(timeoutNanos, TimeUnit.NANOSECONDS);
     }
 
@@ -60,7 +69,7 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
             schedule.sent(nowNanos);
             WireAnswer answer =
                     request == WireRequest.CONNECT ? session.open() : session.perform(request, attempt, statement);
-            session.busy = false;
+            session.finish();
             arrivals.add(new TimedAnswer(schedule.now(), connection.id, answer));
         };
         if (early == null) {
@@ -86,31 +95,39 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        endpoints.limit.disconnectAll();
     }
 
     /** One JDBC connection. It has at most one request at a time, but another thread may close it. */
     private final class JdbcSession {
         private final Connection connection;
         private volatile java.sql.Connection jdbc;
-        private volatile boolean closed;
+        private final ServerLogin login;
         private volatile boolean busy;
+        /** The wait after which the client takes the connection for dead. The driver's own timeout would close the socket. */
+        private volatile long silenceNanos = Long.MAX_VALUE;
 
         JdbcSession(Connection connection) {
             this.connection = connection;
+            login = new ServerLogin(endpoints.of(connection.endpoint), true, null);
+        }
+
+        void checkSilence() {
+            if (login.waitedNanos() > silenceNanos) {
+                silenceNanos = Long.MAX_VALUE;
+                arrivals.add(new TimedAnswer(schedule.now(), connection.id, WireAnswer.LOST));
+            }
         }
 
         WireAnswer open() {
-            RealEndpoint endpoint = endpoints.of(connection.endpoint);
-            if (endpoint == null) {
+            if (login.endpoint == null) {
                 return WireAnswer.REFUSED; // A health check of a region that no workload uses.
             }
             try {
-                jdbc = endpoint.connect();
-                long silenceMillis = (connection.deadAfterNanos + 999_999) / 1_000_000;
-                jdbc.setNetworkTimeout(Runnable::run, (int) Math.max(0, Math.min(Integer.MAX_VALUE, silenceMillis)));
-                if (closed) {
-                    jdbc.close();
-                }
+                jdbc = login.endpoint.connect(login);
+                jdbc.setNetworkTimeout(Runnable::run, 0);
+                long ofUrl = TimeUnit.SECONDS.toNanos(login.endpoint.seconds("socketTimeout", Integer.MAX_VALUE));
+                silenceNanos = connection.deadAfterNanos > 0 ? Math.min(ofUrl, connection.deadAfterNanos) : ofUrl;
                 return WireAnswer.DONE;
             } catch (SQLException e) {
                 if (SqlErrors.isLoginRefused(e) || SqlErrors.ofConnect(e) == WireAnswer.TURNED_AWAY) {
@@ -130,6 +147,7 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
                 default -> batch.add("SELECT 1");
             }
             try {
+                login.setWaiting(true);
                 batch.execute(jdbc);
                 return WireAnswer.DONE;
             } catch (SQLException e) {
@@ -154,18 +172,28 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
         }
 
         private void note(SQLException failure) {
-            if (!closed) {
+            if (!login.isAbandoned()) {
                 otherErrors.merge(SqlErrors.describe(failure), 1L, Long::sum);
             }
         }
 
+        /** Ends a request, and closes the connection if its client has left in the meantime. */
+        void finish() {
+            login.setWaiting(false);
+            busy = false;
+            if (login.isAbandoned()) {
+                close();
+            }
+        }
+
+        /** A busy connection stays open until it is answered, because closing it would not end its session. */
         void close() {
-            closed = true;
+            login.abandon();
             try {
-                if (jdbc != null && busy) {
-                    jdbc.abort(Runnable::run);
-                } else if (jdbc != null) {
+                if (jdbc != null && !busy) {
                     jdbc.close();
+                } else if (login.waitedNanos() > 0 && !sql.onDsql) {
+                    jdbc.unwrap(PGConnection.class).cancelQuery();
                 }
             } catch (SQLException e) {
                 // The connection is gone already.

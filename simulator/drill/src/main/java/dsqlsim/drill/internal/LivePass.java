@@ -49,14 +49,14 @@ final class LivePass {
         this.endpoints = endpoints;
         this.recording = recording;
         this.commands = commands;
-        schedule = new DrillClock(Math.min(STARTUP_NANOS, DrillFaults.firstNanos(request)));
+        schedule = new DrillClock(Math.min(STARTUP_NANOS, DrillFaults.firstNanos(request)), DrillFaults.firstNanos(request));
         wire = new JdbcWire(endpoints, sql, schedule);
         pass = new Pass(request, wire, attempt -> false);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The periodic task ends with its executor.
     LiveResult run(Consumer<String> log, BooleanSupplier interrupted) {
-        // Printing and the user's commands can block, so they stay off the clients' thread.
+        // Printing and the password command can block, so they stay off the clients' thread.
         ScheduledExecutorService background = Executors.newScheduledThreadPool(3, Shell::daemon);
         background.scheduleWithFixedDelay(
                 () -> endpoints.all().forEach(RealEndpoint::refreshPassword),
@@ -78,7 +78,7 @@ final class LivePass {
                         try (wire) {
                             pace(simulation, interrupted, now -> {
                                 status.printUpTo(now);
-                                commands.startDue(now, background);
+                                commands.startDue(now);
                             });
                         } catch (InterruptedException e) {
                             Thread.currentThread().interrupt();

@@ -134,7 +134,7 @@ final class MarkAudit {
             count += batch.size();
             LongMap found = hasTable ? marks(connection, batch) : new LongMap();
             batch.stream()
-                    .filter(each -> !found.contains(DrillSql.markOf(each[0])))
+                    .filter(each -> !found.contains(sql.markOf(each[0])))
                     .forEach(missing::add);
         }
         return count;
@@ -146,7 +146,7 @@ final class MarkAudit {
         try (PreparedStatement query =
                 connection.prepareStatement("SELECT id FROM " + sql.schema + ".mark WHERE id IN (" + keys + ")")) {
             for (int i = 0; i < writes.size(); i++) {
-                query.setLong(i + 1, DrillSql.markOf(writes.get(i)[0]));
+                query.setLong(i + 1, sql.markOf(writes.get(i)[0]));
             }
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {

@@ -6,12 +6,17 @@ import dsqlsim.report.DrillFacts;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
+import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.DrillReading;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +33,6 @@ final class MeasuredResult {
 
     private static final Pattern CLIENT_PARAMETER = Pattern.compile("(routing|connections|measure|route53)\\..*");
     private static final List<String> PHASES = List.of(Expectation.WHOLE, "before");
-    private static final String UNREAD = "the writes could not be read back";
 
     private MeasuredResult() {}
 
@@ -39,13 +43,17 @@ final class MeasuredResult {
 
     static RunResult of(
             RunResult replayed, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<String> notes) {
-        List<FaultResult> judged = replayed.faults().stream()
-                .map(each -> qualified(
-                        each,
-                        measurement,
-                        faults.whyUnverified(each, replayed.faults()).orElse(null)))
+        boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
+        List<FaultResult> doubted = replayed.faults().stream()
+                .map(each -> withDoubt(each, faults.whyUnverified(each, replayed.faults()).orElse(null)))
                 .toList();
-        List<ExpectationResult> expectations = expectations(replayed, request, measurement, judged);
+        List<FaultResult> judged = doubted.stream()
+                .map(each -> judged(each, measurement, replayed.run().simulated(), hosted))
+                .toList();
+        List<ExpectationResult> expectations = expectations(replayed, request, measurement, doubted, hosted);
+        faults.commands
+                .cleanupFailure()
+                .ifPresent(each -> expectations.add(new ExpectationResult("clean-up", null, Verdict.UNKNOWN, 0, null, each)));
         Map<String, Double> metrics = new LinkedHashMap<>(replayed.metrics());
         metrics.keySet().removeIf(CLIENT_METRIC.asMatchPredicate().negate());
         if (measurement.audit() == null) {
@@ -67,19 +75,27 @@ final class MeasuredResult {
                 .build();
     }
 
-    private static FaultResult qualified(FaultResult fault, DrillFacts measurement, String doubt) {
-        String unverified = measurement.onSchedule() ? doubt : measurement.whyUnverified();
-        FaultDetail detail = new FaultDetail(null, unverified, fault.findings().failingLoad());
-        FaultResult qualified = Judge.qualified(fault.toBuilder().detail(detail).build());
-        if (measurement.audit() != null) {
-            return qualified;
-        }
+    private static FaultResult withDoubt(FaultResult fault, String doubt) {
+        return fault.toBuilder()
+                .detail(new FaultDetail(null, doubt, fault.findings().failingLoad()))
+                .build();
+    }
+
+    private static FaultResult judged(FaultResult fault, DrillFacts measurement, double end, boolean hosted) {
         RecoveryPoint unknown = new RecoveryPoint(0, 0, null, false, List.of(), 0, 0, null, 0);
-        return Judge.unaudited(qualified.toBuilder().rpo(unknown).build());
+        FaultResult audited = measurement.audit() == null ? fault.toBuilder().rpo(unknown).build() : fault;
+        ObjectiveResult stated = fault.objective();
+        if (stated == null) {
+            return audited;
+        }
+        DrillReading reading = DrillReading.of(audited, measurement, end, hosted);
+        ObjectiveResult verdict = reading.judge(
+                new StatedObjective(fault.disruption(), stated.rto(), stated.rpo()), stated.within(), stated.served());
+        return (reading.isComplete() ? withDoubt(audited, reading.whyUnknown(verdict)) : audited).judged(verdict);
     }
 
     private static List<ExpectationResult> expectations(
-            RunResult replayed, DrillRequest request, DrillFacts measurement, List<FaultResult> faults) {
+            RunResult replayed, DrillRequest request, DrillFacts measurement, List<FaultResult> faults, boolean hosted) {
         List<Expectation> stated = request.scenario().expectations().stream()
                 .filter(MeasuredResult::canJudge)
                 .toList();
@@ -90,14 +106,19 @@ final class MeasuredResult {
                 .orElse(faults.isEmpty() ? "the drill saw no fault" : null);
         List<ExpectationResult> judged = new ArrayList<>();
         for (int i = 0; i < stated.size(); i++) {
-            boolean loss = LOSS_METRIC.matcher(stated.get(i).metric()).matches();
-            String reason = measurement.whyUnverified();
-            if (reason == null && loss && measurement.audit() == null) {
-                reason = UNREAD;
-            } else if (reason == null && (loss || stated.get(i).metric().endsWith("rto"))) {
-                reason = doubt;
-            }
+            Expectation expectation = stated.get(i);
             ExpectationResult result = replayed.expectations().get(i);
+            String reason = measurement.whyUnverified();
+            if (LOSS_METRIC.matcher(expectation.metric()).matches()) {
+                reason = doubt == null ? DrillReading.whyLossUnknown(measurement) : doubt;
+            } else if (expectation.metric().endsWith("rto")) {
+                reason = doubt;
+                result = withinError(result, expectation.value(), measurement);
+            }
+            boolean ofService = expectation.metric().matches("rto|availability.*") && expectation.phase().equals(Expectation.WHOLE);
+            if (reason == null && ofService && hosted && DrillReading.stopsApplications(request.faultType().label())) {
+                reason = DrillReading.DATABASE_ONLY;
+            }
             judged.add(reason == null ? result : Judge.unverified(result, reason));
         }
         if (faults.isEmpty() && !request.scenario().objectives().isEmpty()) {
@@ -106,11 +127,22 @@ final class MeasuredResult {
         return judged;
     }
 
+    /** Makes an expectation on an RTO unknown if its limit lies within the error of the measurement. */
+    private static ExpectationResult withinError(ExpectationResult result, double limit, DrillFacts measurement) {
+        Double value = result.value();
+        if (value == null || Math.abs(value - limit) >= DrillReading.error(measurement, value)) {
+            return result;
+        }
+        String found = Figures.duration(value) + ", with an error of up to " + Figures.duration(measurement.rtoError());
+        return new ExpectationResult(result.text(), value, Verdict.UNKNOWN, result.line(), result.unit(), found);
+    }
+
     private static List<String> warnings(
             RunResult replayed, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<String> notes) {
         List<String> warnings = new ArrayList<>();
         if (!measurement.onSchedule()) {
-            warnings.add("This result verifies nothing, because " + measurement.whyUnverified()
+            warnings.add("Each RTO has an error of up to " + Figures.duration(measurement.rtoError())
+                    + ", and latencies are unreliable, because " + measurement.whyUnverified()
                     + ". Use an idle machine, or lower --scale.");
         }
         warnings.addAll(notes);
@@ -140,6 +172,12 @@ final class MeasuredResult {
         }
         if (request.trustsCommands()) {
             command.append(" --trust-inject");
+        }
+        if (!request.schema().isEmpty()) {
+            command.append(" --schema ").append(request.schema());
+        }
+        if (!request.cleanup().isEmpty()) {
+            command.append(" --cleanup COMMAND");
         }
         request.injections()
                 .forEach(each -> command.append(" --inject ")

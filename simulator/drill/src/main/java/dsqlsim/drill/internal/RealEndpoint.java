@@ -7,15 +7,24 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.postgresql.Driver;
+import org.postgresql.PGConnection;
 
 /** One URL of the user, and the login to it. Messages name it by its option, never by its host. */
 final class RealEndpoint {
@@ -26,7 +35,30 @@ final class RealEndpoint {
             Pattern.compile("(?:jdbc:)?postgres(?:ql)?://(?:([^/?]*)@)?([^/?@]+)(?:/([^?@]*))?(?:\\?(.*))?");
     private static final Pattern HOST = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.-]+)(?::(\\d{1,5}))?");
     private static final int HIGHEST_PORT = 65_535;
-    private static final String LOGIN_SECONDS = "10";
+    private static final int PATIENCE_SECONDS = 10;
+
+    static final String APPLICATION = "dsqlsim drill";
+
+    /** By its name in libpq or pgjdbc, the driver's server types that a login tries in turn. */
+    private static final Map<String, List<String>> SERVER_TYPES = Map.ofEntries(
+            Map.entry("any", List.of("any")),
+            Map.entry("primary", List.of("primary")),
+            Map.entry("master", List.of("primary")),
+            Map.entry("read-write", List.of("primary")),
+            Map.entry("secondary", List.of("secondary")),
+            Map.entry("slave", List.of("secondary")),
+            Map.entry("standby", List.of("secondary")),
+            Map.entry("read-only", List.of("secondary")),
+            Map.entry("preferPrimary", List.of("primary", "any")),
+            Map.entry("preferSecondary", List.of("secondary", "any")),
+            Map.entry("preferSlave", List.of("secondary", "any")),
+            Map.entry("prefer-standby", List.of("secondary", "any")));
+
+    /** The driver's properties that are whole numbers. */
+    private static final List<String> NUMBERS =
+            List.of("connectTimeout", "loginTimeout", "socketTimeout", "cancelSignalTimeout", "hostRecheckSeconds");
+
+    private static final List<String> SWITCHES = List.of("tcpKeepAlive", "loadBalanceHosts", "ssl");
 
     /** By its name in libpq or pgjdbc, the driver's property. Other properties can load classes or write files. */
     private static final Map<String, String> PARAMETERS = Map.ofEntries(
@@ -58,11 +90,15 @@ final class RealEndpoint {
     private final String hosts;
     private final String database;
     private final Properties properties = new Properties();
+    private final SessionLimit limit;
+    /** By host, the value of {@link System#nanoTime} at which a login last found it silent. */
+    private final Map<String, Long> silentAtNanos = new ConcurrentSkipListMap<>();
     /** Null without {@code --password-command}. */
     private PasswordCommand tokens;
 
     /** Parses a URL. {@code label} is its name in messages, and {@code environment} supplies libpq's defaults. */
-    RealEndpoint(String label, String url, Map<String, String> environment) throws DrillException {
+    RealEndpoint(String label, String url, Map<String, String> environment, SessionLimit limit) throws DrillException {
+        this.limit = limit;
         this.label = label;
         Matcher parts = URL.matcher(url);
         if (!parts.matches() || !Splitter.on(',').splitToStream(parts.group(2)).allMatch(RealEndpoint::isHost)) {
@@ -71,10 +107,10 @@ final class RealEndpoint {
         hosts = parts.group(2);
         database = parts.group(3) == null ? "" : decoded(parts.group(3));
         properties.setProperty("user", System.getProperty("user.name"));
-        properties.setProperty("ApplicationName", "dsqlsim drill");
-        properties.setProperty("connectTimeout", LOGIN_SECONDS);
-        properties.setProperty("socketTimeout", LOGIN_SECONDS);
-        properties.setProperty("hostRecheckSeconds", "0");
+        properties.setProperty("ApplicationName", APPLICATION);
+        properties.setProperty("targetServerType", "any");
+        properties.setProperty("hostRecheckSeconds", "10");
+        properties.setProperty("prepareThreshold", "0"); // A pooler shares named statements between its clients.
         VARIABLES.forEach((variable, property) -> {
             if (!environment.getOrDefault(variable, "").isEmpty()) {
                 properties.setProperty(property, environment.get(variable));
@@ -103,12 +139,29 @@ final class RealEndpoint {
     }
 
     private void readParameters(String query) throws DrillException {
+        String previous = "?";
         for (String each : Splitter.on('&').omitEmptyStrings().split(query)) {
             List<String> pair = Splitter.on('=').limit(2).splitToList(each);
-            if (pair.size() < 2 || !PARAMETERS.containsKey(pair.get(0))) {
-                throw problem("unknown parameter; expected " + String.join(", ", new TreeSet<>(PARAMETERS.keySet())));
+            String name = pair.get(0);
+            Set<String> known = new TreeSet<>(PARAMETERS.keySet());
+            Stream.of(PARAMETERS.values(), NUMBERS, SWITCHES).forEach(known::addAll);
+            if (pair.size() < 2 || !known.contains(name)) {
+                // After a password with an unencoded '&', the name could be a part of it.
+                boolean safe = pair.size() == 2 && name.matches("[A-Za-z_]{1,40}") && !previous.endsWith("password");
+                throw problem("unknown parameter " + (safe ? "'" + name + "'" : "after '" + previous + "'")
+                        + "; expected " + String.join(", ", known));
             }
-            properties.setProperty(PARAMETERS.get(pair.get(0)), decoded(pair.get(1)));
+            String property = PARAMETERS.getOrDefault(name, name);
+            String value = decoded(pair.get(1));
+            if (NUMBERS.contains(property) && !value.matches("\\d{1,6}")) {
+                throw problem(name + ": expected a whole number of seconds");
+            } else if (SWITCHES.contains(property) && !value.matches("(?i)true|false")) {
+                throw problem(name + ": expected true or false");
+            } else if (property.equals("targetServerType") && !SERVER_TYPES.containsKey(value)) {
+                throw problem(name + ": expected " + String.join(", ", new TreeSet<>(SERVER_TYPES.keySet())));
+            }
+            properties.setProperty(property, value);
+            previous = name;
         }
     }
 
@@ -120,7 +173,6 @@ final class RealEndpoint {
         if (!SSL_MODES.contains(properties.getProperty("sslmode", "prefer"))) {
             throw problem("sslmode: expected " + String.join(", ", SSL_MODES));
         }
-        properties.replace("targetServerType", "read-write", "primary");
     }
 
     private String decoded(String text) throws DrillException {
@@ -155,29 +207,107 @@ final class RealEndpoint {
         }
     }
 
-    /** Opens a connection whose reads time out after 10 s. If a token is refused, it tries once more with a new one. */
+    /** Returns a time of the URL in seconds, or a default if it is absent or 0. */
+    int seconds(String property, int otherwise) {
+        int stated = Integer.parseInt(properties.getProperty(property, "0"));
+        return stated == 0 ? otherwise : stated;
+    }
+
+    /** Opens a connection for the set-up or the audit. Its reads time out after 10 s. */
     Connection connect() throws SQLException {
+        Connection connection = connect(new ServerLogin(this, false, null));
+        connection.setNetworkTimeout(Runnable::run, 1000 * PATIENCE_SECONDS);
+        return connection;
+    }
+
+    /** Tries the hosts in turn. As in libpq, the connect timeout covers the login to each. */
+    Connection connect(ServerLogin login) throws SQLException {
+        long start = System.nanoTime();
+        int perHost = seconds("connectTimeout", PATIENCE_SECONDS);
+        int total = login.ofLoad ? seconds("loginTimeout", Integer.MAX_VALUE) : Integer.MAX_VALUE;
+        SQLException failure = null;
+        for (String type : SERVER_TYPES.get(properties.getProperty("targetServerType"))) {
+            for (String host : hostsInOrder()) {
+                long left = total - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+                if (failure != null && (left <= 0 || login.isAbandoned())) {
+                    throw failure;
+                }
+                try {
+                    return connect(login, host, type, (int) Math.max(1, Math.min(perHost, left)));
+                } catch (SQLException e) {
+                    if (login.isOverdue() || SqlErrors.isTimeout(e)) {
+                        silentAtNanos.put(host, System.nanoTime());
+                    }
+                    if (failure == null || !SqlErrors.isLoginRefused(failure)) {
+                        failure = e;
+                    }
+                }
+            }
+        }
+        throw failure;
+    }
+
+    /** Puts the hosts last that were silent a short time ago. Roles are not cached, because a failover changes them. */
+    private List<String> hostsInOrder() {
+        long expired = System.nanoTime() - TimeUnit.SECONDS.toNanos(seconds("hostRecheckSeconds", 0));
+        Map<String, Long> silent = new TreeMap<>(silentAtNanos);
+        List<String> ordered = new ArrayList<>(Splitter.on(',').splitToList(hosts));
+        if (Boolean.parseBoolean(properties.getProperty("loadBalanceHosts"))) {
+            Collections.shuffle(ordered);
+        }
+        ordered.sort(Comparator.comparingLong(each -> Math.max(0, silent.getOrDefault(each, expired) - expired)));
+        return ordered;
+    }
+
+    /** Logs in to one host. If a token is refused, it tries once more with a new one. */
+    Connection connect(ServerLogin login, String host, String serverType, int seconds) throws SQLException {
         String token = tokens == null ? null : tokens.current();
+        login.host = host;
         try {
-            return connect(token);
+            return open(login, serverType, seconds, token);
         } catch (SQLException e) {
             if (token == null || !SqlErrors.isLoginRefused(e) || !tokens.refresh(token)) {
                 throw e;
             }
-            return connect(tokens.current());
+            return open(login, serverType, seconds, tokens.current());
         }
     }
 
-    private Connection connect(String token) throws SQLException {
-        Properties login = new Properties();
-        login.putAll(properties);
+    private Connection open(ServerLogin login, String serverType, int seconds, String token) throws SQLException {
+        Properties all = new Properties();
+        all.putAll(properties);
+        all.setProperty("targetServerType", serverType);
+        all.setProperty("connectTimeout", Integer.toString(seconds));
+        all.setProperty("socketTimeout", Integer.toString(seconds));
+        all.setProperty("loginTimeout", "0"); // Otherwise the driver logs in on another thread.
+        all.setProperty("hostRecheckSeconds", "0");
+        all.setProperty("socketFactory", SessionSockets.class.getName());
         if (token != null) {
-            login.setProperty("password", token);
+            all.setProperty("password", token);
         }
-        return new Driver()
-                .connect(
-                        "jdbc:postgresql://" + hosts + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8),
-                        login);
+        String url = "jdbc:postgresql://" + login.host + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
+        login.socket = null;
+        SessionSockets.CURRENT.set(() -> {
+            if (login.socket == null) {
+                login.deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            } else {
+                login.socket.close(); // The driver tries again without TLS.
+            }
+            login.socket = new SessionSocket(limit, login);
+            return login.socket;
+        });
+        try {
+            Connection connection = new Driver().connect(url, all);
+            login.socket.pid = connection.unwrap(PGConnection.class).getBackendPID();
+            return connection;
+        } catch (SQLException e) {
+            if (login.socket != null) {
+                login.socket.close();
+            }
+            throw e;
+        } finally {
+            SessionSockets.CURRENT.remove();
+        }
     }
 
     /** The address, for the plan that the user confirms. It must not reach a result or an error. */

@@ -24,7 +24,10 @@ final class RealEndpoints {
 
     private final boolean oneRegion;
 
-    RealEndpoints(DrillRequest request, Map<String, String> environment) throws DrillException {
+    final SessionLimit limit;
+
+    RealEndpoints(DrillRequest request, Map<String, String> environment, long sessions) throws DrillException {
+        limit = new SessionLimit(sessions);
         Scenario scenario = request.scenario();
         regions = scenario.topology().places().fullRegionNames();
         oneRegion = !scenario.topology().design().span().several();
@@ -36,7 +39,7 @@ final class RealEndpoints {
                         + Suggestion.of(region, regions) + " (known: " + String.join(", ", regions) + ")");
             }
             String label = ("--url " + region).strip();
-            if (given.put(region, new RealEndpoint(label, named.matches() ? named.group(2) : argument, environment))
+            if (given.put(region, new RealEndpoint(label, named.matches() ? named.group(2) : argument, environment, limit))
                     != null) {
                 throw new DrillException(label + ": given twice; give each region one URL, as REGION=URL");
             }

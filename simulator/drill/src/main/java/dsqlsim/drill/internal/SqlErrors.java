@@ -27,6 +27,10 @@ final class SqlErrors {
         return state(failure).equals("42P01") || state(failure).equals("3F000");
     }
 
+    static boolean isTimeout(SQLException failure) {
+        return Throwables.getCausalChain(failure).stream().anyMatch(SocketTimeoutException.class::isInstance);
+    }
+
     private static boolean mentions(SQLException failure, String text) {
         return String.valueOf(failure.getMessage()).contains(text);
     }
@@ -77,10 +81,15 @@ final class SqlErrors {
         if (mentions(failure, "SSL") || mentions(failure, "certificate") || mentions(failure, "verified")) {
             return "TLS failed; check sslmode and sslrootcert";
         }
+        if (mentions(failure, "targetServerType")) {
+            return "no host has the role that the URL asks for";
+        }
         return switch (state(failure)) {
             case "08001" -> "the server is unreachable or refused the connection";
             case "3D000" -> "the database does not exist";
-            case "42501" -> "permission denied; the user needs the privileges CONNECT and CREATE on the database";
+            case "42501" -> "permission denied";
+            case "54000" -> "a limit of the database is exceeded";
+            case "42P05", "26000" -> "a pooler mixed up prepared statements; remove prepareThreshold from the URL";
             case "42P01", "3F000" -> "the drill's tables are not there; all URLs must lead to one database";
             case "53300", "53400" -> "the server has too many connections";
             case "57P03" -> "the server does not accept connections now";

@@ -32,7 +32,7 @@ final class Drills {
                 ? Disruption.INFRASTRUCTURE
                 : scenario.objectives().get(0).disruption();
         return new DrillRequest(
-                scenario, 1, urls, "", scenario.durationNanos(), 1, 100, List.of(injections), false, type, false);
+                scenario, 1, urls, "", scenario.durationNanos(), 1, 100, List.of(injections), false, type, false, "", "");
     }
 
     static RunResult drill(Scenario scenario, List<String> urls, FaultCommand... injections) throws Exception {

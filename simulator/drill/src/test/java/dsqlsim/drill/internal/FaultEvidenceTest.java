@@ -6,6 +6,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Simulations stand for the real system, because they give the same events without waiting. */
@@ -23,7 +24,7 @@ class FaultEvidenceTest {
 
     private static Observed observe(String... overrides) throws Exception {
         Scenario scenario = Drills.scenario(PAUSED, overrides);
-        FaultEvidence evidence = new FaultEvidence(scenario.faults(), 1);
+        FaultEvidence evidence = new FaultEvidence(scenario.faults(), 1, 0, now -> true);
         Options options = Options.STANDARD.withoutChecks().observing(evidence);
         return new Observed(
                 evidence,
@@ -43,8 +44,7 @@ class FaultEvidenceTest {
     @Test
     void aStallBehindSlowServiceIsFound() throws Exception {
         Observed run = observe("workload.app.transactions={writes: 1, work: 4s}");
-        assertThat(Drills.writeRto(run.fault)).isZero();
-        assertThat(run.evidence.hiddenStall(run.fault)).isPresent();
+        assertThat(run.evidence.hiddenStall(run.fault.with(List.of()))).isPresent();
     }
 
     @Test
