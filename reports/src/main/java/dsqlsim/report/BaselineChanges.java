@@ -57,7 +57,12 @@ public record BaselineChanges(
             MatrixCell is = found.get();
             List<String> worse = new ArrayList<>(CellChange.worse(was, is, sameSeed));
             List<String> better = new ArrayList<>(CellChange.better(was, is, sameSeed));
-            if (was.verdict() != is.verdict()) {
+            if (measured(earlier, was) == Verdict.MISSED
+                    && is.verdict() != Verdict.MISSED
+                    && measured(later, is) != Verdict.MET) {
+                better.add(0, "the earlier FAIL was measured in a drill, and no new drill that passes was given;"
+                        + " the simulation alone gives " + AssessmentWords.status(is));
+            } else if (was.verdict() != is.verdict()) {
                 (losesVerdict(was, is) ? worse : better)
                         .add(0, AssessmentWords.status(is) + ", was " + AssessmentWords.status(was));
             }
@@ -90,6 +95,15 @@ public record BaselineChanges(
                     + Figures.value(cost, "USD") + ".");
         }
         return new BaselineChanges(earlier.version(), regressions, others);
+    }
+
+    /** Returns the verdict of a row's drill; null without one. */
+    private static Verdict measured(AssessmentResult result, MatrixCell cell) {
+        return result.drills().stream()
+                .filter(each -> each.measured() != null && cell.failure().equals(each.failure()))
+                .findFirst()
+                .map(each -> each.measured().verdict())
+                .orElse(null);
     }
 
     /** Returns true if a changed verdict is a regression. A pass also counts as lost if its objective was removed. */

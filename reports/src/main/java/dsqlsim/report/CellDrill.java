@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -37,8 +38,9 @@ public record CellDrill(
      * @param unverified the reason why the drill verifies nothing or not all, as a clause; null if there is none
      * @param outside true if the RTO or the RPO lies outside the prediction
      * @param settings values with which the simulation reproduces an RTO outside the range; empty if none was found
+     * @param notes a sentence for each fact that qualifies the comparison, such as a reduced load
      */
-    @JsonPropertyOrder({"rto", "rpo", "lost", "verdict", "unverified", "outside", "settings"})
+    @JsonPropertyOrder({"rto", "rpo", "lost", "verdict", "unverified", "outside", "settings", "notes"})
     public record DrillOutcome(
             Double rto,
             Double rpo,
@@ -46,9 +48,17 @@ public record CellDrill(
             Verdict verdict,
             String unverified,
             boolean outside,
-            Map<String, String> settings) {
+            Map<String, String> settings,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {
         public DrillOutcome {
             settings = Frozen.map(settings);
+            notes = Frozen.list(notes);
+        }
+
+        /** Creates an outcome without notes. */
+        public DrillOutcome(
+                Double rto, Double rpo, long lost, Verdict verdict, String unverified, boolean outside, Map<String, String> settings) {
+            this(rto, rpo, lost, verdict, unverified, outside, settings, List.of());
         }
     }
 }

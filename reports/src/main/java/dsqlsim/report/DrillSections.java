@@ -47,7 +47,12 @@ final class DrillSections {
                 .filter(each -> each.measured() != null && each.failure().equals(cell.failure()))
                 .filter(each -> result.column(result.own().name()).contains(cell))
                 .findFirst()
-                .map(each -> "Measured: " + figures(each.measured()) + ".");
+                .map(each -> "Measured: " + figures(each.measured()) + "." + caveats(each.measured()));
+    }
+
+    private static String caveats(DrillOutcome measured) {
+        return (measured.unverified() == null ? "" : " Not verified: " + measured.unverified() + ".")
+                + measured.notes().stream().map(each -> " " + each).collect(Collectors.joining());
     }
 
     private static String figures(DrillOutcome measured) {
@@ -75,8 +80,9 @@ final class DrillSections {
             if (measured != null) {
                 PassStatus status = PassStatus.of(measured.verdict());
                 String text = drill.failure() + ": measured " + figures(measured) + "; predicted RTO " + range(drill)
-                        + "." + (measured.unverified() == null ? "" : " Not verified: " + measured.unverified() + ".");
-                blocks.add(new ReportText(status.tone(), status.label()).then(Tone.PLAIN, text + proposal(measured)));
+                        + "." + caveats(measured);
+                String label = measured.verdict() == null ? "No objective for" : status.label();
+                blocks.add(new ReportText(status.tone(), label).then(Tone.PLAIN, text + proposal(measured)));
             }
         }
         return new Section("measured", "Measured in drills", blocks);
@@ -106,13 +112,22 @@ final class DrillSections {
                         "Failure",
                         each -> new ReportText(FailureTitles.of(result, each.failure()))
                                 .then(Tone.SOFT, each.failure()))
+                .name("Fault type", each -> faultType(result, each))
                 .name("Predicted RTO", DrillSections::range)
                 .prose(
                         "Drill",
                         each -> each.method() + (each.template() == null ? "" : " Template: " + each.template() + "."))
                 .table("Drills");
-        String how = "Cause each failure while 'dsqlsim drill' runs this file, and pass its result to"
+        String how = "Cause each failure while 'dsqlsim drill' runs this file with that --fault-type, and pass its result to"
                 + " 'assess --measured FAILURE=FILE'. --out writes the templates.";
         return new Section("drills", "Drills that confirm these results", List.of(new ReportText(how), table));
+    }
+
+    private static String faultType(AssessmentResult result, CellDrill drill) {
+        return result.cells().stream()
+                .filter(each -> each.failure().equals(drill.failure()))
+                .map(MatrixCell::disruption)
+                .findFirst()
+                .orElse("");
     }
 }

@@ -21,6 +21,7 @@ import dsqlsim.report.RiskResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.risk.RiskFolder;
 import dsqlsim.risk.RiskStudy;
+import dsqlsim.run.ModelId;
 import dsqlsim.run.Workers;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -174,7 +175,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         try {
             result = assess(request, store, out);
             if (risk) {
-                result = result.withRisk(risk(request));
+                result = result.withRisk(risk(request, result.model()));
             }
         } catch (UnwritableOutputException e) {
             throw e;
@@ -220,6 +221,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     private AssessmentFolder open(AssessmentRequest request) throws InvalidScenario, UnwritableOutputException {
         refuse(AssessmentFolder.refusal(folder, request));
         try {
+            measured.readKept(folder);
             return AssessmentFolder.open(folder, request);
         } catch (UnwritableOutputException e) {
             throw e;
@@ -257,7 +259,16 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         if (store != null) {
             store.finish(files);
         }
-        return measured.addDrills(files, folder);
+        AssessmentResult result = measured.addDrills(files, folder);
+        if (!measured.isEmpty()) {
+            result.cells().forEach(each -> printer.print(each, missedInDrill(result, each) ? "; missed in a drill" : ""));
+        }
+        return result;
+    }
+
+    private static boolean missedInDrill(AssessmentResult result, MatrixCell cell) {
+        return cell.architecture().equals(result.own().name())
+                && result.drills().stream().anyMatch(each -> each.missed() && each.failure().equals(cell.failure()));
     }
 
     /** Prints each cell as it arrives, below the name of its architecture. */
@@ -280,6 +291,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
 
         @Override
         public void cell(MatrixCell cell, String scenario) {
+            if (measured.isEmpty()) { // Otherwise the verdict is not final yet.
+                print(cell, "");
+            }
+        }
+
+        void print(MatrixCell cell, String remark) {
             if (options.quiet()) {
                 return;
             }
@@ -288,11 +305,11 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 architecture = cell.architecture();
                 out.line(architecture);
             }
-            out.verbatim(AssessmentReport.line(cell, Terminal.hasColours()));
+            out.verbatim(AssessmentReport.line(cell, Terminal.hasColours()) + remark);
         }
     }
 
-    private RiskResult risk(AssessmentRequest request) throws IOException, InterruptedException, InvalidScenario {
+    private RiskResult risk(AssessmentRequest request, String model) throws IOException, InterruptedException, InvalidScenario {
         Scenario scenario = request.scenario();
         List<Fit> fits =
                 new ArrayList<>(List.of(Fit.of(scenario, scenario.topology().design())));
@@ -302,6 +319,9 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             Optional<RiskResult> finished = RiskFolder.finishedByAnotherModel(folder.resolve("risk"), study.plan(fits));
             if (finished.isPresent()) {
                 return finished.get();
+            }
+            if (!ModelId.current().equals(model)) {
+                refuse(Optional.of("holds an assessment of a different model, to which --risk cannot add. Use a new folder."));
             }
             refuse(RiskFolder.refusal(folder.resolve("risk"), study.plan(fits)));
             study.storedIn(RiskFolder.open(folder.resolve("risk"), study.plan(fits)));

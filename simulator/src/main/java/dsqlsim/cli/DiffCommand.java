@@ -168,6 +168,9 @@ public final class DiffCommand implements Callable<Integer> {
             return false;
         }
         String text = text(argument);
+        if (text.stripLeading().startsWith("{") && text.contains("\"dsqlsim-assessment\"")) {
+            throw InputFiles.problem(argument, "this is an assessment; to compare two, use 'assess --baseline'");
+        }
         return text.stripLeading().startsWith("{") && text.contains("\"dsqlsim-result\"");
     }
 

@@ -104,8 +104,10 @@ final class LongRun {
     }
 
     /** A pipe can't be read twice, and a descriptor is not inherited. */
-    private static boolean namesAStream(String argument) {
-        String path = argument.startsWith("--") ? argument.substring(argument.indexOf('=') + 1) : argument;
+    static boolean namesAStream(String path) {
+        if (path.contains("=") && namesAStream(path.substring(path.lastIndexOf('=') + 1))) {
+            return true;
+        }
         File file = new File(path);
         return path.equals(InputFiles.STANDARD_STREAM)
                 || path.startsWith("/dev/")

@@ -165,6 +165,7 @@ public final class Main {
         boolean alone = known.size() == 1; // Then nothing is asked of the program itself but its name.
         CommandLine command = new CommandLine(alone ? CommandSpec.create().name("dsqlsim") : new Main(), factory);
         known.forEach(command::addSubcommand);
+        command.getSubcommands().values().forEach(Main::setVersion);
         // A file may have the name of a subcommand, as in 'import pgbench -f log'.
         command.getSubcommands().values().forEach(each -> each.setAllowSubcommandsAsOptionParameters(true));
         FlagValues.registerConverters(command);
@@ -176,6 +177,11 @@ public final class Main {
                 .setExecutionStrategy(Main::execute)
                 .setParameterExceptionHandler(CommandErrors::usage)
                 .setExecutionExceptionHandler((exception, failed, parsed) -> CommandErrors.failed(exception, failed));
+    }
+
+    private static void setVersion(CommandLine command) {
+        command.getCommandSpec().version("dsqlsim " + ProgramVersion.NUMBER);
+        command.getSubcommands().values().forEach(Main::setVersion);
     }
 
     /** Makes the commands, of which {@code run} is given, and their parts. */

@@ -188,6 +188,8 @@ final class OutputGuard {
         OptionSpec baseline = spec.commandLine().getParseResult().matchedOption("--baseline");
         if (isResult && baseline != null) {
             baseline.stringValues().forEach(inputs::remove);
+        } else if (baseline != null && !FOLDER_OPTIONS.contains(option)) {
+            baseline.stringValues().forEach(each -> inputs.add(each + "/assessment.json"));
         }
         for (String input : inputs) {
             try {

@@ -5,10 +5,12 @@ import dsqlsim.report.AssessmentResult.AssessmentCover;
 import dsqlsim.report.BaselineChanges;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.ResultJson.UnreadableResultException;
+import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options of {@code assess} that prepare its document for a review. They do not affect any run. */
@@ -74,8 +76,13 @@ final class ReviewOptions {
 
     AssessmentResult addTo(AssessmentResult result) {
         AssessmentCover cover = new AssessmentCover(entry(owner), entry(date));
-        return result.forReview(
+        String options = option("--baseline", file) + option("--owner", cover.owner()) + option("--date", cover.date());
+        return result.withDrills(result.drills(), options).forReview(
                 cover.owner() == null && cover.date() == null ? null : cover,
                 baseline == null ? null : BaselineChanges.between(baseline, result));
+    }
+
+    private static String option(String name, Object value) {
+        return value == null ? "" : Reproduction.repeated(name, List.of(value.toString()));
     }
 }

@@ -32,8 +32,9 @@ public final class Ledger {
     /** The problem with setting an id to a text; nothing if it may be set. */
     public static Optional<String> problem(String id, String text) {
         Assumption assumption = ENTRIES.get(id);
+        String meant = id.equals("self-managed.ttl") ? "self-managed.failover-after" : id; // Patroni's name for it.
         return assumption == null
-                ? Optional.of("unknown setting '" + id + "'" + Suggestion.of(id, ids()))
+                ? Optional.of("unknown setting '" + id + "'" + Suggestion.of(meant, ids()))
                 : assumption.problem(text);
     }
 

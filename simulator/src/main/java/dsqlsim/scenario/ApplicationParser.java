@@ -29,7 +29,9 @@ final class ApplicationParser {
         return yaml.byForm(
                 "'external', or the standby and its switch",
                 each -> {
-                    each.value(Shape.word(List.of("external")));
+                    Shape<String> word = Shape.word(List.of("external"));
+                    String expected = "'external' for clients that never fail, or {standby: none} for no standby";
+                    each.value(new Shape<>(expected, word.read(), word.fallback(), word.schema(), word.words()));
                     return ApplicationSpec.EXTERNAL;
                 },
                 null,

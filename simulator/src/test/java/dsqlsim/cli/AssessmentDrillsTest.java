@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.AssessmentDrills;
+import dsqlsim.assess.internal.AssessmentDrills.RowMeasurement;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.report.AssessmentReport;
@@ -91,8 +92,12 @@ class AssessmentDrillsTest {
 
     private static AssessmentResult measured(String lease, boolean onSchedule, CommitAudit audit, String... more)
             throws InvalidScenario {
-        return AssessmentDrills.of(assessed(PATRONI), Map.of("instance", drilled(lease, onSchedule, audit, more)))
+        return drills().addTo(assessed(PATRONI), Map.of("instance", new RowMeasurement(drilled(lease, onSchedule, audit, more), "")))
                 .result();
+    }
+
+    private static AssessmentDrills drills() throws InvalidScenario {
+        return new AssessmentDrills(AssessmentRequest.of(ScenarioReader.read("shop.yaml", PATRONI, List.of())));
     }
 
     /** A simulation with another lease stands for the real system. */
@@ -100,9 +105,9 @@ class AssessmentDrillsTest {
             throws InvalidScenario {
         List<String> overrides = new ArrayList<>(List.of(more));
         overrides.add("self-managed.failover-after=" + lease);
-        Scenario real = ScenarioReader.read("real.yaml", PATRONI, overrides);
+        Scenario real = ScenarioReader.read("shop.yaml", PATRONI, overrides);
         RunResult run = Experiment.run(real, real.topology().design(), 1, Options.STANDARD);
-        DrillFacts measurement = new DrillFacts(onSchedule, 0, false, 1, audit);
+        DrillFacts measurement = new DrillFacts(onSchedule, onSchedule ? 0 : 20, false, 1, audit);
         return run.toBuilder().run(run.run().measuredBy(measurement, "")).build();
     }
 
@@ -132,7 +137,7 @@ class AssessmentDrillsTest {
     }
 
     @Test
-    void aDrillWithoutAnAuditOrOffItsScheduleConfirmsNothing() throws InvalidScenario {
+    void aDrillWithoutAnAuditOrWithALongStallConfirmsNothing() throws InvalidScenario {
         assertThat(measured("30s", true, null).drills().get(0).measured().verdict())
                 .isEqualTo(Verdict.UNKNOWN);
         assertThat(measured("30s", false, NO_LOSS).drills().get(0).measured().verdict())
@@ -165,7 +170,7 @@ class AssessmentDrillsTest {
             dsql-single-region | schema-change: {}                  | Run ALTER TABLE
             """)
     void everydayFailuresHaveAMethod(String architecture, String fault, String phrase) throws InvalidScenario {
-        AssessmentFiles drills = AssessmentDrills.of(assessed(CELL.formatted(architecture, fault)), Map.of());
+        AssessmentFiles drills = drills().addTo(assessed(CELL.formatted(architecture, fault)), Map.of());
         assertThat(drills.result().drills().get(0).method()).contains(phrase);
     }
 
@@ -188,7 +193,7 @@ class AssessmentDrillsTest {
 
     @Test
     void importReadsEachTemplateBackToItsFault(@TempDir Path folder) throws Exception {
-        String tags = "Tags: [{Key: dsqlsim-drill, Value: 'true'}]";
+        String tags = "Tags: [{Key: dsqlsim-drill-instance, Value: 'true'}]";
         String dsql = "Resources:\n  Db: {Type: 'AWS::DSQL::Cluster', Properties: {" + tags + "}}\n";
         String aurora = "Resources:\n  Db: {Type: 'AWS::RDS::DBCluster', Properties: {Engine: aurora-postgresql, "
                 + tags + "}}\n"
@@ -197,14 +202,12 @@ class AssessmentDrillsTest {
         readsBack(folder, dsql, "dsql-single-region", "connection-failure: {target: us-east-1, share: 30%}");
         readsBack(folder, aurora, "aurora-multi-az", "failover: {to: us-east-1}");
         readsBack(folder, aurora, "aurora-multi-az", "crash: {role: writer, region: us-east-1}");
-        // The files do not show the zones of the subnets, and FIS cannot stop a zone's storage.
+        // The filter names the zone. FIS cannot stop a zone's storage.
         assertThat(imported(
                         folder,
                         aurora,
                         "aurora-multi-az",
-                        "zone-outage: us-east-1a",
-                        "--value",
-                        "Experiment@us-east-1.action.0.zone=us-east-1a"))
+                        "zone-outage: us-east-1a"))
                 .contains("failover: {to: us-east-1}", "partition: {isolate: [us-east-1a], clients: only}");
     }
 
@@ -214,7 +217,7 @@ class AssessmentDrillsTest {
 
     private static String imported(Path folder, String database, String architecture, String fault, String... options)
             throws Exception {
-        Map<String, String> templates = AssessmentDrills.of(assessed(CELL.formatted(architecture, fault)), Map.of())
+        Map<String, String> templates = drills().addTo(assessed(CELL.formatted(architecture, fault)), Map.of())
                 .scenarios();
         Path experiment =
                 Files.writeString(folder.resolve("drill.json"), templates.get("drills/own-instance.fis.json"));

@@ -1,21 +1,28 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.CellDrill;
 import dsqlsim.report.CellDrill.DrillOutcome;
-import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.DrillFacts;
+import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
-import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.DrillReading;
+import dsqlsim.run.ModelId;
+import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Suggestion;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,140 +30,197 @@ import java.util.TreeMap;
 
 /** Adds the drill of each row to a finished assessment, and sets measurements beside the predictions. */
 public final class AssessmentDrills {
-    /** Two measurements of one outage differ by the gaps between requests. */
-    private static final double RESOLUTION_SECONDS = 0.5;
+    /**
+     * The result of a drill for one row.
+     *
+     * @param target the target that was drilled; empty if the user named none
+     */
+    public record RowMeasurement(RunResult result, String target) {}
 
-    private AssessmentDrills() {}
+    private final AssessmentRequest request;
+    private final SystemFile system;
+
+    public AssessmentDrills(AssessmentRequest request) {
+        this.request = request;
+        system = SystemFile.of(request);
+    }
+
+    private Optional<FailureRow> row(String failure) {
+        return system.failures().stream().filter(each -> each.name().equals(failure)).findFirst();
+    }
 
     /** Returns the reason why a result is no measurement of a row, if there is one. */
-    public static Optional<String> refusal(AssessmentRequest request, String failure, RunResult measured) {
-        List<String> rows =
-                SystemFile.of(request).failures().stream().map(FailureRow::name).toList();
-        String architecture = request.scenario().topology().design().name();
-        if (!rows.contains(failure)) {
-            return Optional.of("unknown failure '" + failure + "'" + Suggestion.of(failure, rows) + " (known: "
-                    + String.join(", ", rows) + ")");
+    public Optional<String> refusal(String failure, RowMeasurement measurement) {
+        FailureRow row = row(failure).orElse(null);
+        if (row == null) {
+            return unknown("failure", failure, system.failures().stream().map(FailureRow::name).toList());
         }
+        List<String> targets = row.targets().stream().map(FailureTarget::label).toList();
+        if (!measurement.target.isEmpty() && !targets.contains(measurement.target)) {
+            return unknown("target", measurement.target, targets);
+        }
+        RunResult measured = measurement.result;
         if (measured.run().measured() == null) {
             return Optional.of("expected a result of 'drill', found a simulated one");
         }
-        if (!measured.run().architecture().equals(architecture)) {
-            return Optional.of("expected a drill of " + architecture + ", found one of "
-                    + measured.run().architecture());
+        String expected = request.scenario().name() + " on " + system.architecture().name();
+        String found = measured.scenario().name() + " on " + measured.run().architecture();
+        if (!found.equals(expected)) {
+            return Optional.of("expected a drill of " + expected + ", found one of " + found);
         }
-        return measured.faults().isEmpty()
-                ? Optional.of(
-                        "the drill saw no fault; cause it with --inject, so that a fault without an outage counts too")
-                : Optional.empty();
+        if (measured.faults().isEmpty()) {
+            return Optional.of("the drill saw no fault; cause it with --inject, so that a fault without an outage counts too");
+        }
+        String type = row.disruption().label();
+        return measured.faults().stream()
+                .filter(each -> !type.equals(each.disruption()))
+                .findFirst()
+                .map(each -> "expected a drill with --fault-type " + type + ", found the fault type " + each.disruption());
+    }
+
+    private static Optional<String> unknown(String kind, String name, List<String> known) {
+        return Optional.of("unknown " + kind + " '" + name + "'" + Suggestion.of(name, known) + " (known: "
+                + String.join(", ", known) + ")");
     }
 
     /** Returns the result with its drills, and the FIS templates by their paths. {@code measured} is by failure. */
-    public static AssessmentFiles of(AssessmentFiles files, Map<String, RunResult> measured) throws InvalidScenario {
+    public AssessmentFiles addTo(AssessmentFiles files, Map<String, RowMeasurement> measured) throws InvalidScenario {
         AssessmentResult result = files.result();
         List<CellDrill> drills = new ArrayList<>();
         Map<String, String> templates = new TreeMap<>();
         for (MatrixCell cell : result.column(result.own().name())) {
-            RunResult drilled = measured.get(cell.failure());
+            RowMeasurement drilled = measured.get(cell.failure());
             if (cell.effect() == null && drilled == null) {
                 continue;
             }
             String text = files.scenarios().get(cell.scenario());
-            Scenario scenario = ScenarioReader.readPoint(cell.scenario(), text, List.of());
-            DrillMethod method = DrillMethod.of(scenario);
+            DrillMethod method = DrillMethod.of(ScenarioReader.readPoint(cell.scenario(), text, List.of()));
             String path = null;
-            if (method.template() != null) {
+            if (!method.steps().isEmpty()) {
                 path = cell.scenario().replaceFirst("^cells/(.*)[.]yaml$", "drills/$1.fis.json");
-                templates.put(path, method.template());
+                templates.put(path, method.template(cell.failure()));
             }
-            Double rto = cell.effect() == null ? (Double) 0.0 : cell.effect().rto();
-            Double low = cell.range() == null ? rto : cell.range().low();
-            Double high = cell.range() == null ? rto : cell.range().high();
-            CellDrill planned = new CellDrill(cell.failure(), method.text(), path, low, high, null);
-            drills.add(
-                    drilled == null
-                            ? planned
-                            : new CellDrill(
-                                    cell.failure(),
-                                    method.text(),
-                                    path,
-                                    low,
-                                    high,
-                                    outcome(result, cell, planned, drilled, text, scenario)));
+            DrillPrediction predicted = DrillPrediction.of(cell.target(), text, cell.effect(), cell.range());
+            DrillOutcome outcome = null;
+            if (drilled != null) {
+                List<String> notes = differences(drilled.result);
+                // The document of another model gets no prediction of this one.
+                boolean current = ModelId.current().equals(result.model());
+                if (current) {
+                    predicted = ofDrilledTarget(row(cell.failure()).orElseThrow(), predicted, drilled, notes);
+                }
+                boolean comparable = current || !longest(drilled.result).applicationFails();
+                outcome = outcome(result, cell, predicted, comparable, drilled.result, notes);
+            }
+            drills.add(new CellDrill(cell.failure(), method.text(cell.failure()), path, predicted.low(), predicted.high(), outcome));
         }
         return new AssessmentFiles(result.withDrills(drills), templates);
     }
 
-    private static DrillOutcome outcome(
-            AssessmentResult result,
-            MatrixCell cell,
-            CellDrill predicted,
-            RunResult drilled,
-            String text,
-            Scenario scenario) {
-        boolean audited = drilled.run().measured().audit() != null;
-        String unverified = audited ? drilled.run().measured().whyUnverified() : "the writes could not be read back";
-        double rto = 0;
-        double rpo = 0;
-        long lost = 0;
-        // A stalled machine can invent an outage, but not a missing commit.
-        boolean trusted = drilled.run().measured().onSchedule();
-        boolean rtoKnown = trusted;
-        boolean recovered = true;
-        for (FaultResult fault : drilled.faults()) {
-            for (RecoveryTime each : fault.rto()) {
-                recovered &= each.recovered();
-                double from = each.from() == null ? fault.at() : each.from();
-                rto = Math.max(
-                        rto, each.recovered() ? each.seconds() : drilled.run().simulated() - from);
-            }
-            rpo = Math.max(rpo, audited ? fault.rpo().seconds() : 0);
-            lost += fault.rpo().lost();
-            String reason = fault.findings().whyUnverified() == null
-                    ? fault.rtoUnknown()
-                    : fault.findings().whyUnverified();
-            if (reason != null) {
-                unverified = reason;
-                rtoKnown = false;
+    private List<DrillReading> readings(RunResult drilled) {
+        boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
+        return drilled.faults().stream()
+                .map(each -> DrillReading.of(each, drilled.run().measured(), drilled.run().simulated(), hosted))
+                .toList();
+    }
+
+    private DrillReading longest(RunResult drilled) {
+        return Collections.max(readings(drilled), Comparator.comparingDouble(DrillReading::seconds));
+    }
+
+    /** Returns a sentence for each way in which a drill differed from the assessed system. */
+    private List<String> differences(RunResult drilled) {
+        List<String> notes = new ArrayList<>();
+        DrillFacts facts = drilled.run().measured();
+        if (facts.loadScale() < 1) {
+            notes.add("The drill ran at " + Figures.share(facts.loadScale()) + " of the load.");
+        }
+        List<String> overrides = request.scenario().source().overrides().stream()
+                .filter(each -> !each.startsWith(ScaleModel.SETTING + "="))
+                .toList();
+        String options = " --seed " + drilled.run().seed() + Reproduction.repeated("--set", overrides) + " --url ";
+        if (!request.scenario().source().sha256().equals(drilled.scenario().sha256())) {
+            notes.add("The drill ran another version of the file, so its settings may differ.");
+        } else if (!String.valueOf(drilled.run().reproduce()).contains(options)) {
+            notes.add("The drill ran with other --set options, so its settings may differ.");
+        }
+        if (!facts.onSchedule()) {
+            notes.add("The drill fell behind its schedule, so the RTO has an error of up to "
+                    + Figures.duration(longest(drilled).error()) + ".");
+        }
+        return notes;
+    }
+
+    /** Returns the prediction for the named target. Without a name it is the first that agrees, and otherwise the worst. */
+    private DrillPrediction ofDrilledTarget(FailureRow row, DrillPrediction worst, RowMeasurement drilled, List<String> notes) {
+        DrillReading reading = longest(drilled.result);
+        List<FailureTarget> candidates = row.targets().stream()
+                .filter(each -> drilled.target.isEmpty() || each.label().equals(drilled.target))
+                .sorted(Comparator.comparing(each -> !each.label().equals(worst.target())))
+                .toList();
+        DrillPrediction chosen = null;
+        for (FailureTarget target : candidates) {
+            DrillPrediction each = target.label().equals(worst.target()) && !reading.applicationFails()
+                    ? worst
+                    : DrillPrediction.simulated(new SystemTarget(system, row, target), reading.applicationFails());
+            if (!each.contradictsRto(reading)) {
+                chosen = each;
+                break;
+            } else if (chosen == null) {
+                chosen = each;
             }
         }
-        rtoKnown &= recovered;
-        MeasuredRange rtoRange = rtoKnown ? MeasuredRange.exactly(rto) : MeasuredRange.atLeast(trusted ? rto : 0);
-        MeasuredRange rpoRange = audited && rtoKnown ? MeasuredRange.exactly(rpo) : MeasuredRange.atLeast(rpo);
-        Verdict verdict = result.objectives().stream()
+        if (reading.applicationFails()) {
+            notes.add("Both figures are those of the database alone.");
+        }
+        if (row.targets().size() > 1) {
+            boolean guessed = drilled.target.isEmpty() && !chosen.target().equals(worst.target());
+            notes.add("The prediction is for the target '" + chosen.target() + "'."
+                    + (guessed ? " If you drilled another, name it: --measured '" + row.name() + ":TARGET=FILE'." : ""));
+        }
+        return chosen;
+    }
+
+    private DrillOutcome outcome(
+            AssessmentResult result, MatrixCell cell, DrillPrediction predicted, boolean comparable, RunResult drilled, List<String> notes)
+            throws InvalidScenario {
+        Optional<StatedObjective> objective = result.objectives().stream()
                 .filter(each -> each.disruption().equals(cell.disruption()))
-                .findFirst()
-                .map(each ->
-                        Judge.objective(each, null, null, rtoRange, rpoRange).verdict())
-                .orElse(null);
-        if (!recovered && trusted) {
-            // The outage is only known to last until the end of the drill.
-            unverified =
-                    verdict == Verdict.MISSED ? null : "the drill ended " + Figures.duration(rto) + " into the outage";
+                .findFirst();
+        Verdict verdict = null;
+        String unverified = null;
+        double rpo = 0;
+        boolean recovered = true;
+        for (DrillReading reading : readings(drilled)) {
+            Optional<ObjectiveResult> judged = objective.map(each -> reading.judge(each, null, null));
+            verdict = Judge.worst(verdict, judged.map(ObjectiveResult::verdict).orElse(null));
+            rpo = Math.max(rpo, reading.loss());
+            recovered &= reading.recovered();
+            if (reading.isComplete()) {
+                unverified = judged.map(reading::whyUnknown).orElse(unverified);
+            } else if (reading.recovered()) {
+                unverified = reading.doubt();
+            } else {
+                unverified = verdict == Verdict.MISSED
+                        ? null
+                        : "the drill ended " + Figures.duration(reading.seconds()) + " into the outage";
+            }
         }
-        boolean rtoOutside = rtoKnown ? isOutside(rto, predicted) : trusted && isAbove(rto, predicted);
-        Double predictedRpo =
-                cell.effect() == null ? (Double) 0.0 : cell.effect().rpo();
-        boolean rpoOutside =
-                lost > 0 && predictedRpo != null && (predictedRpo == 0 || rpo > predictedRpo + RESOLUTION_SECONDS);
-        Map<String, String> settings = rtoOutside && rtoKnown && !cell.failure().equals(StandardFailures.MISTAKE)
-                ? new TimerFit(text, scenario, rto)
-                        .find(cell.range() == null ? List.of() : cell.range().restsOn())
-                : Map.of();
+        DrillReading longest = longest(drilled);
+        boolean rtoOutside = comparable && predicted.contradictsRto(longest);
+        Map<String, String> settings = Map.of();
+        if (rtoOutside && longest.isComplete() && !cell.failure().equals(StandardFailures.MISTAKE)) {
+            Scenario scenario = ScenarioReader.readPoint(cell.scenario(), predicted.text(), List.of());
+            settings = new TimerFit(predicted.text(), scenario, longest.seconds()).find(predicted.timers());
+        }
         return new DrillOutcome(
-                rtoKnown ? (Double) rto : null,
-                audited ? (Double) rpo : null,
-                lost,
+                recovered && (longest.isComplete() || verdict == Verdict.MISSED) ? (Double) longest.seconds() : null,
+                longest.lossDoubt() == null ? (Double) rpo : null,
+                drilled.faults().stream().mapToLong(each -> each.rpo().lost()).sum(),
                 verdict,
                 unverified,
-                rtoOutside || rpoOutside,
-                settings);
-    }
-
-    private static boolean isOutside(double rto, CellDrill predicted) {
-        return predicted.low() == null || rto < predicted.low() - RESOLUTION_SECONDS || isAbove(rto, predicted);
-    }
-
-    private static boolean isAbove(double rto, CellDrill predicted) {
-        return predicted.high() != null && rto > predicted.high() + RESOLUTION_SECONDS;
+                rtoOutside || predicted.contradictsRpo(rpo),
+                settings,
+                notes);
     }
 }

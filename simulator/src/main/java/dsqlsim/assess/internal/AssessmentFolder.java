@@ -6,6 +6,8 @@ import dsqlsim.report.FileOutput;
 import dsqlsim.report.ResultJson;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.ProgramVersion;
+import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +75,9 @@ public final class AssessmentFolder implements StudyStore {
         if (stored.finished().isEmpty()) {
             parts.put("it is unfinished, and from " + kept.model, AssessmentPlan::model);
         }
-        parts.put("its scenario text differs", AssessmentPlan::scenario);
+        if (asked.model.equals(kept.model) || !stored.isOfBundled(request.scenario())) {
+            parts.put("its scenario text differs", AssessmentPlan::scenario);
+        }
         parts.put("its --set options differ", AssessmentPlan::set);
         parts.put("its seed is " + kept.seed, AssessmentPlan::seed);
         parts.put("its architectures differ", AssessmentPlan::alternatives);
@@ -91,6 +95,15 @@ public final class AssessmentFolder implements StudyStore {
                         "holds a different assessment: " + String.join("; ", differences) + ". Use a new folder.");
     }
 
+    /** Returns true if the finished assessment is of this bundled scenario, whose text may change between releases. */
+    private boolean isOfBundled(Scenario scenario) {
+        return Reproduction.bundledName(scenario)
+                .flatMap(name -> finished()
+                        .map(each -> each.result().reproduce())
+                        .filter(command -> command.startsWith("dsqlsim assess " + name + " --seed ")))
+                .isPresent();
+    }
+
     /** Begins or resumes an assessment in a folder that has no {@link #refusal}. */
     public static AssessmentFolder open(Path folder, AssessmentRequest request) throws IOException {
         AssessmentFolder opened = new AssessmentFolder(folder);
@@ -103,7 +116,8 @@ public final class AssessmentFolder implements StudyStore {
         String current = AssessmentPlan.of(request).model;
         return folder.plan(AssessmentPlan.class)
                 .filter(kept -> !current.equals(kept.model))
-                .map(kept -> RunFolder.otherModel(kept.model, current));
+                .map(kept -> RunFolder.otherModel(kept.model, current)
+                        + (request.scenario().source().sha256().equals(kept.scenario) ? "" : ". The bundled scenario has changed too"));
     }
 
     /** Returns the number of runs that are done. */

@@ -9,22 +9,21 @@ import dsqlsim.fault.Target;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ResultJson;
 import dsqlsim.scenario.Scenario;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The way to cause a simulated fault on a real system.
  *
- * @param template an AWS FIS experiment template; null if FIS has no action for this kind of fault
+ * @param advice the sentences that follow the steps
+ * @param steps the actions of AWS FIS, which start together; empty if FIS has no action for this kind of fault
  */
-record DrillMethod(String text, String template) {
-    /** A template affects only resources with this tag, so that it does nothing until its user opts in. */
-    static final String TAG = "dsqlsim-drill";
-
-    private static final String TAGGED = " with the tag " + TAG + "=true";
+record DrillMethod(String advice, List<FisStep> steps) {
+    private static final String BLOCK = "aws:network:disrupt-connectivity";
 
     /** The time for which subnets are blocked if the fault lasts. It leaves time for a runbook. */
     private static final long BLOCKED_MINUTES = 30;
@@ -64,7 +63,7 @@ record DrillMethod(String text, String template) {
     }
 
     private static DrillMethod manual(String text) {
-        return new DrillMethod(text, null);
+        return new DrillMethod(text, List.of());
     }
 
     private static DrillMethod dsql(Fault fault, String home) {
@@ -81,7 +80,8 @@ record DrillMethod(String text, String template) {
                     parameters,
                     "Clusters",
                     "aws:dsql:cluster",
-                    "the cluster in " + region));
+                    "the cluster in " + region))
+                    .and("Drill with --schema, because DDL can abort other transactions.");
         }
         return manual(
                 switch (fault.kind()) {
@@ -103,11 +103,11 @@ record DrillMethod(String text, String template) {
             return fis(failover(home));
         }
         if (fault.kind().equals("zone-outage")) {
-            return fis(blocked(fault, "the subnets of the writer's zone"), failover(home))
-                    .and("That omits the time in which Aurora detects the failure.");
+            return fis(blocked(fault, "the database's subnets"), failover(home))
+                    .and("The writer must be in that zone. The drill omits the time in which Aurora detects the failure.");
         }
         if (fault.kind().equals("region-outage")) {
-            return fis(blocked(fault, "the database's subnets in the region"))
+            return fis(blocked(fault, "the database's subnets"))
                     .and(
                             "Then follow your runbook. A real outage also stops replication, and can stop the control plane.");
         }
@@ -118,18 +118,21 @@ record DrillMethod(String text, String template) {
                     case "connection-failure" ->
                         "Block the clients' route to the endpoint, and close their connections.";
                     case "slow" ->
-                        "No drill exists: only AWS can slow an Aurora instance. Delaying the clients' packets tests their timeouts.";
-                    case "upgrade", "blue-green", "switchover" -> "Run the same operation on a copy of the cluster.";
+                        "No drill exists for a slow instance, but aurora_inject_disk_congestion() slows its storage. Delaying the clients' packets tests their timeouts.";
+                    case "blue-green" ->
+                        "Run the same operation on a copy of the cluster. DDL can break the deployment, so first create"
+                                + " the tables of 'drill --print-sql', and drill with --schema.";
+                    case "upgrade", "switchover" -> "Run the same operation on a copy of the cluster.";
                     default -> "No drill is known for this fault.";
                 });
     }
 
     private static DrillMethod ownMachines(Fault fault) {
         if (fault.kind().equals("zone-outage")) {
-            return fis(blocked(fault, "the subnets of the zone")).and("Outside AWS, power off the zone's machines.");
+            return fis(blocked(fault, "the subnets")).and("Outside AWS, power off the zone's machines.");
         }
         if (fault.kind().equals("region-outage")) {
-            return fis(blocked(fault, "the subnets of the region"))
+            return fis(blocked(fault, "the subnets"))
                     .and("Outside AWS, power off the region's machines. Then follow your runbook.");
         }
         return manual(
@@ -150,7 +153,10 @@ record DrillMethod(String text, String template) {
     /** Blocks subnets for the length of a fault. {@code import} reads that as a partition of the clients. */
     private static FisStep blocked(Fault fault, String subnets) {
         Map<String, String> parameters = Map.of("duration", duration(fault, BLOCKED_MINUTES), "scope", "all");
-        return new FisStep("aws:network:disrupt-connectivity", parameters, "Subnets", "aws:ec2:subnet", subnets);
+        List<Target> places = fault.action().targets();
+        List<String> zones = places.stream().map(Target::zone).filter(Objects::nonNull).toList();
+        String where = zones.isEmpty() ? places.get(0).region() : String.join(" and ", zones);
+        return new FisStep(BLOCK, parameters, "Subnets", "aws:ec2:subnet", subnets + " in " + where, zones);
     }
 
     private static FisStep failover(String home) {
@@ -163,30 +169,49 @@ record DrillMethod(String text, String template) {
     }
 
     private DrillMethod and(String sentences) {
-        return new DrillMethod(text + " " + sentences, template);
+        return new DrillMethod((advice + " " + sentences).strip(), steps);
     }
 
-    /** An action of FIS, and the resources that it affects. */
-    private record FisStep(
-            String action, Map<String, String> parameters, String targetKey, String resourceType, String resource) {}
+    /** An action of FIS, and the resources that it affects. {@code zones} is empty for all zones. */
+    record FisStep(
+            String action, Map<String, String> parameters, String targetKey, String resourceType, String resource, List<String> zones) {
+        FisStep(String action, Map<String, String> parameters, String targetKey, String resourceType, String resource) {
+            this(action, parameters, targetKey, resourceType, resource, List.of());
+        }
+    }
 
-    /** The steps start together. */
     private static DrillMethod fis(FisStep... steps) {
+        return new DrillMethod(steps[0].action.equals(BLOCK) ? "Run the drill outside those subnets." : "", List.of(steps));
+    }
+
+    /** Each row has its own key, because a resource may take part in several drills and has only one value for a key. */
+    private static String tag(String row) {
+        return "dsqlsim-drill-" + row;
+    }
+
+    private String actions(String row) {
+        return steps.stream().map(each -> each.action + " on " + each.resource).collect(Collectors.joining(", and "))
+                + " with the tag " + tag(row) + "=true";
+    }
+
+    /** Returns the instructions for a row. */
+    String text(String row) {
+        return steps.isEmpty() ? advice : ("Run the FIS action " + actions(row) + ". " + advice).strip();
+    }
+
+    /** Returns the FIS experiment template of a row. It affects nothing until its user tags a resource. */
+    String template(String row) {
         Map<String, Object> targets = new TreeMap<>();
         Map<String, Object> actions = new TreeMap<>();
-        List<String> phrases = new ArrayList<>();
         for (FisStep step : steps) {
-            targets.put(
-                    step.targetKey,
-                    new TreeMap<>(Map.of(
-                            "resourceType",
-                            step.resourceType,
-                            "resourceTags",
-                            Map.of(TAG, "true"),
-                            "selectionMode",
-                            "ALL")));
+            Map<String, Object> target = new TreeMap<>(
+                    Map.of("resourceType", step.resourceType, "resourceTags", Map.of(tag(row), "true"), "selectionMode", "ALL"));
+            if (!step.zones.isEmpty()) {
+                target.put("filters", List.of(new TreeMap<>(Map.of("path", "AvailabilityZone", "values", step.zones))));
+            }
+            targets.put(step.targetKey, target);
             actions.put(
-                    phrases.isEmpty() ? "drill" : "drill" + (phrases.size() + 1),
+                    actions.isEmpty() ? "drill" : "drill" + (actions.size() + 1),
                     new TreeMap<>(Map.of(
                             "actionId",
                             step.action,
@@ -194,15 +219,14 @@ record DrillMethod(String text, String template) {
                             new TreeMap<>(step.parameters),
                             "targets",
                             Map.of(step.targetKey, step.targetKey))));
-            phrases.add(step.action + " on " + step.resource);
         }
-        String what = String.join(", and ", phrases) + TAGGED;
+        String alarm = "arn:aws:cloudwatch:REGION:ACCOUNT:alarm:ALARM";
         Map<String, Object> template = new LinkedHashMap<>();
-        template.put("description", "Drill: " + what);
+        template.put("description", "Drill: " + actions(row));
         template.put("roleArn", "arn:aws:iam::ACCOUNT:role/ROLE");
-        template.put("stopConditions", List.of(Map.of("source", "none")));
+        template.put("stopConditions", List.of(new TreeMap<>(Map.of("source", "aws:cloudwatch:alarm", "value", alarm))));
         template.put("targets", targets);
         template.put("actions", actions);
-        return new DrillMethod("Run the FIS action " + what + ".", ResultJson.text(template));
+        return ResultJson.text(template);
     }
 }

@@ -81,12 +81,12 @@ final class DrillSql {
                 mark(markOf(attempt.id));
             }
             Set<Long> rows = new LinkedHashSet<>();
-            // In a transaction that is exactly at the row limit, the mark takes the place of one written row.
-            int omitted = plan.limitedWrites() == rowLimit ? plan.rows.length - 1 : -1;
+            // The mark and the index entries are rows here. They must not take a transaction over the row limit.
+            long kept = plan.limitedWrites() <= rowLimit ? rowLimit - 1 : Long.MAX_VALUE;
             int end = plan.to(statement);
             for (int access = plan.from(statement); access < end; access++) {
                 int index = plan.index(access);
-                if (index != omitted) {
+                if (index - plan.reads < kept) {
                     // A new row of a table without a key gets a random negative key, like a UUID.
                     long random = Randomness.key(attempt.id ^ salt, index) | Long.MIN_VALUE;
                     rows.add(index < plan.newFrom ? plan.rows[index] : random);
