@@ -19,6 +19,7 @@ public enum ExternalTool {
     PGBENCH("pgbench", "apt-get install postgresql"),
     POSTGRESQL("the PostgreSQL server", "apt-get install postgresql"),
     PATRONI("Patroni, etcd or HAProxy", "apt-get install patroni python3-etcd etcd-server haproxy"),
+    PGBOUNCER("PgBouncer", "apt-get install pgbouncer"),
     NODE("node", "apt-get install nodejs npm"),
     NODE_PACKAGES("an npm package for the tests of serve", ".ci/install-node-packages"),
     DUCKDB("DuckDB's JDBC driver", "mvn -Plab verify");

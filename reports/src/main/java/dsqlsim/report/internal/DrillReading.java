@@ -16,12 +16,13 @@ import java.util.List;
  *
  * @param seconds the measured downtime, up to the end of the drill if service did not return
  * @param error the most by which the drill's own delays can have changed it
+ * @param least the downtime that is certain
  * @param doubt the reason why the figures are only lower bounds, as a clause; null if there is none
  * @param applicationFails true if a real fault of this type would also stop the application, which the drill does not measure
  * @param lossDoubt the reason why the data loss is only a lower bound; null if there is none
  */
 public record DrillReading(
-        double seconds, double error, boolean recovered, String doubt, boolean applicationFails, double loss, String lossDoubt) {
+        double seconds, double error, double least, boolean recovered, String doubt, boolean applicationFails, double loss, String lossDoubt) {
     public static final String DATABASE_ONLY =
             "the drill measured only the database: this type of fault also stops the application";
 
@@ -40,6 +41,11 @@ public record DrillReading(
             seconds = Math.max(seconds, each.recovered() ? each.seconds() : Math.max(total, end - from));
         }
         double error = error(facts, seconds);
+        double least = Math.max(0, seconds - error);
+        ObjectiveResult stored = fault.objective();
+        if (fault.rtoUnknown() != null && stored != null && stored.rto() != null && stored.rtoVerdict() == Verdict.UNKNOWN) {
+            least = Math.min(least, stored.rto()); // The requests were too few to prove more.
+        }
         String doubt = fault.findings().whyUnverified();
         // A stored result also holds the reasons that this class derives. Release 0.3.0 stored any delay as one.
         if (doubt == null
@@ -49,7 +55,7 @@ public record DrillReading(
         }
         double loss = fault.rpo().seconds() == null ? 0 : fault.rpo().seconds();
         return new DrillReading(
-                seconds, error, recovered, doubt, hosted && stopsApplications(fault.disruption()), loss, whyLossUnknown(facts));
+                seconds, error, least, recovered, doubt, hosted && stopsApplications(fault.disruption()), loss, whyLossUnknown(facts));
     }
 
     /** Returns the error bound of a measured RTO. A drill that kept its schedule cannot have overlooked a whole outage. */
@@ -81,7 +87,7 @@ public record DrillReading(
     public ObjectiveResult judge(StatedObjective objective, Double within, Double served) {
         double most = isComplete() && !applicationFails ? seconds + error : Double.POSITIVE_INFINITY;
         MeasuredRange rpo = isComplete() && lossDoubt == null ? MeasuredRange.exactly(loss) : MeasuredRange.atLeast(loss);
-        return Judge.objective(objective, within, served, new MeasuredRange(Math.max(0, seconds - error), most), rpo);
+        return Judge.objective(objective, within, served, new MeasuredRange(least, most), rpo);
     }
 
     /** Returns the reason why a complete reading leaves a verdict unknown, as a clause; null if it does not. */

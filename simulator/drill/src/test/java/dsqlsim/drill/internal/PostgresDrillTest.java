@@ -137,7 +137,7 @@ class PostgresDrillTest {
                 Drills.drill(Drills.scenario(SHOP), List.of(Sandbox.url(port)), new FaultCommand(SECOND, "exit 3"));
         assertThat(result.faults().get(0).objective().verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.faults().get(0).findings().notCompleted())
-                .containsAnyOf("command 1 exited with status 3", "fell behind");
+                .contains("command 1 exited with status 3");
         assertThat(Judge.of(result).exitStatus()).isEqualTo(1);
     }
 
@@ -267,7 +267,10 @@ class PostgresDrillTest {
         refused("postgresql://guest:open%3Asesame@" + server + "/absent", "does not exist");
         refused("postgresql://guest:open%3Asesame@" + server + "/postgres?sslmode=require", "TLS failed");
         refused("postgresql://guest:open/sesame@" + server + "/postgres", "percent-encoded");
-        refused("postgresql://guest@" + server + "/postgres?socketFactory=sesame", "unknown parameter");
+        refused("postgresql://guest@" + server + "/postgres?socketFactory=sesame", "unknown parameter 'socketFactory'");
+        refused("postgresql://guest@" + server + "/postgres?password=open&sesame=1", "unknown parameter");
+        refused("postgresql://guest@" + server + "/postgres?loginTimeout=sesame", "whole number");
+        refused(Sandbox.url(port) + "?target_session_attrs=standby", "no host has the role");
         refused("eu-west-1=postgresql://guest:sesame@" + server + "/postgres", "no region 'eu-west-1'");
     }
 
@@ -315,7 +318,7 @@ class PostgresDrillTest {
         }
         assertThat(drill.waitFor()).as(Files.readString(log)).isEqualTo(1);
         assertThat(Files.readString(log))
-                .contains("20/s", "(measured)", "ended early", "verifies nothing")
+                .contains("20/s", "(measured)", "ended early", "has an error of up to")
                 .doesNotContain("token-1");
         try (var files = Files.list(out)) {
             for (Path each : files.toList()) {

@@ -93,7 +93,11 @@ final class Sandbox implements AutoCloseable {
     }
 
     int startExisting(String name) throws Exception {
-        int port = freePort();
+        return startExisting(name, "127.0.0.1", freePort());
+    }
+
+    /** Starts a server on an address of loopback. */
+    int startExisting(String name, String host, int port) throws Exception {
         start(
                 name,
                 postgresPrograms.resolve("postgres").toString(),
@@ -102,10 +106,10 @@ final class Sandbox implements AutoCloseable {
                 "-p",
                 "" + port,
                 "-h",
-                "127.0.0.1",
+                host,
                 "-k",
                 "");
-        await("PostgreSQL starts", () -> query(port, "SELECT 1").equals("1"));
+        await("PostgreSQL starts", () -> query(host, port, "SELECT 1").equals("1"));
         return port;
     }
 
@@ -115,8 +119,12 @@ final class Sandbox implements AutoCloseable {
 
     /** Runs SQL as the superuser. Returns the first value, or an empty string. */
     static String query(int port, String sql) throws SQLException {
+        return query("127.0.0.1", port, sql);
+    }
+
+    static String query(String host, int port, String sql) throws SQLException {
         String url =
-                "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&socketTimeout=600&sslmode=disable";
+                "jdbc:postgresql://" + host + ":" + port + "/postgres?user=postgres&socketTimeout=600&sslmode=disable";
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) {

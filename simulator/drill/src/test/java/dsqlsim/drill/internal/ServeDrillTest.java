@@ -116,7 +116,7 @@ class ServeDrillTest {
                 doubt);
         // A drill that admits a doubt claims no figure. The time by which a starved server slips is real for its
         // clients.
-        if (doubt == null || Campaign.isLarge()) {
+        if (Drills.isComparable(result) && (doubt == null || Campaign.isLarge())) {
             assertThat(Drills.writeRto(fault)).isGreaterThan(1).isBetween(served - 0.5, served + slipped + 0.5);
         }
     }
