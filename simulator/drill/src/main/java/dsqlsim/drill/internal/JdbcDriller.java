@@ -24,6 +24,9 @@ import java.util.function.Consumer;
 
 /** The steps of a drill: log in, create the schema, run the load, audit the writes, drop the schema, and judge. */
 public final class JdbcDriller implements Driller {
+    /** After Ctrl-C, a silent server delays the clean-up by this time. */
+    private static final long HURRIED_MILLIS = 2000;
+
     /** The time for which the audit waits for a writer, unless the user has interrupted the drill. */
     private static long auditPatienceNanos() {
         return Long.getLong("dsqlsim.drill.audit-seconds", 20) * 1_000_000_000L;
@@ -87,7 +90,6 @@ public final class JdbcDriller implements Driller {
                 throw new DrillException("cannot write a temporary file: " + e.getMessage());
             } finally {
                 commands.cleanUp();
-                endpoints.limit.disconnectAll();
             }
         }
 
@@ -107,7 +109,7 @@ public final class JdbcDriller implements Driller {
                 log.accept("Reading the writes back.");
                 if (!request.cleanup().isEmpty()) {
                     // The clean-up may bring back a former writer, whose data would falsify the audit.
-                    audit.run(endpoints.all(), 0);
+                    audit.readAll(endpoints.all(), interrupted.getAsBoolean() ? HURRIED_MILLIS : Long.MAX_VALUE);
                     commands.cleanUp();
                 }
                 if (audit.writers().isEmpty()) {

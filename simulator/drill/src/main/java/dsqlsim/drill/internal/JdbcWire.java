@@ -95,7 +95,7 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        endpoints.limit.disconnectAll();
+        endpoints.limit.disconnectLoad();
     }
 
     /** One JDBC connection. It has at most one request at a time, but another thread may close it. */

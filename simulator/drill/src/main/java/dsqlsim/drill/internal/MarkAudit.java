@@ -44,7 +44,7 @@ final class MarkAudit {
     void run(List<RealEndpoint> endpoints, long patienceNanos) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
-            readAll(endpoints);
+            readAll(endpoints, Long.MAX_VALUE);
             if (!writers.isEmpty() || System.nanoTime() - start >= patienceNanos) {
                 return;
             }
@@ -53,14 +53,17 @@ final class MarkAudit {
     }
 
     /** Logs in to all endpoints at once. After one has been read, a silent one gets only a short time to answer. */
-    private void readAll(List<RealEndpoint> endpoints) throws InterruptedException {
+    void readAll(List<RealEndpoint> endpoints, long loginMillis) throws InterruptedException {
         BlockingQueue<AuditLogin> logins = new LinkedBlockingQueue<>();
         for (RealEndpoint each : endpoints) {
             Shell.daemon(() -> logins.add(login(each))).start();
         }
         for (int left = endpoints.size(); left > 0; left--) {
-            AuditLogin login = writers.isEmpty() ? logins.take() : logins.poll(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            AuditLogin login = logins.poll(writers.isEmpty() ? loginMillis : GRACE_MILLIS, TimeUnit.MILLISECONDS);
             if (login == null) {
+                for (int late = 0; late < left; late++) {
+                    Shell.daemon(() -> discardNext(logins)).start();
+                }
                 return;
             }
             try (Connection connection = login.connection) {
@@ -71,6 +74,18 @@ final class MarkAudit {
             } catch (SQLException e) {
                 // This endpoint is read-only, or has just failed.
             }
+        }
+    }
+
+    /** Closes a connection that opens too late, so that it frees its place on the server. */
+    private static void discardNext(BlockingQueue<AuditLogin> logins) {
+        try {
+            Connection late = logins.take().connection;
+            if (late != null) {
+                late.close();
+            }
+        } catch (SQLException | InterruptedException e) {
+            // The end of the process closes it.
         }
     }
 

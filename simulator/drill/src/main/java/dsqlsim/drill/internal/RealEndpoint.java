@@ -226,37 +226,43 @@ final class RealEndpoint {
         int perHost = seconds("connectTimeout", PATIENCE_SECONDS);
         int total = login.ofLoad ? seconds("loginTimeout", Integer.MAX_VALUE) : Integer.MAX_VALUE;
         SQLException failure = null;
-        for (String type : SERVER_TYPES.get(properties.getProperty("targetServerType"))) {
-            for (String host : hostsInOrder()) {
-                long left = total - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-                if (failure != null && (left <= 0 || login.isAbandoned())) {
-                    throw failure;
+        boolean timedOut = false;
+        for (HostChoice choice : choicesInOrder()) {
+            long left = total - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+            if (failure != null && (left <= 0 || login.isAbandoned())) {
+                break;
+            }
+            try {
+                return connect(login, choice.host, choice.serverType, (int) Math.max(1, Math.min(perHost, left)));
+            } catch (SQLException e) {
+                // A host that got only the last moments of a login is not known to be silent.
+                if (login.isAbandoned() ? !timedOut : SqlErrors.isTimeout(e)) {
+                    silentAtNanos.put(choice.host, System.nanoTime());
+                    timedOut = true;
                 }
-                try {
-                    return connect(login, host, type, (int) Math.max(1, Math.min(perHost, left)));
-                } catch (SQLException e) {
-                    if (login.isOverdue() || SqlErrors.isTimeout(e)) {
-                        silentAtNanos.put(host, System.nanoTime());
-                    }
-                    if (failure == null || !SqlErrors.isLoginRefused(failure)) {
-                        failure = e;
-                    }
+                if (failure == null || !SqlErrors.isLoginRefused(failure)) {
+                    failure = e;
                 }
             }
         }
         throw failure;
     }
 
+    private record HostChoice(String host, String serverType) {}
+
     /** Puts the hosts last that were silent a short time ago. Roles are not cached, because a failover changes them. */
-    private List<String> hostsInOrder() {
+    private List<HostChoice> choicesInOrder() {
         long expired = System.nanoTime() - TimeUnit.SECONDS.toNanos(seconds("hostRecheckSeconds", 0));
-        Map<String, Long> silent = new TreeMap<>(silentAtNanos);
-        List<String> ordered = new ArrayList<>(Splitter.on(',').splitToList(hosts));
+        Map<String, Long> silent = new TreeMap<>();
+        silentAtNanos.forEach((host, at) -> silent.put(host, Math.max(0, at - expired)));
+        List<String> listed = new ArrayList<>(Splitter.on(',').splitToList(hosts));
         if (Boolean.parseBoolean(properties.getProperty("loadBalanceHosts"))) {
-            Collections.shuffle(ordered);
+            Collections.shuffle(listed);
         }
-        ordered.sort(Comparator.comparingLong(each -> Math.max(0, silent.getOrDefault(each, expired) - expired)));
-        return ordered;
+        return SERVER_TYPES.get(properties.getProperty("targetServerType")).stream()
+                .flatMap(type -> listed.stream().map(host -> new HostChoice(host, type)))
+                .sorted(Comparator.comparingLong(each -> silent.getOrDefault(each.host, 0L)))
+                .toList();
     }
 
     /** Logs in to one host. If a token is refused, it tries once more with a new one. */

@@ -115,8 +115,11 @@ final class SessionLimit {
         return heldBack;
     }
 
-    /** Closes every socket that is still open. */
-    synchronized void disconnectAll() {
-        servers.values().forEach(each -> each.taken.forEach(SessionSocket::disconnect));
+    /** Closes the load's sockets. Their sessions may live on, so they keep their places. */
+    synchronized void disconnectLoad() {
+        servers.values().stream()
+                .flatMap(each -> each.taken.stream())
+                .filter(each -> each.login.ofLoad)
+                .forEach(SessionSocket::disconnect);
     }
 }
