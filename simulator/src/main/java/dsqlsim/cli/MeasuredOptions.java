@@ -3,8 +3,8 @@ package dsqlsim.cli;
 import dsqlsim.assess.internal.AssessmentDrills;
 import dsqlsim.assess.internal.AssessmentDrills.RowMeasurement;
 import dsqlsim.assess.internal.AssessmentFiles;
+import dsqlsim.assess.internal.AssessmentFolder;
 import dsqlsim.assess.internal.AssessmentRequest;
-import dsqlsim.failure.internal.RunFolder;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.CellDrill;
 import dsqlsim.report.FileOutput;
@@ -92,8 +92,7 @@ final class MeasuredOptions {
     void readKept(Path folder) throws InvalidScenario, IOException {
         Path document = folder.resolve("assessment.json");
         if (Files.exists(folder.resolve(KEPT))) {
-            KeptMeasurement[] stored = new RunFolder(folder, KEPT, "")
-                    .read(KEPT, KeptMeasurement[].class)
+            KeptMeasurement[] stored = AssessmentFolder.readJson(folder, KEPT, KeptMeasurement[].class)
                     .filter(all -> Stream.of(all).allMatch(MeasuredOptions::isComplete))
                     .orElseThrow(() -> InputFiles.problem(
                             folder.resolve(KEPT).toString(), "this file is damaged; delete it, and repeat each --measured"));

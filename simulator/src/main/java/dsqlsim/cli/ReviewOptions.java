@@ -82,7 +82,8 @@ final class ReviewOptions {
                 baseline == null ? null : BaselineChanges.between(baseline, result));
     }
 
+    /** A '<' is always within single quotes. An empty pair after it keeps HTML tags out of the document's source. */
     private static String option(String name, Object value) {
-        return value == null ? "" : Reproduction.repeated(name, List.of(value.toString()));
+        return value == null ? "" : Reproduction.repeated(name, List.of(value.toString())).replace("<", "<''");
     }
 }

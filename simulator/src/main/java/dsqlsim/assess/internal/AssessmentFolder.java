@@ -120,6 +120,11 @@ public final class AssessmentFolder implements StudyStore {
                         + (request.scenario().source().sha256().equals(kept.scenario) ? "" : ". The bundled scenario has changed too"));
     }
 
+    /** Returns the content of a file in an assessment's folder; empty if it is missing or damaged. */
+    public static <T> Optional<T> readJson(Path folder, String file, Class<T> type) throws IOException {
+        return new AssessmentFolder(folder).folder.read(file, type);
+    }
+
     /** Returns the number of runs that are done. */
     public long storedRuns() throws IOException {
         return folder.countRuns("[0-9a-f]{8}[.]json");

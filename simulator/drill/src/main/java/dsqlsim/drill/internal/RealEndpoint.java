@@ -287,19 +287,19 @@ final class RealEndpoint {
         all.setProperty("socketTimeout", Integer.toString(seconds));
         all.setProperty("loginTimeout", "0"); // Otherwise the driver logs in on another thread.
         all.setProperty("hostRecheckSeconds", "0");
-        all.setProperty("socketFactory", SessionSockets.class.getName());
+        all.setProperty("socketFactory", CountedSockets.class.getName());
         if (token != null) {
             all.setProperty("password", token);
         }
         String url = "jdbc:postgresql://" + login.host + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
         login.socket = null;
-        SessionSockets.CURRENT.set(() -> {
+        CountedSockets.CURRENT.set(() -> {
             if (login.socket == null) {
                 login.deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             } else {
                 login.socket.close(); // The driver tries again without TLS.
             }
-            login.socket = new SessionSocket(limit, login);
+            login.socket = new CountedSocket(limit, login);
             return login.socket;
         });
         try {
@@ -312,7 +312,7 @@ final class RealEndpoint {
             }
             throw e;
         } finally {
-            SessionSockets.CURRENT.remove();
+            CountedSockets.CURRENT.remove();
         }
     }
 

@@ -17,7 +17,7 @@ final class ServerLogin {
     /** The value of {@link System#nanoTime} at which the time for that host is over. */
     volatile long deadlineNanos;
     /** The latest socket; null before the first. */
-    volatile SessionSocket socket;
+    volatile CountedSocket socket;
 
     private volatile boolean abandoned;
     private volatile long requestSentNanos = IDLE;

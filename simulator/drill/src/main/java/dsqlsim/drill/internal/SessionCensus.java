@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Asks the server behind an address which abandoned sessions it still has. After a failover behind a proxy it has none of them, although
  * their sockets stay silent.
  */
-record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, List<SessionSocket> abandoned) {
+record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, List<CountedSocket> abandoned) {
     private static final int ANSWER_SECONDS = 1;
     /** The length and the code of the protocol's SSLRequest. */
     private static final long SSL_REQUEST = (8L << 32) | 80_877_103;
@@ -43,7 +43,7 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
     }
 
     /** Returns the sessions that have ended. If the server is down or cannot list them, those are the ones with a broken connection. */
-    List<SessionSocket> gone() {
+    List<CountedSocket> gone() {
         ServerLogin login = new ServerLogin(endpoint, false, address);
         try (Connection connection = endpoint.connect(login, host, "any", ANSWER_SECONDS);
                 Statement statement = connection.createStatement()) {
@@ -54,7 +54,7 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
         }
     }
 
-    private List<SessionSocket> gone(Statement statement, int announcedPid) throws SQLException {
+    private List<CountedSocket> gone(Statement statement, int announcedPid) throws SQLException {
         Map<Integer, Boolean> idleByPid = new TreeMap<>();
         int ownPid = 0;
         try (ResultSet rows = statement.executeQuery("SELECT pid, state LIKE 'idle%', pg_backend_pid()" + OWN)) {
@@ -72,7 +72,7 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
                     .skip(Collections.frequency(idleByPid.values(), false))
                     .toList();
         }
-        for (SessionSocket each : abandoned) {
+        for (CountedSocket each : abandoned) {
             if (idleByPid.getOrDefault(each.pid, false)) {
                 // The network lost the request or its answer. Another name could also be that of the user's sessions.
                 statement.execute("SELECT pg_terminate_backend(pid)" + OWN + " AND pid = " + each.pid

@@ -22,7 +22,7 @@ final class SessionLimit {
 
     /** The sessions on one address. */
     private static final class ServerPlaces {
-        final Set<SessionSocket> taken = new LinkedHashSet<>();
+        final Set<CountedSocket> taken = new LinkedHashSet<>();
         boolean censusRuns;
     }
 
@@ -36,7 +36,7 @@ final class SessionLimit {
     }
 
     /** Gives a socket a place, or throws when the time of its login is over. */
-    void admit(SessionSocket socket, SocketAddress address) throws IOException {
+    void admit(CountedSocket socket, SocketAddress address) throws IOException {
         long start = System.nanoTime();
         ServerLogin login = socket.login;
         try {
@@ -69,7 +69,7 @@ final class SessionLimit {
 
     /** Takes a place, or waits a little for a release and returns false. */
     @SuppressWarnings("WaitNotInLoop") // The loop is in the caller.
-    private synchronized boolean take(SessionSocket socket, SocketAddress address, long places)
+    private synchronized boolean take(CountedSocket socket, SocketAddress address, long places)
             throws InterruptedException {
         if (at(address).taken.size() < places) {
             socket.server = address;
@@ -79,7 +79,7 @@ final class SessionLimit {
         return false;
     }
 
-    synchronized void release(SessionSocket socket) {
+    synchronized void release(CountedSocket socket) {
         socket.disconnect();
         if (socket.server != null && at(socket.server).taken.remove(socket)) {
             notifyAll();
@@ -88,9 +88,9 @@ final class SessionLimit {
 
     private synchronized void startCensus(ServerLogin login, SocketAddress address) {
         ServerPlaces server = at(address);
-        List<SessionSocket> abandoned = server.censusRuns
+        List<CountedSocket> abandoned = server.censusRuns
                 ? List.of()
-                : server.taken.stream().filter(SessionSocket::isAbandoned).toList();
+                : server.taken.stream().filter(CountedSocket::isAbandoned).toList();
         if (!abandoned.isEmpty()) {
             server.censusRuns = true;
             heldBack = true;
@@ -120,6 +120,6 @@ final class SessionLimit {
         servers.values().stream()
                 .flatMap(each -> each.taken.stream())
                 .filter(each -> each.login.ofLoad)
-                .forEach(SessionSocket::disconnect);
+                .forEach(CountedSocket::disconnect);
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import javax.net.SocketFactory;
 
 /** Gives the driver the socket of the login that the current thread performs. The driver loads this class by name. */
-public final class SessionSockets extends SocketFactory {
+public final class CountedSockets extends SocketFactory {
     static final ThreadLocal<Supplier<Socket>> CURRENT = ThreadLocal.withInitial(() -> Socket::new);
 
     @Override

@@ -7,7 +7,7 @@ import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A socket that keeps its place in the {@link SessionLimit} until the server has ended the session. */
-final class SessionSocket extends Socket {
+final class CountedSocket extends Socket {
     /** If a connection breaks after so long a wait, a proxy may have closed it while the server's session still waits. */
     private static final long WAITING_NANOS = 200_000_000L;
 
@@ -20,7 +20,7 @@ final class SessionSocket extends Socket {
     private final SessionLimit limit;
     private final AtomicBoolean closing = new AtomicBoolean();
 
-    SessionSocket(SessionLimit limit, ServerLogin login) {
+    CountedSocket(SessionLimit limit, ServerLogin login) {
         this.limit = limit;
         this.login = login;
     }
