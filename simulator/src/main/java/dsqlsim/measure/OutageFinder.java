@@ -352,7 +352,9 @@ final class OutageFinder {
         double chanceGapNanos = (double) RULES.fewestUnserved() * (last - first) / sample.unserved();
         long injected = windows.last(first);
         boolean fromInjection = injected >= 0 && first - injected < chanceGapNanos && !excluded[grid.index(injected)];
-        boolean open = runEnd - last < chanceGapNanos + withinNanos + grid.from(1) - grid.from(0)
+        // Clients that hung and were all answered leave no doubt about the end, however few they were.
+        boolean answered = isHang(cells) && grid.failedOfUnserved(new Period(first, last)) == 0;
+        boolean open = runEnd - last < (answered ? 0 : chanceGapNanos) + withinNanos + grid.from(1) - grid.from(0)
                 && !windows.healedWithin(last - withinNanos, runEnd);
         return new ServiceOutage(fromInjection ? injected : first, open ? NEVER : last, open ? runEnd : last, sample);
     }

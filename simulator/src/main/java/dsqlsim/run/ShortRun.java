@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.fault.Fault;
@@ -162,7 +163,7 @@ public record ShortRun(
 
     private boolean measuredEveryRecovery() {
         return trial.away().stream().mapToDouble(UsersAway::to).allMatch(Double::isFinite)
-                && trial.result().faults().stream().allMatch(each -> each.rtoUnknown() == null);
+                && trial.result().faults().stream().allMatch(each -> each.rtoUnknown() == null && each.rto().stream().allMatch(RecoveryTime::recovered));
     }
 
     /** Returns the strictest limit within which the scenario counts a request as served. */

@@ -45,6 +45,15 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    void aRareTypeThatHungHasRecoveredWhenItIsAnswered() throws InvalidScenario {
+        for (int seed = 1; seed <= 40; seed++) {
+            assertThat(status(AURORA, "for: 8s, schema-change: {holds: 12s}", "seed=" + seed, "duration=57s",
+                    "workload=[{clients: {count: 2, think: exponential(500ms)}, transactions: [{name: a, weight: 9, writes: 1}, {name: b, writes: 2}]}]"))
+                    .as("seed %d", seed).isEqualTo(PassStatus.PASS);
+        }
+    }
+
+    @Test
     void regionsDivergeOnlyIfBothTakeWrites() throws InvalidScenario {
         assertThat(status(TWO_WRITERS, "partition: {isolate: [us-east-1]}")).isEqualTo(PassStatus.PASS);
         assertThat(status(TWO_WRITERS, "partition: {between: [[us-east-1], [us-east-2]], clients: true}")).isEqualTo(PassStatus.FAIL);
