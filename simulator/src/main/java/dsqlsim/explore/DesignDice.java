@@ -103,6 +103,7 @@ final class DesignDice {
         set("aurora.old-blue-time", "0ms", "300ms");
         perhaps("aurora.readers", "0", "2", "4");
         perhaps("aurora.driver", "wrapper");
+        perhaps("aurora.standby-reads", "off");
         perhaps("aurora.reader-restart", "secondary-regions", "all");
         perhaps("aurora-global.db-rpo", "20s");
         perhaps("aurora-global.write-forwarding", "session", "global");

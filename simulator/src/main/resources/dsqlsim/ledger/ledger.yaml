@@ -1164,6 +1164,11 @@ aurora.readers:
   plausible: 0 to 15
   documented: "<aurora-guide>: up to 15"
 
+aurora.standby-reads:
+  note: With 'off', the readers of aurora-multi-az accept no connections until they are promoted, like the standby of an RDS Multi-AZ instance.
+  choice: on, off
+  documented: Amazon RDS user guide, Multi-AZ DB instance deployments
+
 aurora.reader-tiers:
   note: Promotion tiers of the readers, in order. The lowest tier is promoted first, and the largest instance breaks ties.
   choice: rising, equal, falling

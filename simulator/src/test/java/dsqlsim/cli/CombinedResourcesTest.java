@@ -139,6 +139,7 @@ class CombinedResourcesTest {
         assertThat(standby.topology()).isEqualTo("aurora-multi-az us-east-1");
         assertThat(standby.settings())
                 .contains("aurora.readers: 1", "engine.capacity: 4", "aurora.promotion-time: uniform(40s, 95s)")
+                .anyMatch(each -> each.matches("aurora.standby-reads: .?off.?"))
                 .contains("backup.point-in-time-window: 7d", "aurora.planned-dns-update: uniform(20s, 25s)");
         assertThat(standby.text())
                 .contains("RDS for PostgreSQL is simulated as aurora-multi-az", "in compare and assess");

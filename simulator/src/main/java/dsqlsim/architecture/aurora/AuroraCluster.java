@@ -70,6 +70,11 @@ final class AuroraCluster {
         return !rebuilding && !offline;
     }
 
+    /** Returns false if the readers are only standbys, as in RDS. A global database is always Aurora. */
+    boolean readersServe() {
+        return config.standbyReads || global != null;
+    }
+
     void rebuilding(boolean now) {
         rebuilding = now;
     }

@@ -21,6 +21,7 @@ final class AuroraConfig {
     final long storageResend;
     final Distribution segmentRepair;
     final int readers;
+    final boolean standbyReads;
     final String readerTiers;
     final String readerSizes;
     final Distribution readerLag;
@@ -79,6 +80,7 @@ final class AuroraConfig {
         storageResend = settings.nanos("aurora.storage-resend");
         segmentRepair = settings.distribution("aurora.segment-repair");
         readers = (int) Math.min(15, settings.number("aurora.readers"));
+        standbyReads = settings.on("aurora.standby-reads");
         readerTiers = settings.text("aurora.reader-tiers");
         readerSizes = settings.text("aurora.reader-sizes");
         readerLag = settings.distribution("aurora.reader-lag");

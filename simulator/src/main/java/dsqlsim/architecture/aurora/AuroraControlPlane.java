@@ -102,6 +102,10 @@ final class AuroraControlPlane extends Node {
         return promoting != null || creating;
     }
 
+    boolean promotesOtherThan(DbInstance instance) {
+        return promoting != null && promoting != instance;
+    }
+
     /** True if an instance gives signs of life, as far as it knows. */
     boolean hears(DbInstance instance) {
         return world.now() - heardAt[index(instance)] <= config.detect

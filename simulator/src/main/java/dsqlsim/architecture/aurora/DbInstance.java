@@ -267,6 +267,9 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (state == InstanceState.ABSENT) {
             return;
         }
+        if (!cluster.readersServe() && cluster.control.promotesOtherThan(this)) {
+            state = InstanceState.READER; // RDS completes a failover even if the old primary returns.
+        }
         if (state == InstanceState.WRITER || state == InstanceState.RECOVERING) {
             state = InstanceState.RECOVERING;
             epoch++;
@@ -325,7 +328,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected boolean accepts() {
-        boolean ready = state == InstanceState.WRITER ? !isStopped() : state == InstanceState.READER && !boot.pending();
+        boolean ready = state == InstanceState.WRITER ? !isStopped() : state == InstanceState.READER && !boot.pending() && cluster.readersServe();
         return up() && ready && cluster.serves();
     }
 

@@ -65,12 +65,12 @@ final class RdsDatabases {
         } else if (standbys == 1) {
             List<String> ids = List.of("aurora.promotion-time", "aurora.planned-dns-update");
             ids.forEach(id -> sketch.set(id, RdsFacts.text(FAILOVER, id).orElseThrow(), database));
-            sketch.approximate(database, "the standby is simulated as a reader, although it serves no reads");
+            sketch.set("aurora.standby-reads", "off", database);
             sketch.approximate(
                     database,
                     String.join(" and ", ids) + " give RDS's failover time of "
                             + RdsFacts.text(FAILOVER, "range").orElseThrow()
-                            + ". They also slow every other Aurora architecture in compare and assess, so remove them to"
+                            + ". They also slow every other Aurora architecture in compare and assess, so remove them and aurora.standby-reads to"
                             + " judge a move to Aurora");
         }
     }
