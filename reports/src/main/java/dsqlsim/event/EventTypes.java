@@ -200,6 +200,9 @@ public final class EventTypes {
     /** The proxy's health checks found a new primary. */
     public static final String PROXY_MARKED_UP = "proxy-marked-up";
 
+    /** The primary's agent named another synchronous standby, or none. */
+    public static final String SYNC_STANDBY_CHANGED = "sync-standby-changed";
+
     /** A new standby caught up. */
     public static final String STANDBY_READY = "standby-ready";
 
@@ -387,6 +390,7 @@ public final class EventTypes {
             PRIMARY_STOPPED,
             AGENT_PROMOTED,
             PROXY_MARKED_UP,
+            SYNC_STANDBY_CHANGED,
             STANDBY_READY,
             BACKUP_STORED,
             BACKUP_UNUSABLE,

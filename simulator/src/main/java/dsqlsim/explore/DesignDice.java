@@ -113,6 +113,10 @@ final class DesignDice {
         set("self-managed.standby", "none", "async", "sync");
         set("self-managed.failover", "manual", "automatic");
         set("self-managed.failover-after", "500ms", "2s");
+        set("self-managed.timer-limits", "off");
+        set("self-managed.standbys", "1", "2");
+        set("self-managed.sync-strict", "on", "off");
+        set("self-managed.sender-timeout", "300ms", "3s");
         set("self-managed.promote-time", "200ms");
         set("self-managed.proxy", "on", "on", "off");
         set("self-managed.proxy-interval", "100ms", "300ms");

@@ -20,6 +20,7 @@ public final class SettingBounds {
 
     static {
         whole(0, 15, "aurora.readers");
+        whole(1, 2, "self-managed.standbys");
         whole(0, 1_000, "route53.checkers", "monitoring.extra-periods");
         whole(1, 9, "journal.replicas", "journal.quorum");
         whole(1, 9, "active-active-lww.write-quorum", "active-active-lww.read-quorum");

@@ -3,7 +3,9 @@ package dsqlsim.scenario;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
+import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.AgentTimers;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
@@ -52,7 +54,33 @@ final class ServiceWarnings {
                         + " Set cost.row-size instead"));
         warnings.addAll(new RegionalQuorums(scenario).warnings());
         warnings.addAll(globalProxy(scenario));
+        if (scenario.topology().design().family() == Family.SELF_MANAGED) {
+            agents(settings, warnings);
+        }
         return new ArrayList<>(warnings);
+    }
+
+    private static void agents(Settings settings, Set<String> warnings) {
+        String standby = settings.text("self-managed.standby");
+        boolean automatic = settings.text("self-managed.failover").equals("automatic") && !standby.equals("none");
+        if (!automatic && standby.equals("sync") && !settings.on("self-managed.sync-strict")) {
+            warnings.add("self-managed.sync-strict has no effect, because only an agent drops a failed standby."
+                    + " Set self-managed.failover to automatic");
+        }
+        if (!automatic || !settings.on("self-managed.timer-limits")) {
+            return;
+        }
+        AgentTimers stated = new AgentTimers(
+                settings.distribution("self-managed.failover-after").median(),
+                settings.nanos("self-managed.loop-wait"),
+                settings.nanos("self-managed.retry-timeout"));
+        AgentTimers used = stated.withinPatronisLimits();
+        if (!used.equals(stated)) {
+            warnings.add("Patroni adjusts the timers to failover-after " + Durations.format((double) used.leaseNanos())
+                    + ", loop-wait " + Durations.format((double) used.loopNanos())
+                    + " and retry-timeout " + Durations.format((double) used.retryNanos())
+                    + ". For another agent or a version before 3.2, set self-managed.timer-limits to off");
+        }
     }
 
     private static List<String> globalProxy(Scenario scenario) {

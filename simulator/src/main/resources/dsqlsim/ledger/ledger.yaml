@@ -791,9 +791,25 @@ self-managed.restart-time:
   plausible: 1s to 30m
 
 self-managed.standby:
-  note: Replication to a standby in another zone. With 'sync', commits wait for the standby's disk and block while the standby is down.
+  note: Replication to a standby in another zone. With 'sync', commits wait for one standby's disk.
   choice: none, async, sync
   documented: <postgresql>, log-shipping standby servers
+
+self-managed.standbys:
+  note: Number of standbys, unless self-managed.standby is 'none'. Each needs a zone of its own.
+  number: 1
+  plausible: 1 to 2
+
+self-managed.sync-strict:
+  note: With 'on', synchronous commits wait while no standby is left (Patroni's synchronous_mode_strict). With 'off' and automatic failover, they continue without one (synchronous_mode).
+  choice: on, off
+  documented: Patroni documentation, replication modes
+
+self-managed.sender-timeout:
+  note: Time after which the primary ends the replication to a silent standby (wal_sender_timeout).
+  duration: 60s
+  plausible: 5s to 120s
+  documented: <postgresql>
 
 self-managed.resend-after:
   note: Time after which log records that the standby has not acknowledged are resent.
@@ -811,7 +827,7 @@ self-managed.failover-after:
   documented: <patroni>
 
 self-managed.loop-wait:
-  note: Interval at which an agent renews the lease and restarts a crashed database (loop_wait). At most half the lease is used.
+  note: Interval at which an agent renews the lease and restarts a crashed database (loop_wait).
   duration: 10s
   plausible: 2s to 15s
   documented: <patroni>
@@ -821,6 +837,11 @@ self-managed.retry-timeout:
   duration: 10s
   plausible: 3s to 20s
   documented: <patroni>
+
+self-managed.timer-limits:
+  note: Applies Patroni's limits to failover-after (at least 20 s), loop-wait (1 s) and retry-timeout (3 s). One loop and two retry timeouts must fit into the lease. Use 'off' for older versions and other agents.
+  choice: on, off
+  documented: Patroni 3.2, dynamic configuration
 
 self-managed.start-timeout:
   note: Time that a crashed primary may take to restart before its agent releases the lease (primary_start_timeout).

@@ -3,6 +3,7 @@ package dsqlsim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.OutageCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,7 @@ class AutomaticFailoverTest {
             "faults=[{id: f, at: 20s, for: 1ms, crash: {role: database}}]",
             "self-managed.restart-time=2s",
             "self-managed.loop-wait=100ms",
+            "self-managed.timer-limits=off",
             "workload.app.connections.pool=2",
             "workload.app.timeout=20s",
             "self-managed.proxy-retry-wait=6s"
@@ -202,5 +204,58 @@ class AutomaticFailoverTest {
     @Test
     void withoutAProxyClientsWaitForTheRepointing() {
         assertWithin(downtimes("self-managed.proxy=off", "self-managed.repoint=40s"), 60, 75);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'crash: {role: standby}', off, 1, 0, 10.5",
+        "'zone-outage: us-east-1b', off, 1, 19, 41",
+        "'partition: {between: [[us-east-1a], [us-east-1b]]}', off, 1, 59, 81",
+        "'crash: {role: database}', off, 1, 22, 40",
+        "'crash: {role: standby, pick: 0}', on, 2, 0, 10.5",
+        "'pause: {role: standby, pick: 0}', on, 2, 19, 41",
+        "'zone-outage: us-east-1c', on, 2, 0, 0",
+        "'crash: {role: database}', on, 2, 22, 40",
+        "'for: 60s, crash: {role: database}', on, 1, 60, 85",
+        "'for: 60s, crash: {role: standby}', on, 1, 60, 85"
+    })
+    void synchronousCommitsWaitUntilTheAgentHasAStandbyOrMayDoWithout(String fault, String strict, int standbys, double low, double high) {
+        String[] overrides = {
+            "faults=[{id: f, at: 20s, " + fault + "}]",
+            "self-managed.standby=sync",
+            "self-managed.sync-strict=" + strict,
+            "self-managed.standbys=" + standbys
+        };
+        assertWithin(downtimes(overrides), low, high);
+        RunResult result = Told.run(CLUSTER, overrides);
+        assertThat(lost(result)).isZero();
+        assertThat(VerdictCases.writes(result, "f").parts()).doesNotContainKey("unexplained");
+    }
+
+    @Test
+    void aStrictPairCommitsNothingAfterAFailover() {
+        RunResult result = Told.run(CLUSTER, "self-managed.standby=sync");
+        assertThat(result.events()).anyMatch(each -> each.type().equals("agent-promoted"));
+        assertThat(VerdictCases.writes(result, "f").recovered()).isFalse();
+        assertThat(OutageCause.of(result, VerdictCases.writes(result, "f")).clause()).contains("synchronous standby");
+    }
+
+    @Test
+    void aDroppedStandbyIsNotPromoted() {
+        RunResult result = Told.run(
+                CLUSTER,
+                "self-managed.standby=sync",
+                "self-managed.sync-strict=off",
+                "faults=[{at: 10s, for: 21s, crash: {role: standby}}, {id: f, at: 30s, crash: {role: database}}]");
+        assertThat(result.events()).noneMatch(each -> each.type().equals("agent-promoted"));
+    }
+
+    @Test
+    void patroniRaisesAShortLease() {
+        String lease = "self-managed.failover-after=10s";
+        assertWithin(downtimes(lease), 21.5, 30);
+        assertThat(Told.run(CLUSTER, lease).warnings())
+                .anyMatch(each -> each.contains("failover-after 20s, loop-wait 1s and retry-timeout 9s"));
+        assertWithin(downtimes(lease, "self-managed.timer-limits=off"), 7.5, 20);
     }
 }

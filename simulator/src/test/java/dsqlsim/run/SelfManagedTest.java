@@ -223,7 +223,7 @@ class SelfManagedTest {
         RunResult async = Told.run(LIFE, ASYNC, DENSE, MINUTES, BURNT, far, automatic);
         assertThat(rpo(async).lost()).as("all had left in time").isZero();
         assertThat(Told.rto(async, "us-east-1", "write")).isBetween(3.0, 40.0);
-        RunResult sync = Told.run(LIFE, SYNC, DENSE, MINUTES, BURNT, far, automatic);
+        RunResult sync = Told.run(LIFE, SYNC, DENSE, MINUTES, BURNT, far, automatic, "self-managed.sync-strict=off");
         assertThat(rpo(sync).lost()).isZero();
         assertThat(Told.latency(sync, "before", "orders", "commit").p50())
                 .isGreaterThan(Told.latency(async, "before", "orders", "commit").p50() + 0.079);

@@ -8,6 +8,8 @@ final class AgentConfig {
     final Distribution lease;
     final long loopWait;
     final long retryTimeout;
+    final boolean limitsTimers;
+    final long senderTimeout;
     final long startTimeout;
     final Distribution electionTime;
     final long peerTimeout;
@@ -31,6 +33,8 @@ final class AgentConfig {
         lease = settings.distribution("self-managed.failover-after");
         loopWait = settings.nanos("self-managed.loop-wait");
         retryTimeout = settings.nanos("self-managed.retry-timeout");
+        limitsTimers = settings.on("self-managed.timer-limits");
+        senderTimeout = settings.nanos("self-managed.sender-timeout");
         startTimeout = settings.nanos("self-managed.start-timeout");
         electionTime = settings.distribution("self-managed.election-time");
         peerTimeout = settings.nanos("self-managed.peer-timeout");

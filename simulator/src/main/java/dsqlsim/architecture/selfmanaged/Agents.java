@@ -5,7 +5,9 @@ import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.ledger.internal.AgentTimers;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -17,9 +19,6 @@ import java.util.Optional;
  * takes the lease once it has expired or was released, and promotes its database. An agent does nothing while its machine is down or paused.
  */
 final class Agents {
-    /** The shortest lease. It bounds the number of loops in a run. */
-    private static final long MIN_LEASE_NANOS = 100_000_000L;
-
     /** The shortest interval at which an agent checks its stopping database. */
     private static final long MIN_POLL_NANOS = 1_000_000L;
 
@@ -48,8 +47,11 @@ final class Agents {
     private LeaseStore store;
     /** The machine that took the lease last. It leads while the store says that the lease is held. */
     private Machine holder;
-    /** The replaced primary that will return as the standby; null if there is none. */
-    private Machine former;
+    /** The machines that missed a failover, such as the replaced primary. They will return as standbys. */
+    private final List<Machine> former = new ArrayList<>();
+
+    /** Null with asynchronous standbys. */
+    private final SynchronousMode synchronous;
     /** True from a takeover by operators until the new primary first renews the lease. */
     private boolean suspended;
 
@@ -64,13 +66,14 @@ final class Agents {
         this.desk = desk;
         world = desk.world();
         config = site.config.agents;
-        long leaseNanos = Math.max(MIN_LEASE_NANOS, config.lease.sample(Randomness.key(world.seed(), "lease")));
-        // A healthy primary must renew in time, and one that cannot must stop before its lease expires.
-        loopNanos = Math.min(config.loopWait, leaseNanos / 2);
-        retryNanos = Math.min(config.retryTimeout, leaseNanos - loopNanos - 1);
+        AgentTimers stated = new AgentTimers(
+                config.lease.sample(Randomness.key(world.seed(), "lease")), config.loopWait, config.retryTimeout);
+        AgentTimers timers = config.limitsTimers ? stated.withinPatronisLimits() : stated.withinLease();
+        loopNanos = timers.loopNanos();
+        retryNanos = timers.retryNanos();
         pollNanos = Math.max(MIN_POLL_NANOS, config.shutdownPoll);
         for (int region = 0; region < world.geography().fullRegions(); region++) {
-            stores.add(new LeaseStore(world, region, leaseNanos, this::onLeaseExpired));
+            stores.add(new LeaseStore(world, region, timers.leaseNanos(), this::onLeaseExpired));
         }
         loop = new Timer(desk, SelfManagedKinds.TIMER, this::loop);
         demotion = new Timer(desk, SelfManagedKinds.STEP, this::demoteIfCutOff);
@@ -85,6 +88,7 @@ final class Agents {
         loop.set(1 + (long) (Randomness.uniform(Randomness.key(world.seed(), "loop-phase")) * loopNanos));
         proxy = config.proxied ? new Proxy(desk, config, this::leads) : null;
         site.address.use(proxy);
+        synchronous = site.config.synchronous ? new SynchronousMode(site, desk, timers, each -> store.serves(each)) : null;
         watchStandby();
     }
 
@@ -95,16 +99,25 @@ final class Agents {
 
     /** Returns true if the standby's agent would take a free lease now. */
     boolean canTakeOver() {
-        return hasStandby() && !standbyLags();
+        return candidate() != null && !lags(candidate());
     }
 
-    private boolean hasStandby() {
-        Machine standby = site.standby;
-        return !suspended && standby != null && standby.accepts() && store.serves(standby);
+    /** Returns true if a running standby is known to have every acknowledged commit. */
+    boolean hasSynchronousStandby() {
+        return synchronous != null && synchronous.promotable() != null && desk.sees(synchronous.promotable());
     }
 
-    private boolean standbyLags() {
-        return (publishedRows - site.standby.shownRows()) * config.rowBytes > config.maxLagBytes;
+    /** Returns the standby that would win a race for the lease, unless it lags; null if there is none. */
+    private Machine candidate() {
+        return site.bestStandby(this::mayLead);
+    }
+
+    private boolean mayLead(Machine standby) {
+        return !suspended && standby.accepts() && store.serves(standby) && (synchronous == null || standby == synchronous.promotable());
+    }
+
+    private boolean lags(Machine standby) {
+        return (publishedRows - standby.shownRows()) * config.rowBytes > config.maxLagBytes;
     }
 
     /** Returns true if the primary cannot renew its lease, or has lost it to the standby. */
@@ -126,8 +139,9 @@ final class Agents {
                 || (renews && !(serving && store.held()))
                 || (serving && !renews && !suspended && !primary.paused())
                 || primary.needsStart()
-                || (site.standby != null && (site.standby.needsStart() || site.standby.isStarting()))
-                || mayRejoin();
+                || site.standbys.stream().anyMatch(each -> each.needsStart() || each.isStarting())
+                || (serving && renews && synchronous != null && synchronous.isChanging())
+                || former.stream().anyMatch(this::mayRejoin);
     }
 
     // ---- the loop
@@ -137,10 +151,8 @@ final class Agents {
         if (!promotion.isSet() && !shutdown.isSet()) {
             primaryLoop(site.primary);
         }
-        if (site.standby != null && site.standby.needsStart()) {
-            site.standby.start();
-        }
-        if (mayRejoin()) {
+        site.standbys.stream().filter(Machine::needsStart).forEach(Machine::start);
+        if (former.stream().anyMatch(this::mayRejoin)) {
             rejoin.ensure(sample(config.restartTime, "rejoin"));
         }
         watchStandby();
@@ -177,6 +189,9 @@ final class Agents {
             store.renew();
             if (primary.accepts()) {
                 publishedRows = primary.shownRows();
+                if (synchronous != null && synchronous.choose()) {
+                    desk.tell(EventTypes.SYNC_STANDBY_CHANGED, primary);
+                }
             }
             demotion.cancel();
             unfence(primary);
@@ -200,8 +215,8 @@ final class Agents {
     }
 
     private void watchStandby() {
-        if (proxy != null && site.standby != null) {
-            proxy.watch(site.standby);
+        if (proxy != null) {
+            site.standbys.forEach(proxy::watch);
         }
     }
 
@@ -213,21 +228,21 @@ final class Agents {
             Machine primary = site.primary;
             desk.tell(EventTypes.FAILURE_DETECTED, primary);
             boolean silent =
-                    primary.up() ? primary.paused() || !world.reachable(site.standby, primary) : primary.lostPower();
+                    primary.up() ? primary.paused() || !world.reachable(candidate(), primary) : primary.lostPower();
             election.set(sample(config.electionTime, "election") + (silent ? config.peerTimeout : 0));
         }
         noteIfStandbyLags();
     }
 
     private void noteIfStandbyLags() {
-        if (hasStandby() && standbyLags()) {
+        if (candidate() != null && lags(candidate())) {
             world.observer().noted(EventTypes.OPERATION_REFUSED, "automatic failover", LAGS, world.now());
         }
     }
 
     private void campaign() {
         if (!store.held() && !election.isSet() && !promotion.isSet() && canTakeOver()) {
-            holder = site.standby;
+            holder = candidate();
             store.renew();
             loop.set(loopNanos);
             promotion.set(sample(config.promoteTime, "promote"));
@@ -238,16 +253,24 @@ final class Agents {
 
     /** If the standby has failed meanwhile, its lease expires and either machine can take it. */
     private void promote() {
-        if (holder != site.standby || !canTakeOver()) {
+        if (!site.standbys.contains(holder) || !mayLead(holder) || lags(holder)) {
             return;
         }
         boolean planned = site.primary.fenced() && site.primary.up() && store.serves(site.primary);
-        former = site.primary.state() == MachineUse.PRIMARY ? site.primary : null;
+        Invariant.check(
+                synchronous == null || holder.onDisk() >= site.primary.shownLsn(),
+                "a promoted synchronous standby has every acknowledged commit");
+        site.machines.stream().filter(each -> each.state() != MachineUse.SPARE).forEach(former::add);
         demotion.cancel();
-        site.standby = null;
         desk.tell(EventTypes.AGENT_PROMOTED, holder);
         desk.tell(EventTypes.STANDBY_PROMOTED, holder);
         site.makePrimary(holder, holder.onDisk());
+        former.removeIf(each -> each.state() != MachineUse.SPARE);
+        if (synchronous != null) {
+            synchronous.forget(holder);
+            holder.shipping().require(site.config.strict, null);
+            desk.tell(EventTypes.SYNC_STANDBY_CHANGED, holder);
+        }
         publishedRows = holder.shownRows();
         if (planned) {
             rejoin.set(sample(config.restartTime, "rejoin"));
@@ -262,29 +285,30 @@ final class Agents {
         desk.tell(EventTypes.REROUTED, site.primary);
     }
 
-    private boolean mayRejoin() {
-        return former != null
-                && site.standby == null
-                && former.state() == MachineUse.SPARE
-                && store.serves(former)
+    private boolean mayRejoin(Machine machine) {
+        return site.lacksStandby()
+                && machine.state() == MachineUse.SPARE
+                && store.serves(machine)
                 && site.primary.accepts()
-                && world.reachable(former, site.primary);
+                && world.reachable(machine, site.primary);
     }
 
     /** The old primary discards the commits that the new one lacks, as pg_rewind does, and follows it. */
     private void rejoin() {
-        if (mayRejoin()) {
-            former.follow(site.primary);
-            site.standby = former;
-            former = null;
-            desk.tell(EventTypes.STANDBY_READY, site.standby);
+        for (Machine each : List.copyOf(former)) {
+            if (mayRejoin(each)) {
+                site.addStandby(each);
+                former.remove(each);
+                desk.tell(EventTypes.STANDBY_READY, each);
+            }
         }
     }
 
     /** A machine without its disk needs a full copy, which operators make. */
     void onDiskLost(Machine machine) {
-        if (former == machine) {
-            former = null;
+        former.removeIf(each -> each == machine);
+        if (synchronous != null) {
+            synchronous.forget(machine);
         }
     }
 
@@ -297,7 +321,10 @@ final class Agents {
         store = stores.get(site.primary.region);
         holder = site.primary;
         publishedRows = holder.shownRows();
-        former = null;
+        former.clear();
+        if (synchronous != null) {
+            site.machines.forEach(synchronous::forget);
+        }
         suspended = true;
     }
 
@@ -312,16 +339,17 @@ final class Agents {
         if (!primary.accepts() || leaseAtRisk()) {
             return Optional.of("the primary is not available");
         }
-        if (!hasStandby() || !world.reachable(primary, site.standby)) {
+        Machine standby = candidate();
+        if (standby == null || !world.reachable(primary, standby)) {
             return Optional.of("no standby is available");
         }
-        if (standbyLags()) {
+        if (lags(standby)) {
             return Optional.of(LAGS);
         }
-        if (region != null && world.geography().regionIndex(region) != site.standby.region) {
+        if (region != null && world.geography().regionIndex(region) != standby.region) {
             return Optional.of("the standby is not in " + region);
         }
-        desk.tell(EventTypes.SWITCHOVER_ORDERED, site.standby);
+        desk.tell(EventTypes.SWITCHOVER_ORDERED, standby);
         store.renew();
         primary.fence();
         long polls = (sample(config.shutdownTime, "shutdown") + pollNanos - 1) / pollNanos;
@@ -334,7 +362,7 @@ final class Agents {
     private void handOver() {
         Machine primary = site.primary;
         boolean possible = canTakeOver() && store.serves(primary) && !primary.isStarting();
-        if (possible && site.standby.onDisk() >= primary.logEnd()) {
+        if (possible && candidate().onDisk() >= primary.logEnd()) {
             desk.tell(EventTypes.PRIMARY_STOPPED, primary);
             store.release();
             campaign();

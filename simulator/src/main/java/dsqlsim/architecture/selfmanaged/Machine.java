@@ -132,7 +132,7 @@ final class Machine extends Instance {
         take(primary.timeline, primary.rows.copy(), primary.shownLsn, primary.shown);
         shownRows = primary.shownRows;
         state = MachineUse.STANDBY;
-        primary.shipping.to(this, onDisk);
+        primary.shipping.to(this, primary.logged.stream().filter(each -> each.lsn <= primary.onDisk).toList());
     }
 
     /** Has what a backup has, and is still nobody's primary. */
@@ -192,6 +192,11 @@ final class Machine extends Instance {
         acknowledged = false;
     }
 
+    /** Returns true if this database runs and exchanges messages with another machine. */
+    boolean streamsFrom(Machine primary) {
+        return running && !paused() && world.reachable(this, primary) && world.reachable(primary, this);
+    }
+
     boolean fenced() {
         return fenced;
     }
@@ -246,7 +251,7 @@ final class Machine extends Instance {
 
     /** Shows what is durable by now. */
     void advance() {
-        long durable = own.synchronous ? Math.min(onDisk, shipping.confirmed(onDisk)) : onDisk;
+        long durable = Math.min(onDisk, shipping.confirmed());
         while (!logged.isEmpty() && logged.peek().lsn <= durable) {
             Redo redo = logged.poll();
             shown = redo.timestamp;

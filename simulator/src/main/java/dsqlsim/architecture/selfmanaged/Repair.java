@@ -76,8 +76,11 @@ final class Repair {
     Outlook outlook() {
         boolean down = !working() || !site.primary.accepts() || step == RepairStep.REPOINTING;
         long deadline = site.primary.readyAtNanos();
-        if (standbyReadyAt > desk.world().now() && config.synchronous) {
+        if (standbyReadyAt > desk.world().now() && config.strict) {
             deadline = Math.min(deadline, standbyReadyAt);
+        }
+        if (standbyReadyAt <= desk.world().now() && config.strict && working() && site.standbys.isEmpty() && site.spare(desk) != null) {
+            deadline = Math.min(deadline, check.dueNanos());
         }
         if (!working() || step == RepairStep.REPOINTING) {
             long stepEnds = step == RepairStep.NONE ? check.dueNanos() : done.dueNanos();
@@ -115,8 +118,11 @@ final class Repair {
     }
 
     boolean standbyFit() {
-        Machine standby = site.standby;
-        return standby != null && standby.state() == Machine.MachineUse.STANDBY && desk.sees(standby);
+        return site.bestStandby(desk::sees) != null;
+    }
+
+    boolean allStandbysFit() {
+        return site.standbys.stream().allMatch(desk::sees);
     }
 
     private void check() {
@@ -129,7 +135,7 @@ final class Repair {
                 incidents++;
                 go(RepairStep.DETECTING, config.detect);
             }
-        } else if (config.standby && (site.standby == null || site.standby.state() != Machine.MachineUse.STANDBY)) {
+        } else if (site.lacksStandby()) {
             replaceStandby();
         } else {
             standbyReadyAt = -1;
@@ -185,8 +191,7 @@ final class Repair {
 
     private void promoted() {
         if (standbyFit()) {
-            Machine standby = site.standby;
-            site.standby = null;
+            Machine standby = site.bestStandby(desk::sees);
             desk.tell(EventTypes.STANDBY_PROMOTED, standby);
             takeOver(standby, standby.onDisk());
         } else {
@@ -241,14 +246,12 @@ final class Repair {
     private void replaceStandby() {
         long now = desk.world().now();
         if (standbyReadyAt < 0) {
-            site.standby = null;
             long key = Randomness.key(Randomness.key(desk.world().seed(), "standby"), ++steps);
             standbyReadyAt = now + config.provision.sample(key) + config.copyNanos();
         } else if (now >= standbyReadyAt) {
             Machine spare = site.spare(desk);
             if (spare != null) {
-                spare.follow(site.primary);
-                site.standby = spare;
+                site.addStandby(spare);
                 standbyReadyAt = -1;
                 desk.tell(EventTypes.STANDBY_READY, spare);
             }

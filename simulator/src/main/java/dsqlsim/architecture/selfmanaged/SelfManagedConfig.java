@@ -14,8 +14,12 @@ final class SelfManagedConfig {
     final Distribution restartTime;
 
     // standby
-    final boolean standby;
+    final int standbys;
     final boolean synchronous;
+
+    /** True if synchronous commits wait while no standby is left. */
+    final boolean strict;
+
     final long resend;
     /** Null unless failover is automatic. */
     final AgentConfig agents;
@@ -44,10 +48,12 @@ final class SelfManagedConfig {
     SelfManagedConfig(Settings settings, boolean serializable) {
         engine = new EngineConfig(settings, serializable);
         persist = settings.distribution("self-managed.persist");
-        standby = !settings.text("self-managed.standby").equals("none");
+        boolean standby = !settings.text("self-managed.standby").equals("none");
+        standbys = standby ? (int) settings.number("self-managed.standbys") : 0;
         synchronous = settings.text("self-managed.standby").equals("sync");
         resend = settings.nanos("self-managed.resend-after");
         boolean automatic = settings.text("self-managed.failover").equals("automatic") && standby;
+        strict = synchronous && (!automatic || settings.on("self-managed.sync-strict"));
         agents = automatic ? new AgentConfig(settings) : null;
         restartTime = automatic ? agents.restartTime : settings.distribution("self-managed.restart-time");
         promoteTime = automatic ? agents.promoteTime : settings.distribution("self-managed.promote-time");

@@ -48,7 +48,7 @@ final class SelfManagedDeployment implements Deployment, Survivors {
 
     @Override
     public Footprint footprint() {
-        int machines = site.config.standby ? 2 : 1;
+        int machines = 1 + site.config.standbys;
         return new Footprint(Footprint.Compute.INSTANCES, machines, machines, 1, 0);
     }
 
@@ -68,11 +68,10 @@ final class SelfManagedDeployment implements Deployment, Survivors {
 
     @Override
     public boolean waitsForStandby() {
-        Machine standby = site.standby;
-        return site.config.synchronous
-                && standby != null
+        Shipping shipping = site.primary.shipping();
+        return shipping.waits()
                 && repair.working()
-                && (!standby.up() || standby.paused() || !world.reachable(site.primary, standby));
+                && site.standbys.stream().noneMatch(each -> shipping.counts(each) && each.streamsFrom(site.primary));
     }
 
     @Override
@@ -97,14 +96,18 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     public Optional<UnsafeCommits> unsafeCommits() {
         SelfManagedConfig config = site.config;
         boolean leads = repair.working() && (agents == null || !agents.leaseAtRisk());
-        if (leads || (repair.standbyFit() && config.synchronous)) {
+        boolean confirmed = (config.strict && repair.standbyFit() && repair.allStandbysFit())
+                || (agents != null && agents.hasSynchronousStandby());
+        if (leads || confirmed) {
             return Optional.empty();
         }
         boolean running = site.primary.up() && site.primary.state() == Machine.MachineUse.PRIMARY;
         LossCondition lostIf = running ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
         if (repair.standbyFit()) {
-            long lagNanos = world.nominalDelay(site.primary, site.standby)
-                    + world.addedDelay(site.primary, site.standby)
+            long lagNanos = site.standbys.stream()
+                            .mapToLong(each -> world.nominalDelay(site.primary, each) + world.addedDelay(site.primary, each))
+                            .max()
+                            .orElseThrow()
                     + config.persist.quantile(UnsafeCommits.LAG_QUANTILE);
             return Optional.of(
                     new UnsafeCommits(SafetyGap.REPLICATION_LAG, lagNanos / 1e9, "self-managed.standby", lostIf));
@@ -168,7 +171,7 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     public boolean plays(Node node, String role) {
         return switch (role) {
             case "database" -> node == site.primary;
-            case "standby" -> node == site.standby;
+            case "standby" -> site.standbys.contains(node);
             default -> node.role.equals(role);
         };
     }
@@ -177,6 +180,8 @@ final class SelfManagedDeployment implements Deployment, Survivors {
     public void loseDisk(Node node) {
         if (node instanceof Machine machine) {
             machine.loseDisk();
+            site.standbys.remove(machine);
+            site.primary.shipping().drop(machine);
             if (agents != null) {
                 agents.onDiskLost(machine);
             }

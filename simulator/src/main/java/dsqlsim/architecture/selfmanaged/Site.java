@@ -12,6 +12,7 @@ import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The machines, and which is what now. */
 final class Site {
@@ -23,15 +24,15 @@ final class Site {
     final List<Machine> machines = new ArrayList<>();
 
     Machine primary;
-    /** Null while there is none. */
-    Machine standby;
+    /** The machines that follow the primary, whether or not they are running. */
+    final List<Machine> standbys = new ArrayList<>();
 
     Site(World world, SelfManagedConfig config) {
         this.config = config;
         Geography places = world.geography();
         for (int region = 0; region < places.fullRegions(); region++) {
             for (int zone = 0; zone < places.zones(region); zone++) {
-                boolean follows = config.standby && region == 0 && zone == 1;
+                boolean follows = region == 0 && zone <= config.standbys;
                 String role = machines.isEmpty() ? "database" : follows ? "standby" : "spare";
                 String name = role + "." + places.zoneName(region, zone);
                 machines.add(new Machine(world, config, role, name, region, zone));
@@ -51,10 +52,31 @@ final class Site {
         store.snapshots().add(new Snapshot(0, 0, 0, primary.rows().copy(), true, 0));
         primary.lead(0);
         address.point(primary);
-        if (config.standby && machines.size() > 1) {
-            standby = machines.get(1);
-            standby.follow(primary);
+        machines.subList(1, 1 + plannedStandbys()).forEach(this::addStandby);
+    }
+
+    int plannedStandbys() {
+        return Math.min(config.standbys, machines.size() - 1);
+    }
+
+    boolean lacksStandby() {
+        return standbys.size() < plannedStandbys();
+    }
+
+    void addStandby(Machine machine) {
+        machine.follow(primary);
+        standbys.add(machine);
+    }
+
+    /** Returns the standby with the longest log among those that fit; null if none fits. */
+    Machine bestStandby(Predicate<Machine> fits) {
+        Machine best = null;
+        for (Machine each : standbys) {
+            if (fits.test(each) && (best == null || each.onDisk() > best.onDisk())) {
+                best = each;
+            }
         }
+        return best;
     }
 
     /** Makes a machine the primary, on a new timeline that branches off at a log position. The old primary's data no longer counts. */
@@ -65,6 +87,15 @@ final class Site {
         }
         primary = successor;
         successor.lead(timeline);
+        standbys.remove(successor);
+        for (Machine each : List.copyOf(standbys)) {
+            boolean follows = each.streamsFrom(successor);
+            standbys.remove(each);
+            each.retire();
+            if (follows) {
+                addStandby(each);
+            }
+        }
         World world = successor.world();
         world.observer().happened(EventTypes.REPLICA_REPLACED, successor.id, -1, -1, world.now());
     }
@@ -72,7 +103,7 @@ final class Site {
     /** A machine that is free and answers, as near to the first as there is one; null if there is none. */
     Machine spare(Desk desk) {
         for (Machine each : machines) {
-            if (each != standby && each.state() == Machine.MachineUse.SPARE && desk.sees(each)) {
+            if (each.state() == Machine.MachineUse.SPARE && desk.sees(each)) {
                 return each;
             }
         }
@@ -114,8 +145,8 @@ final class Site {
 
         @Override
         public Instance forReading(Connection connection, ClientSite from) {
-            Machine standby = site.standby;
-            return standby != null && standby.accepts() && standby.up() ? standby : null;
+            List<Machine> serving = site.standbys.stream().filter(each -> each.accepts() && each.up()).toList();
+            return serving.isEmpty() ? null : serving.get((int) Math.floorMod(connection.id, (long) serving.size()));
         }
     }
 

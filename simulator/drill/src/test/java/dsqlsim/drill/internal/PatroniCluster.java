@@ -8,18 +8,40 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Two Patroni nodes with an asynchronous standby, one etcd member and HAProxy, all on loopback. */
+/** Two or three Patroni nodes, one etcd member and HAProxy, all on loopback. */
 final class PatroniCluster {
     /** Patroni's and HAProxy's timers, in seconds. */
     record Timers(int ttl, int loopWait, int retryTimeout, int inter, int fall, int rise) {}
 
+    /** The modes of replication. */
+    enum Replication {
+        ASYNC(false, false, 1),
+        SYNC(true, false, 1),
+        STRICT(true, true, 1),
+        STRICT_WITH_TWO_STANDBYS(true, true, 2);
+
+        final boolean synchronous;
+        final boolean strict;
+        final int standbys;
+
+        Replication(boolean synchronous, boolean strict, int standbys) {
+            this.synchronous = synchronous;
+            this.strict = strict;
+            this.standbys = standbys;
+        }
+    }
+
     final int proxyPort = Sandbox.freePort();
 
     private final Sandbox sandbox;
-    private final int[] ports = {Sandbox.freePort(), Sandbox.freePort()};
-    private final int[] apiPorts = {Sandbox.freePort(), Sandbox.freePort()};
-    private final Process[] agents = new Process[2];
+    private final int[] ports = {Sandbox.freePort(), Sandbox.freePort(), Sandbox.freePort()};
+    private final int[] apiPorts = {Sandbox.freePort(), Sandbox.freePort(), Sandbox.freePort()};
+    private final Process[] agents;
+    private final Replication replication;
     private int primary;
+
+    /** The standby, or of two the synchronous one. */
+    private int standby;
 
     static void requirePrograms() {
         ExternalTool.PATRONI.require(ExternalTool.find("patroni").isPresent()
@@ -27,7 +49,9 @@ final class PatroniCluster {
                 && (ExternalTool.find("haproxy").isPresent() || new File("/usr/sbin/haproxy").exists()));
     }
 
-    PatroniCluster(Sandbox sandbox, Timers timers) throws Exception {
+    PatroniCluster(Sandbox sandbox, Timers timers, Replication replication) throws Exception {
+        this.replication = replication;
+        agents = new Process[1 + replication.standbys];
         this.sandbox = sandbox;
         String store = "127.0.0.1:" + Sandbox.freePort();
         String peer = "http://127.0.0.1:" + Sandbox.freePort();
@@ -40,7 +64,7 @@ final class PatroniCluster {
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer);
-        for (int node = 0; node < 2; node++) {
+        for (int node = 0; node < agents.length; node++) {
             Files.writeString(configuration(node), """
                     scope: drill
                     name: node%1$d
@@ -52,7 +76,9 @@ final class PatroniCluster {
                         ttl: %4$d
                         loop_wait: %5$d
                         retry_timeout: %6$d
-                        postgresql: {use_pg_rewind: true}
+                        synchronous_mode: %10$b
+                        synchronous_mode_strict: %11$b
+                        postgresql: {use_pg_rewind: true, parameters: {max_connections: 400}}
                       initdb: [no-sync, {locale: C}]
                       pg_hba: ['host all all 127.0.0.1/32 trust', 'host replication all 127.0.0.1/32 trust']
                     postgresql:
@@ -72,7 +98,13 @@ final class PatroniCluster {
                             timers.retryTimeout,
                             ports[node],
                             sandbox.folder,
-                            sandbox.postgresPrograms));
+                            sandbox.postgresPrograms,
+                            replication.synchronous,
+                            replication.strict));
+        }
+        StringBuilder servers = new StringBuilder();
+        for (int node = 0; node < agents.length; node++) {
+            servers.append("  server node%d 127.0.0.1:%d check port %d\n".formatted(node, ports[node], apiPorts[node]));
         }
         Files.writeString(sandbox.folder.resolve("haproxy.cfg"), """
                 defaults
@@ -86,10 +118,7 @@ final class PatroniCluster {
                   option httpchk GET /primary
                   http-check expect status 200
                   default-server inter %ds fall %d rise %d on-marked-down shutdown-sessions
-                  server node0 127.0.0.1:%d check port %d
-                  server node1 127.0.0.1:%d check port %d
-                """.formatted(
-                proxyPort, timers.inter, timers.fall, timers.rise, ports[0], apiPorts[0], ports[1], apiPorts[1]));
+                """.formatted(proxyPort, timers.inter, timers.fall, timers.rise) + servers);
         sandbox.start("haproxy", "haproxy", "-db", "-n", "500", "-f", "haproxy.cfg");
         startAgent(0);
         Sandbox.await("the first node leads", () -> isPrimary(ports[0]));
@@ -109,27 +138,49 @@ final class PatroniCluster {
         return Sandbox.query(port, "SELECT pg_is_in_recovery()").equals("f");
     }
 
-    void awaitKilledAgent() throws InterruptedException {
-        agents[primary].waitFor();
+    void awaitKilledAgent(boolean ofStandby) throws InterruptedException {
+        agents[ofStandby ? standby : primary].waitFor();
+    }
+
+    void restartKilledPrimary() throws IOException {
+        startAgent(primary);
+    }
+
+    /** Waits until the agent has restarted the crashed primary. Returns the seconds from the loop that noticed the crash. */
+    double awaitRestart() throws Exception {
+        awaitLog(primary, "Postgresql is not running");
+        long start = System.nanoTime();
+        Sandbox.await("the primary has restarted", () -> isPrimary(ports[primary]));
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    private void awaitLog(int node, String text) throws Exception {
+        Path log = sandbox.log("node" + node);
+        int seen = Files.readString(log).length();
+        Sandbox.await("the agent logs '" + text + "'", () -> Files.readString(log).indexOf(text, seen) >= 0);
     }
 
     /** Restarts a killed node, and waits until it streams and the proxy uses only the primary. */
     void heal() throws Exception {
-        for (int node = 0; node < 2; node++) {
+        for (int node = 0; node < agents.length; node++) {
             if (agents[node] == null || !agents[node].isAlive()) {
                 startAgent(node);
             }
         }
         String streams = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'";
         Sandbox.await("the standby streams", () -> {
-            primary = 1 - primary;
+            primary = (primary + 1) % agents.length;
             return isPrimary(ports[primary])
-                    && Sandbox.query(ports[primary], streams).equals("1");
+                    && Sandbox.query(ports[primary], streams).equals(Integer.toString(replication.standbys));
         });
+        String name = "SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync' AND current_setting('synchronous_standby_names') <> '*'";
+        standby = 1 - primary;
+        if (replication.synchronous) {
+            Sandbox.await("the agent names a standby", () -> !Sandbox.query(ports[primary], name).isEmpty());
+            standby = Integer.parseInt(Sandbox.query(ports[primary], name).substring("node".length()));
+        }
         // The standby's agent must have finished its start, and be watching the lease.
-        Path log = sandbox.log("node" + (1 - primary));
-        int seen = Files.readString(log).length();
-        Sandbox.await("the standby follows", () -> Files.readString(log).indexOf("no action", seen) >= 0);
+        awaitLog(standby, "no action");
         Sandbox.await(
                 "the proxy has one server",
                 () -> isPrimary(proxyPort) && !Sandbox.query(proxyPort, streams).equals("0"));
@@ -137,15 +188,14 @@ final class PatroniCluster {
 
     /** Waits for the next loop of the primary's agent. */
     void awaitLoop() throws Exception {
-        Path log = sandbox.log("node" + primary);
-        int seen = Files.readString(log).length();
-        Sandbox.await("the agent's loop", () -> Files.readString(log).indexOf("the leader with the lock", seen) >= 0);
+        awaitLog(primary, "the leader with the lock");
     }
 
-    /** The processes of the primary: its database, and with {@code wholeMachine} also its agent. */
-    List<ProcessHandle> primaryProcesses(boolean wholeMachine) throws IOException {
-        List<ProcessHandle> all = new ArrayList<>(wholeMachine ? List.of(agents[primary].toHandle()) : List.of());
-        all.addAll(sandbox.postgresProcesses("node" + primary));
+    /** The processes of the primary or the standby: its database, and with {@code wholeMachine} also its agent. */
+    List<ProcessHandle> processes(boolean ofStandby, boolean wholeMachine) throws IOException {
+        int node = ofStandby ? standby : primary;
+        List<ProcessHandle> all = new ArrayList<>(wholeMachine ? List.of(agents[node].toHandle()) : List.of());
+        all.addAll(sandbox.postgresProcesses("node" + node));
         return all;
     }
 
@@ -160,7 +210,7 @@ final class PatroniCluster {
                         "--master",
                         "node" + primary,
                         "--candidate",
-                        "node" + (1 - primary))
+                        "node" + standby)
                 .waitFor();
     }
 }

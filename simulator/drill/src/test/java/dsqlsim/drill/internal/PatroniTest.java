@@ -2,12 +2,14 @@ package dsqlsim.drill.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.drill.internal.PatroniCluster.Replication;
 import dsqlsim.drill.internal.PatroniCluster.Timers;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -45,7 +47,14 @@ class PatroniTest {
 
     private static final int RECOVERED_SECONDS = 12;
 
+    private static final int RETURN_SECONDS = 35;
+    private static final Timers DEFAULT = new Timers(30, 10, 10, 3, 3, 2);
+    private static final Timers SHORT = new Timers(20, 4, 5, 1, 2, 2);
+
     private enum RealFault {
+        STANDBY_LOSS("crash: {role: standby, pick: 0}"),
+        STANDBY_PAUSE("pause: {role: standby, pick: 0}"),
+        MACHINE_RETURN("for: " + RETURN_SECONDS + "s, crash: {role: database}"),
         MACHINE_LOSS("crash: {role: database}"),
         PROCESS_CRASH("for: 1ms, crash: {role: database}"),
         PAUSE("pause: {role: database}"),
@@ -58,15 +67,28 @@ class PatroniTest {
         }
     }
 
-    /** The drills mostly wait, so four clusters run at once. The simulations follow, so that they do not disturb the drills. */
     @Test
     void theSimulationPredictsEachDowntime() throws Exception {
-        PatroniCluster.requirePrograms();
         List<Callable<List<Drilled>>> clusters = new ArrayList<>();
-        for (Timers timers : List.of(new Timers(30, 10, 10, 3, 3, 2), new Timers(20, 4, 5, 1, 2, 2))) {
-            clusters.add(() -> drill(timers, RealFault.MACHINE_LOSS, RealFault.PROCESS_CRASH));
-            clusters.add(() -> drill(timers, RealFault.PAUSE, RealFault.SWITCHOVER));
+        for (Timers timers : List.of(DEFAULT, SHORT)) {
+            clusters.add(() -> drill(timers, Replication.ASYNC, RealFault.MACHINE_LOSS, RealFault.PROCESS_CRASH));
+            clusters.add(() -> drill(timers, Replication.ASYNC, RealFault.PAUSE, RealFault.SWITCHOVER));
         }
+        compareAll(clusters);
+    }
+
+    @Test
+    void theSimulationPredictsEachSynchronousMode() throws Exception {
+        compareAll(List.of(
+                () -> drill(SHORT, Replication.SYNC, RealFault.STANDBY_LOSS, RealFault.STANDBY_PAUSE),
+                () -> drill(SHORT, Replication.SYNC, RealFault.MACHINE_LOSS),
+                () -> drill(SHORT, Replication.STRICT, RealFault.MACHINE_RETURN),
+                () -> drill(SHORT, Replication.STRICT_WITH_TWO_STANDBYS, RealFault.STANDBY_LOSS, RealFault.MACHINE_LOSS)));
+    }
+
+    /** The drills mostly wait, so the clusters run at once. The simulations follow, so that they do not disturb the drills. */
+    private static void compareAll(List<Callable<List<Drilled>>> clusters) throws Exception {
+        PatroniCluster.requirePrograms();
         ExecutorService threads = Executors.newCachedThreadPool();
         SoftAssertions softly = new SoftAssertions();
         try {
@@ -81,19 +103,20 @@ class PatroniTest {
         softly.assertAll();
     }
 
-    /** The drills of one fault. */
-    private record Drilled(Timers timers, RealFault fault, List<RunResult> results) {}
+    /** The drills of one fault. {@code restarts} holds the seconds that each restart of a crashed process took. */
+    private record Drilled(Timers timers, Replication replication, RealFault fault, List<RunResult> results, DoubleSummaryStatistics restarts) {}
 
-    private static List<Drilled> drill(Timers timers, RealFault... faults) throws Exception {
+    private static List<Drilled> drill(Timers timers, Replication replication, RealFault... faults) throws Exception {
         List<Drilled> drilled = new ArrayList<>();
         try (Sandbox sandbox = new Sandbox()) {
-            PatroniCluster cluster = new PatroniCluster(sandbox, timers);
+            PatroniCluster cluster = new PatroniCluster(sandbox, timers, replication);
             for (RealFault fault : faults) {
                 List<RunResult> results = new ArrayList<>();
+                DoubleSummaryStatistics restarts = new DoubleSummaryStatistics();
                 for (double position : LOOP_POSITIONS) {
-                    results.add(measure(cluster, fault, position * timers.loopWait()));
+                    results.add(measure(cluster, fault, position * timers.loopWait(), restarts));
                 }
-                drilled.add(new Drilled(timers, fault, results));
+                drilled.add(new Drilled(timers, replication, fault, results, restarts));
             }
         }
         return drilled;
@@ -104,15 +127,16 @@ class PatroniTest {
                 .map(each -> each.faults().stream()
                         .mapToDouble(Drills::writeRto)
                         .max()
-                        .orElseThrow())
+                        .orElse(0))
                 .sorted()
                 .toList();
-        double[] simulated = simulate(drilled.timers, drilled.fault);
+        double[] simulated = simulate(drilled);
         double median = simulated[SEEDS / 2];
         String row = String.format(
                 Locale.ROOT,
-                "| %d s | %s | %.1f, %.1f, %.1f | %.1f (%.1f to %.1f) |",
+                "| %d s | %s, %s | %.1f, %.1f, %.1f | %.1f (%.1f to %.1f) |",
                 drilled.timers.ttl(),
+                drilled.replication,
                 drilled.fault,
                 measured.get(0),
                 measured.get(1),
@@ -132,17 +156,25 @@ class PatroniTest {
                 .isLessThanOrEqualTo(Math.max(3, measured.get(1) / 4));
     }
 
-    private static double[] simulate(Timers timers, RealFault fault) throws Exception {
-        Scenario scenario = Drills.scenario(
+    private static double[] simulate(Drilled drilled) throws Exception {
+        Timers timers = drilled.timers;
+        Scenario stated = Drills.scenario(
                 CLUSTER,
-                "faults=[{at: 15s, " + fault.simulated + "}]",
-                "duration=" + (timers.ttl() + 40) + "s",
+                "faults=[{at: 15s, " + drilled.fault.simulated + "}]",
+                "duration=" + (timers.ttl() + 40 + (drilled.fault == RealFault.MACHINE_RETURN ? RETURN_SECONDS : 0)) + "s",
+                "self-managed.standby=" + (drilled.replication.synchronous ? "sync" : "async"),
+                "self-managed.sync-strict=" + (drilled.replication.strict ? "on" : "off"),
+                "self-managed.standbys=" + drilled.replication.standbys,
                 "self-managed.failover-after=" + timers.ttl() + "s",
                 "self-managed.loop-wait=" + timers.loopWait() + "s",
                 "self-managed.retry-timeout=" + timers.retryTimeout() + "s",
                 "self-managed.proxy-interval=" + timers.inter() + "s",
                 "self-managed.proxy-fall=" + timers.fall(),
                 "self-managed.proxy-rise=" + timers.rise());
+        // Crash recovery depends on the disk and the load of this machine, so its time is an input.
+        Scenario scenario = drilled.restarts.getCount() == 0 ? stated : stated.assuming(
+                "self-managed.agent-restart-time",
+                String.format(Locale.ROOT, "uniform(%.3fs, %.3fs)", drilled.restarts.getMin(), drilled.restarts.getMax()));
         double[] seconds = new double[SEEDS];
         Arrays.setAll(
                 seconds,
@@ -153,23 +185,32 @@ class PatroniTest {
     }
 
     /** Drills without {@code --inject}, so that the drill must find the outage. It ends once service has been back for a while. */
-    private static RunResult measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop) throws Exception {
+    private static RunResult measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop, DoubleSummaryStatistics restarts) throws Exception {
+        boolean ofStandby = fault == RealFault.STANDBY_LOSS || fault == RealFault.STANDBY_PAUSE;
         AtomicInteger goodSeconds = new AtomicInteger();
-        AtomicInteger badSeconds = new AtomicInteger();
         List<ProcessHandle> paused = new ArrayList<>();
         FutureTask<Void> cause = new FutureTask<>(() -> {
             Sandbox.await("the load runs", () -> goodSeconds.get() >= HEALTHY_SECONDS);
             cluster.awaitLoop();
             Thread.sleep(Math.round(secondsIntoLoop * 1000));
-            badSeconds.set(0);
+            goodSeconds.set(0);
             switch (fault) {
                 case SWITCHOVER -> cluster.switchOver();
-                case PAUSE -> {
-                    paused.addAll(cluster.primaryProcesses(true));
+                case PAUSE, STANDBY_PAUSE -> {
+                    paused.addAll(cluster.processes(ofStandby, true));
                     stop(paused);
                 }
-                default ->
-                    cluster.primaryProcesses(fault == RealFault.MACHINE_LOSS).forEach(ProcessHandle::destroyForcibly);
+                case PROCESS_CRASH -> {
+                    cluster.processes(false, false).forEach(ProcessHandle::destroyForcibly);
+                    restarts.accept(cluster.awaitRestart());
+                    System.out.println("Restart times: " + restarts);
+                }
+                case MACHINE_RETURN -> {
+                    cluster.processes(false, true).forEach(ProcessHandle::destroyForcibly);
+                    Thread.sleep(RETURN_SECONDS * 1000L);
+                    cluster.restartKilledPrimary();
+                }
+                default -> cluster.processes(ofStandby, true).forEach(ProcessHandle::destroyForcibly);
             }
             return null;
         });
@@ -182,21 +223,22 @@ class PatroniTest {
                                 goodSeconds.incrementAndGet();
                             } else if (line.matches(" *\\d+ s .*")) {
                                 goodSeconds.set(0);
-                                badSeconds.incrementAndGet();
                             }
                         },
-                        () -> cause.isDone() && badSeconds.get() > 0 && goodSeconds.get() >= RECOVERED_SECONDS);
+                        () -> cause.isDone() && goodSeconds.get() >= RECOVERED_SECONDS);
         cause.get();
         for (ProcessHandle each : paused) {
             each.destroyForcibly();
         }
-        if (fault == RealFault.PAUSE || fault == RealFault.MACHINE_LOSS) {
-            cluster.awaitKilledAgent();
+        if (ofStandby || fault == RealFault.PAUSE || fault == RealFault.MACHINE_LOSS) {
+            cluster.awaitKilledAgent(ofStandby);
         }
         cluster.heal();
         assertThat(result.run().measured().audit()).isNotNull();
         System.out.println(fault + ": " + result.run().measured());
-        assertThat(result.faults()).as("outages that were seen").isNotEmpty();
+        if (fault != RealFault.STANDBY_LOSS) { // A stall until the next loop can be too short to count.
+            assertThat(result.faults()).as("outages that were seen").isNotEmpty();
+        }
         return result;
     }
 

@@ -1,0 +1,2 @@
+/** Rules between model parameters that several packages apply. */
+package dsqlsim.ledger.internal;
