@@ -24,6 +24,7 @@ workload:
     timeout: 2s
     retry: {attempts: 4, base: 100ms, cap: 1s}
     application: {standby: us-east-2, switch: dns}  # a full second copy, behind DNS failover
+    routing: {failover: [us-east-2]}  # the application can also use Ohio's endpoint
     transactions:
       - name: browse
         weight: 60
@@ -43,7 +44,6 @@ workload:
 settings:
   application.health-check: uniform(7s, 12s)  # the load balancer checks every 5 s
   route53.interval: 10s
-  routing.dns-ttl: 10s
 
 objectives:
   infrastructure: {rto: 60s, rpo: 0s}

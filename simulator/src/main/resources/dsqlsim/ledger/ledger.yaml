@@ -1514,11 +1514,18 @@ connections.wait:
   documented: "HikariCP README: connectionTimeout, 30 seconds"
 
 application.health-check:
-  note: Time from the failure of a zone's application instances until the load balancer stops using them.
+  note: Time from the failure of a zone's application instances until the load balancer stops using them. An accelerator's own checks follow this time.
   distribution: uniform(35s, 65s)
   ideal: 0ms
   plausible: 7s to 120s
   inferred: "the defaults of an Application Load Balancer: two failed checks, 30 s apart, with a timeout of 5 s"
+
+application.keep-alive:
+  note: Lifetime of a user's connection to the application. While the old region answers, a user follows a traffic switch only with the next connection. Use 0s for a probe that connects for each request.
+  duration: 1h
+  ideal: 0ms
+  plausible: 0s to 1h
+  documented: "Application Load Balancer user guide: the HTTP client keepalive duration is 1 h by default, and at least 60 s"
 
 application.error-time:
   note: Time until a user sees the error of a request that no application instance takes. It paces closed loops, and is at least 1 ms.
@@ -1536,7 +1543,7 @@ routing.retry-home-after:
   plausible: 1s to 300s
 
 routing.dns-ttl:
-  note: Time for which clients cache a DNS answer.
+  note: Time for which clients cache a DNS answer. An alias record for a load balancer always has 60 s.
   duration: 60s
   plausible: 1s to 300s
   documented: "<route53>: 60 s or less with health checks"

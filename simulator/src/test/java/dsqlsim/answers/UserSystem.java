@@ -57,7 +57,7 @@ public final class UserSystem {
                 workload:
                 %s""".formatted(DURATION, choices.any("0s", "1s", "8s"), seed,
                 architecture.equals("active-active-lww") ? "snapshot" : choices.any("snapshot", "snapshot", "snapshot", "serializable"),
-                architecture, twoRegions ? HOME + ", " + OTHER : HOME, choices.any("1", "2"), QUICK_RECOVERY, design(),
+                architecture, twoRegions ? HOME + ", " + OTHER : HOME, choices.any("1", "2"), QUICK_RECOVERY, design() + choices.any("", ", application.keep-alive: 10s"),
                 new UserWorkloads(choices, architecture, twoRegions).text());
         fault = faults().featured();
     }

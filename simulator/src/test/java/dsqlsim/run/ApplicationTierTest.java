@@ -30,7 +30,7 @@ class ApplicationTierTest {
             topology: {architecture: aurora-multi-az, regions: [us-east-2, us-east-1]}
             workload:
               - {name: web, region: us-east-1, arrivals: 20/s, transactions: {reads: 1, writes: 1}, timeout: 2s}
-            settings: {route53.interval: 5s, routing.dns-ttl: 10s}
+            settings: {route53.interval: 5s, routing.dns-ttl: 10s, application.keep-alive: 0s, application.health-check: 8s}
             faults: [{id: lost, at: 20s, region-outage: us-east-1}]
             """;
     private static final List<String> SWITCHES = List.of("dns", "accelerator", "operator");
@@ -126,7 +126,7 @@ class ApplicationTierTest {
             latest += databaseWork + 3;
         }
         int effectiveTtl = kind.equals("accelerator") ? 0 : ttl;
-        double afterDetection = decision + Math.max(effectiveTtl, scaleUp);
+        double afterDetection = decision + (kind.equals("accelerator") ? 8 : 0) + Math.max(effectiveTtl, scaleUp);
         // At 20 requests per second, the first and the last user move within this time of the ends of the TTL.
         double sampling = 1 + Math.sqrt(effectiveTtl);
         ServiceRecovery figures = figures(result);
@@ -254,6 +254,23 @@ class ApplicationTierTest {
         assertThat(figures(run("{standby: us-east-2, probe: shallow}", endpoint))
                         .service())
                 .isNull();
+    }
+
+    @Test
+    void openConnectionsStayOnlyWhileTheOldApplicationAnswers() throws InvalidScenario {
+        String noDatabase = "faults=[{at: 20s, partition: {between: [[us-east-1], [us-east-2]]}}]";
+        for (String kind : List.of("dns", "accelerator")) {
+            String application = "{standby: us-east-2, switch: " + kind + "}";
+            String order = "operations=[{at: 25s, take-out: us-east-1}]";
+            String unchecked = "route53.checkers=0";
+            RecoveryTime kept = writes(run(application, noDatabase, order, unchecked, "application.keep-alive=60s"));
+            assertThat(kept.seconds()).isBetween(55.0, 80.0);
+            assertThat(kept.parts()).containsKey("traffic-switch").doesNotContainKey("unexplained");
+            RunResult forAnHour = run(application, noDatabase, order, unchecked, "application.keep-alive=1h");
+            assertThat(writes(forAnHour).recovered()).isFalse();
+            assertThat(forAnHour.warnings()).anyMatch(each -> each.contains("application.keep-alive"));
+            assertThat(writes(run(application, "application.keep-alive=1h")).seconds()).isEqualTo(writes(run(application)).seconds());
+        }
     }
 
     @Test

@@ -99,7 +99,7 @@ public enum RecoveryPhase {
     READ_ONLY_CONNECTION("read-only-connection", "writing to a read-only instance"),
     RETRY("retry", "client retry"),
     SCALE("scale", "cluster growth", "scaling.sustain", "storage.split-restore-time"),
-    TRAFFIC_SWITCH("traffic-switch", "traffic switch", "application.health-check"),
+    TRAFFIC_SWITCH("traffic-switch", "traffic switch", "application.health-check", "application.keep-alive"),
     SCALE_UP("scale-up", "scale-up of the standby"),
     TABLE_LOCK("table-lock", "waiting for a table lock"),
     CATCH_UP("catch-up", "backlog catch-up"),

@@ -65,8 +65,9 @@ public final class ApplicationTier {
                 traffic = new TrafficSwitch(
                         world,
                         steps,
-                        spec,
-                        new HealthChecks(world, settings, database, workloads.size(), fleets),
+                        fleets,
+                        settings.nanos("application.keep-alive"),
+                        new HealthChecks(world, steps, settings, database, workloads.size(), fleets),
                         hasOwnOrder);
                 switches.add(traffic);
             }
@@ -154,7 +155,7 @@ public final class ApplicationTier {
         return workloads.get(workload) != null && workloads.get(workload).neededStandby();
     }
 
-    /** One sentence for each standby that rejects requests for good, and for each workload that a fault spared by default. */
+    /** One sentence for each standby that rejects requests for good, for each unfinished switch, and for each workload that a fault spared by default. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         hosted().filter(HostedWorkload::lacksCapacity)
@@ -162,6 +163,9 @@ public final class ApplicationTier {
                         each -> warnings.add(
                                 each.spec.name()
                                         + ": the standby rejects the requests beyond its capacity, and never scales up. Set application.scale-up."));
+        hosted().filter(each -> each.traffic != null && each.traffic.isDraining())
+                .forEach(each -> warnings.add(each.spec.name()
+                        + ": open connections still keep some users in the region that the traffic has left. Set application.keep-alive under 'settings'."));
         if (wasDisturbed()) {
             unstated.forEach(
                     each -> warnings.add(

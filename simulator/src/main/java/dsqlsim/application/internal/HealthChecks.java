@@ -9,6 +9,7 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.surroundings.HealthPage;
 import dsqlsim.surroundings.Inquiry.Respondent;
 import dsqlsim.surroundings.Route53;
+import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.world.Geography;
@@ -26,6 +27,7 @@ final class HealthChecks {
 
     final Route53 route53;
     private final World world;
+    private final PendingSteps steps;
     private final WorkloadSpec spec;
     private final int workload;
     private final List<ProbedFleet> probed = new ArrayList<>();
@@ -35,7 +37,8 @@ final class HealthChecks {
     /** The last time at which an instance or the result of a probe changed. */
     private long changedAtNanos;
 
-    HealthChecks(World world, Settings settings, Gateway database, int workload, List<RegionalFleet> fleets) {
+    HealthChecks(World world, PendingSteps steps, Settings settings, Gateway database, int workload, List<RegionalFleet> fleets) {
+        this.steps = steps;
         this.world = world;
         this.workload = workload;
         spec = fleets.get(0).spec();
@@ -76,13 +79,28 @@ final class HealthChecks {
         return behind ? Outlook.whileRunning(world.now(), changedAtNanos, reactionNanos) : Outlook.NONE;
     }
 
+    /** An accelerator checks the load balancer, whose own checks must fail too. The two delays add up. */
     private void published(int region, boolean healthy) {
-        probed.get(probed.get(0).fleet.region == region ? 0 : 1).healthy = healthy;
+        ProbedFleet target = probed.get(probed.get(0).fleet.region == region ? 0 : 1);
+        int change = ++target.changes;
+        if (!healthy && spec.application().switchKind() == SwitchKind.ACCELERATOR) {
+            steps.after(target.fleet.detectionNanos(), () -> {
+                if (target.changes == change) {
+                    setHealth(target, false);
+                }
+            });
+        } else if (target.healthy != healthy) {
+            setHealth(target, healthy);
+        }
+    }
+
+    private void setHealth(ProbedFleet target, boolean healthy) {
+        target.healthy = healthy;
         world.observer()
                 .noted(
                         healthy ? EventTypes.APPLICATION_HEALTHY : EventTypes.APPLICATION_UNHEALTHY,
                         spec.name(),
-                        "in " + world.geography().regionName(region),
+                        "in " + world.geography().regionName(target.fleet.region),
                         world.now());
         onPublished.run();
     }
@@ -92,6 +110,7 @@ final class HealthChecks {
         final RegionalFleet fleet;
         boolean healthy = true;
         boolean lastProbe = true;
+        int changes;
         private final int endpoint;
 
         /** Connection ids of probes are negative, and above those of the database's own health pages in magnitude. */

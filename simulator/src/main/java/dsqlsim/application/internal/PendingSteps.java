@@ -23,6 +23,11 @@ final class PendingSteps {
         }));
     }
 
+    /** Schedules a step for which a shortened run does not wait. */
+    void eventually(long nanos, Runnable step) {
+        simulation.after(nanos, new Event.Deferred(EVENT_KIND, step));
+    }
+
     /** The time of the next step; {@code Long.MAX_VALUE} without one. */
     long nextNanos() {
         return dueNanos.isEmpty() ? Long.MAX_VALUE : dueNanos.peek();

@@ -42,6 +42,9 @@ final class RegionalFleet implements Hosting.Fleet {
     /** The zones that open new connections: those that serve users, or else those with power. */
     private List<ZoneTarget> running;
 
+    /** The time since which some instance has always served; {@code Long.MAX_VALUE} while none does. */
+    private long servingSinceNanos = Long.MIN_VALUE;
+
     private Runnable onChange = () -> {};
 
     RegionalFleet(InstanceGrid grid, PendingSteps steps, WorkloadSpec spec, int userRegion, Distribution healthCheck) {
@@ -81,6 +84,7 @@ final class RegionalFleet implements Hosting.Fleet {
         }
         rebalance();
         boolean anyServes = isServing();
+        servingSinceNanos = anyServes ? Math.min(servingSinceNanos, world.now()) : Long.MAX_VALUE;
         running = targets.stream()
                 .filter(each ->
                         anyServes ? each.serving : grid.host(region, each.zone).up())
@@ -112,6 +116,15 @@ final class RegionalFleet implements Hosting.Fleet {
     /** True if the load balancer sends a request to an instance that answers. */
     boolean takes(long requestKey) {
         return !balanced.isEmpty() && balanced.get((int) Randomness.below(requestKey, balanced.size())).serving;
+    }
+
+    long servingSinceNanos() {
+        return servingSinceNanos;
+    }
+
+    /** Samples the time that the load balancer needs to find all its instances unhealthy. */
+    long detectionNanos() {
+        return healthCheck.sample(Randomness.key(key, world.now()));
     }
 
     boolean isServing() {

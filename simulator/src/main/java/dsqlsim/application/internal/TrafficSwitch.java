@@ -11,17 +11,22 @@ import java.util.List;
 
 /**
  * Decides whether a workload's users go to the standby. Each user caches the answer for the TTL, and the caches expire at different times.
- * So the share of moved users rises linearly during one TTL.
+ * So the share of moved users rises linearly during one TTL. A user whose connection still works looks the name up only when that connection ends.
  */
 final class TrafficSwitch {
     private static final int HOME = 0;
     private static final int STANDBY = 1;
+
+    /** A shortened run waits this long for open connections. If they last longer, an outage of their users counts as not recovered. */
+    private static final long AWAITED_KEEP_ALIVE_NANOS = 600_000_000_000L;
 
     final HealthChecks checks;
     private final World world;
     private final PendingSteps steps;
     private final WorkloadSpec spec;
     private final ApplicationSpec application;
+    private final List<RegionalFleet> fleets;
+    private final long keepAliveNanos;
     private final long ttlNanos;
     private final long key;
 
@@ -35,13 +40,18 @@ final class TrafficSwitch {
 
     private boolean deciding;
 
+    /** True from the end of the TTL until the last connection to the former region has ended. */
+    private boolean draining;
+
     /** The number of active faults that keep DNS answers stale. */
     private int staleFaults;
 
-    TrafficSwitch(World world, PendingSteps steps, WorkloadSpec spec, HealthChecks checks, boolean hasOwnOrder) {
+    TrafficSwitch(World world, PendingSteps steps, List<RegionalFleet> fleets, long keepAliveNanos, HealthChecks checks, boolean hasOwnOrder) {
         this.world = world;
         this.steps = steps;
-        this.spec = spec;
+        this.fleets = fleets;
+        this.keepAliveNanos = keepAliveNanos;
+        spec = fleets.get(HOME).spec();
         this.checks = checks;
         application = spec.application();
         ttlNanos = application.switchKind() == SwitchKind.ACCELERATOR
@@ -55,9 +65,21 @@ final class TrafficSwitch {
         checks.begin(this::healthChanged);
     }
 
-    /** True if the cached answer of a user names the standby. */
+    /** Returns true if the connection of a user leads to the standby. A user reconnects for as long as the region does not answer. */
     boolean sendsToStandby(long userKey) {
-        long lookedUpAt = world.now() - (ttlNanos == 0 ? 0 : Randomness.below(userKey, ttlNanos));
+        long cacheAge = ttlNanos == 0 ? 0 : Randomness.below(userKey, ttlNanos);
+        long connectedAt = world.now() - (keepAliveNanos == 0 ? 0 : Randomness.below(Randomness.key(userKey, 1), keepAliveNanos));
+        while (true) {
+            boolean standby = namedStandbyAt(connectedAt - cacheAge);
+            long reconnectedAt = Math.min(world.now(), fleets.get(standby ? STANDBY : HOME).servingSinceNanos());
+            if (reconnectedAt <= connectedAt) {
+                return standby;
+            }
+            connectedAt = reconnectedAt;
+        }
+    }
+
+    private boolean namedStandbyAt(long lookedUpAt) {
         int known = changes.size();
         while (known > 0 && changes.get(known - 1) > lookedUpAt) {
             known--;
@@ -70,9 +92,14 @@ final class TrafficSwitch {
         return changes.size() % 2 == 1;
     }
 
-    /** True while some users still have an earlier answer. */
+    /** True while some users still have an earlier answer or connection. */
     boolean isMoving() {
-        return hasSwitched() && world.now() - changes.get(changes.size() - 1) < ttlNanos;
+        return isDraining() || (hasSwitched() && world.now() - changes.get(changes.size() - 1) < ttlNanos);
+    }
+
+    /** True while only open connections keep users in the former region. */
+    boolean isDraining() {
+        return draining && fleets.get(namesStandby() ? HOME : STANDBY).servingSinceNanos() < changes.get(changes.size() - 1) + ttlNanos;
     }
 
     boolean hasSwitched() {
@@ -124,9 +151,21 @@ final class TrafficSwitch {
         int change = changes.size();
         String target = "to " + (standby ? application.standby() : spec.region());
         world.observer().noted(EventTypes.TRAFFIC_SWITCH_STARTED, spec.name(), target, world.now());
-        steps.after(ttlNanos, () -> {
+        draining = false;
+        Runnable finish = () -> {
             if (changes.size() == change) {
+                draining = false;
                 world.observer().noted(EventTypes.TRAFFIC_SWITCHED, spec.name(), target, world.now());
+            }
+        };
+        steps.after(ttlNanos, () -> {
+            draining |= changes.size() == change && keepAliveNanos > 0;
+            if (!isDraining()) {
+                finish.run();
+            } else if (keepAliveNanos <= AWAITED_KEEP_ALIVE_NANOS) {
+                steps.after(keepAliveNanos, finish);
+            } else {
+                steps.eventually(keepAliveNanos, finish);
             }
         });
     }

@@ -76,7 +76,7 @@ final class ApplicationStandby implements Remedy {
             }
         }
         if (plan.fast) {
-            FasterTrafficSwitch.speedUpChecks(file, system);
+            FasterTrafficSwitch.speedUpAccelerator(file, system);
         }
     }
 }

@@ -165,6 +165,7 @@ final class EverydayFailures {
                 + (application.switchKind() == SwitchKind.OPERATOR
                         ? application.decision().quantile(0.99)
                         : 0)
+                + (application.switchKind() == SwitchKind.ACCELERATOR ? settings.distribution("application.health-check").quantile(0.99) : 0)
                 + Math.max(
                         application.switchKind() == SwitchKind.ACCELERATOR ? 0 : settings.nanos("routing.dns-ttl"),
                         application.scaleUpNanos() == WorkloadSpec.NONE ? 0 : application.scaleUpNanos());

@@ -28,6 +28,7 @@ final class FasterDns implements Remedy {
         return List.of(SystemChange.ofFile(
                 "Speed up DNS failover (" + keys + ")",
                 ChangeEffort.CONFIGURATION,
-                (file, changed) -> slow.forEach(each -> file.map("settings").put(each, "10s"))));
+                (file, changed) -> slow.forEach(each -> file.map("settings").put(each, "10s")))
+                .withCaveat("An alias record for a load balancer always has a TTL of 60 s."));
     }
 }

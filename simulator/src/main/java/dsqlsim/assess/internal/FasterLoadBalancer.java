@@ -8,7 +8,8 @@ import java.util.List;
 
 /** Takes the application instances of a lost zone out of service sooner, or gives a workload instances in other zones. */
 final class FasterLoadBalancer implements Remedy {
-    private static final String ID = "application.health-check";
+    static final String ID = "application.health-check";
+    static final String FASTEST = "uniform(7s, 12s)";
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
@@ -28,13 +29,17 @@ final class FasterLoadBalancer implements Remedy {
         // An outage has no phases if its run ended before a rare transaction type could confirm the recovery.
         boolean unconfirmed = symptom.effect().rto() == null;
         return (unconfirmed || symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH))
-                        && symptom.system().settings().distribution(ID).mean() > 12e9
+                        && isSlow(symptom.system())
                 ? List.of(SystemChange.ofSetting(
                         "Let the load balancer check the application every 5 s",
                         ChangeEffort.CONFIGURATION,
                         ID,
-                        "uniform(7s, 12s)"))
+                        FASTEST))
                 : List.of();
+    }
+
+    static boolean isSlow(SystemFile system) {
+        return system.settings().distribution(ID).mean() > 12e9;
     }
 
     static boolean isInOneZone(WorkloadSpec workload) {

@@ -18,12 +18,9 @@ final class FasterTrafficSwitch implements Remedy {
             return List.of();
         }
         SystemChange checks = SystemChange.ofFile(
-                "Check the application's health and expire DNS answers every 10 s (route53.interval, routing.dns-ttl)",
+                "Check the application's health every 10 s (route53.interval)",
                 ChangeEffort.CONFIGURATION,
-                (file, system) -> {
-                    speedUpChecks(file, system);
-                    shorten(file, system, "routing.dns-ttl");
-                });
+                FasterTrafficSwitch::speedUpChecks);
         List<SystemChange> steps = new ArrayList<>(List.of(checks, accelerator(false)));
         if (symptom.displaced().stream().anyMatch(each -> each.application().deepProbe())) {
             steps.add(accelerator(true));
@@ -40,7 +37,7 @@ final class FasterTrafficSwitch implements Remedy {
                                 : " (application.switch)"),
                 ChangeEffort.CONFIGURATION,
                 (file, system) -> {
-                    speedUpChecks(file, system);
+                    speedUpAccelerator(file, system);
                     for (YamlMap workload : SystemFile.maps(file, "workload")) {
                         if (workload.get("application") instanceof YamlMap application && hasStandby(application)) {
                             application.put("switch", "accelerator").remove("decision-time");
@@ -58,13 +55,18 @@ final class FasterTrafficSwitch implements Remedy {
         return application.has("standby") && !"none".equals(application.text("standby"));
     }
 
-    static void speedUpChecks(YamlMap file, SystemFile system) {
-        shorten(file, system, "route53.interval");
+    /** An accelerator also waits for the checks of the load balancer. */
+    static void speedUpAccelerator(YamlMap file, SystemFile system) {
+        speedUpChecks(file, system);
+        if (FasterLoadBalancer.isSlow(system)) {
+            file.map("settings").put(FasterLoadBalancer.ID, FasterLoadBalancer.FASTEST);
+        }
     }
 
-    private static void shorten(YamlMap file, SystemFile system, String id) {
-        if (system.settings().nanos(id) > FAST_NANOS) {
-            file.map("settings").put(id, "10s");
+    /** The TTL stays, because an alias record for a load balancer has none of its own. */
+    private static void speedUpChecks(YamlMap file, SystemFile system) {
+        if (system.settings().nanos("route53.interval") > FAST_NANOS) {
+            file.map("settings").put("route53.interval", "10s");
         }
     }
 }

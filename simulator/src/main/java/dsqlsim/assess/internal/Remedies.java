@@ -23,6 +23,7 @@ final class Remedies {
             new FasterDns(),
             new FasterLoadBalancer(),
             new FasterTrafficSwitch(),
+            new ShorterKeepAlive(),
             new LargerStandby(),
             new AuroraReader(),
             new SecondaryInstance(),

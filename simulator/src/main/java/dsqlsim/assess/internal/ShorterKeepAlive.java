@@ -1,0 +1,26 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.report.internal.RecoveryPhase;
+import java.util.List;
+
+/** Ends the users' connections sooner, so that they leave an application that answers with errors. */
+final class ShorterKeepAlive implements Remedy {
+    private static final String ID = "application.keep-alive";
+
+    /** The shortest duration that an Application Load Balancer accepts. */
+    private static final long SECONDS = 60;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        boolean applies = symptom.isRegional()
+                && (symptom.displaced().isEmpty() || symptom.trial().target().style() == FailureTarget.RunStyle.FAILBACK)
+                && (symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH) || symptom.isUnexplained())
+                && symptom.system().scenario().workloads().stream().anyMatch(each -> each.hosted() && each.application().standby() != null)
+                && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
+        return applies
+                ? List.of(SystemChange.ofSetting(
+                        "Let the load balancer end the users' connections sooner", ChangeEffort.CONFIGURATION, ID, SECONDS + "s"))
+                : List.of();
+    }
+}
