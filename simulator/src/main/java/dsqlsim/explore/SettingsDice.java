@@ -139,6 +139,7 @@ final class SettingsDice {
         perhaps("journal.persist", "0.3ms", "exponential(2ms)", "lognormal(p50 1.5ms, p99 20ms)", SLOW_DISK);
         perhaps("journal.catch-up-rate", "x1.5", "x20");
         seldom("journal.head", "remote");
+        seldom("journal.peer-confirmation", "off");
         perhaps("crossbar.hop", "exponential(1ms)", "lognormal(p50 0.3ms, p99 15ms)");
         seldom("crossbar.flush", "0ms", "5ms");
         perhaps("storage.apply-time", "0.2ms");

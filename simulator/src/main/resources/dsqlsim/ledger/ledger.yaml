@@ -456,7 +456,7 @@ adjudicator.lease-on-promises:
   choice: on, off
 
 adjudicator.leader-placement:
-  note: Location of the leaders. 'spread' distributes the shards over the full regions; a region name puts all leaders there.
+  note: Location of the leaders. 'spread' distributes the shards over the full regions, unless journal.peer-confirmation applies; a region name puts all leaders there.
   region: spread
   or: spread
   inferred: both regions show the same commit latency in the paper's figure 6
@@ -530,6 +530,12 @@ journal.head:
   note: "Location of a journal's head: next to its leader (hypothesis H1) or in the nearest other region (H2)."
   choice: leader, remote
   inferred: both fit the paper's p99; its figure 4 shows remote heads
+
+journal.peer-confirmation:
+  note: Applies if the witness is nearer to a peer than the other peer is. The peer nearest to the witness then leads all shards, and its own clients get their acknowledgements by way of the other peer.
+  choice: on, off
+  ideal: off
+  inferred: three reports of 80 to 93 ms for writes in Virginia and Oregon (github.com/gkoufie1/aws-dr-proven-rto-rpo, marcbowes/riv26-codetalk, eranmaha/loki-examples)
 
 journal.catch-up-rate:
   note: Speed at which a returning replica replays missed entries, relative to the rate at which they were written.

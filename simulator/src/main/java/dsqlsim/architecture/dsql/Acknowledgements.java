@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
+import dsqlsim.architecture.dsql.CommitMessages.PeerConfirmation;
 import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -98,7 +99,14 @@ final class Acknowledgements {
         boolean past = pending.entry.timestamp < world.now();
         self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
         noteFirst();
-        leader.certifier().reply(request, new Committed(pending.entry.timestamp, pending.entry.sequence));
+        Committed outcome = new Committed(pending.entry.timestamp, pending.entry.sequence);
+        Journal peer = leader.followers().distantPeer();
+        // A resent request is answered directly, so a failed peer delays a commit by one timeout at most.
+        if (peer != null && request.request.host().region == self.region && request.round <= request.tryNumber) {
+            world.send(self, peer, new PeerConfirmation(request, leader.epoch(), outcome));
+        } else {
+            leader.certifier().reply(request, outcome);
+        }
     }
 
     private void noteFirst() {

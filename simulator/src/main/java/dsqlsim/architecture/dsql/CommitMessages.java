@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.CommitOutcome.Aborted;
+import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Message;
 import dsqlsim.world.Subject;
@@ -205,6 +206,39 @@ final class CommitMessages {
         @Override
         protected int kind() {
             return Kinds.RELEASE_PROMISE;
+        }
+    }
+
+    /** Asks the other peer's journal replica to acknowledge a durable commit once it has that commit too. */
+    static final class PeerConfirmation extends Message<Journal> {
+        final Certify request;
+        final long epoch;
+        final Committed outcome;
+
+        PeerConfirmation(Certify request, long epoch, Committed outcome) {
+            this.request = request;
+            this.epoch = epoch;
+            this.outcome = outcome;
+        }
+
+        @Override
+        protected void deliver() {
+            to.onPeerConfirmation(this);
+        }
+
+        @Override
+        protected void describe(Subject subject) {
+            subject.attempt(request.attempt()).says("asks the other peer to confirm the commit");
+        }
+
+        @Override
+        protected long identity() {
+            return Randomness.key(request.attempt(), request.round);
+        }
+
+        @Override
+        protected int kind() {
+            return Kinds.VERDICT;
         }
     }
 

@@ -78,6 +78,7 @@ final class Config {
     final int quorum;
     final Distribution persist;
     final boolean remoteHead;
+    final boolean peerConfirmation;
     final double catchUpRate;
     final long journalRetention;
 
@@ -161,6 +162,7 @@ final class Config {
         quorum = (int) settings.number("journal.quorum");
         persist = settings.distribution("journal.persist");
         remoteHead = settings.text("journal.head").equals("remote");
+        peerConfirmation = multiRegion && settings.on("journal.peer-confirmation");
         catchUpRate = settings.number("journal.catch-up-rate");
         journalRetention = settings.nanos("journal.retention");
         flush = settings.nanos("crossbar.flush");

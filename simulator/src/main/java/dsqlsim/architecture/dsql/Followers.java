@@ -20,6 +20,7 @@ final class Followers {
     private long followedTogether = -1;
 
     private final long[] scratch;
+    private final boolean besideWitness;
 
     /** {@code answerIn} is the duration of the election. The first replies may take as long. */
     Followers(Adjudicator self, Journal[] members, long answerIn) {
@@ -27,6 +28,7 @@ final class Followers {
         this.world = self.world();
         this.config = self.config();
         this.members = members;
+        besideWitness = self.layout().peerBesideWitness() == self.region;
         progress = new FollowerProgress[members.length];
         for (int i = 0; i < members.length; i++) {
             progress[i] = new FollowerProgress(members[i], world.now() + answerIn);
@@ -257,6 +259,15 @@ final class Followers {
             }
         }
         return head;
+    }
+
+    /** Returns the other peer's replica if the usual quorum leaves it out. Returns null otherwise, and while it does not answer. */
+    Journal distantPeer() {
+        if (!besideWitness) {
+            return null;
+        }
+        FollowerProgress peer = progress[1 - self.region];
+        return counts(peer) && answers(peer) && answers(progress[Layout.third(0, 1)]) ? peer.replica : null;
     }
 
     private boolean answers(FollowerProgress follower) {

@@ -1,5 +1,7 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.CommitMessages.CommitVerdict;
+import dsqlsim.architecture.dsql.CommitMessages.PeerConfirmation;
 import dsqlsim.architecture.dsql.ElectionMessages.Adopt;
 import dsqlsim.architecture.dsql.ElectionMessages.Adopted;
 import dsqlsim.architecture.dsql.ElectionMessages.Candidacy;
@@ -165,6 +167,16 @@ final class Journal extends DsqlNode {
             } else {
                 reports.report(null, log.slice(last + 1, log.last()), at);
             }
+        }
+    }
+
+    /** Passes an acknowledgement on once its entry is on this disk. If the entry is missing, the query processor asks again. */
+    void onPeerConfirmation(PeerConfirmation m) {
+        long sequence = m.outcome.sequence();
+        if (m.epoch == logEpoch && sequence <= log.last() && !adopting()) {
+            long storedAt = log.persistedThrough(world.now()) >= sequence ? world.now() : diskFreeAt;
+            atLeast(log.persistedThrough(storedAt), sequence, "confirms-what-the-peer-has-on-disk");
+            send(m.request.request.host(), new CommitVerdict(m.request, shard, m.epoch, m.outcome), storedAt);
         }
     }
 

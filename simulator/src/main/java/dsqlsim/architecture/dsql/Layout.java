@@ -175,8 +175,9 @@ final class Layout {
         Adjudicator[] all = adjudicators[shard];
         if (config.placement.equals("spread")) {
             int regions = fullRegions;
-            int region = leadingOrder.get(shard % regions);
-            int zone = (config.multiRegion ? shard / regions : shard) % geography.zones(region);
+            int besideWitness = peerBesideWitness();
+            int region = besideWitness >= 0 ? besideWitness : leadingOrder.get(shard % regions);
+            int zone = (config.multiRegion && besideWitness < 0 ? shard / regions : shard) % geography.zones(region);
             return first(all, region, zone);
         }
         for (Adjudicator each : all) {
@@ -188,6 +189,22 @@ final class Layout {
             }
         }
         return all[0];
+    }
+
+    /** Returns the peer nearest to the witness if their quorum is faster than that of the two peers, and otherwise -1. */
+    int peerBesideWitness() {
+        if (!config.peerConfirmation || threePeers()) {
+            return -1;
+        }
+        int first = leadingOrder.get(0);
+        int witness = third(0, 1);
+        int nearer = delay(first, witness) <= delay(1 - first, witness) ? first : 1 - first;
+        return delay(nearer, witness) < delay(0, 1) ? nearer : -1;
+    }
+
+    private long delay(int fromRegion, int toRegion) {
+        Journal from = journals[0][fromRegion];
+        return from.world().nominalDelay(from, journals[0][toRegion]);
     }
 
     private static Adjudicator first(Adjudicator[] all, int region, int zone) {
