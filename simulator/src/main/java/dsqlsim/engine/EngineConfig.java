@@ -2,6 +2,7 @@ package dsqlsim.engine;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Station;
+import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 
@@ -31,6 +32,8 @@ public final class EngineConfig {
     public final long retention;
     final int bulkThreshold;
     final long rowTime;
+    final long connectCpu;
+    final LoadScale scale;
     final PlantedBug bug;
     /** True if serializable reads take shared locks. */
     final boolean locksReads;
@@ -55,6 +58,8 @@ public final class EngineConfig {
         rowTime = settings.nanos("engine.row-time");
         capacity = servers(settings.number("engine.capacity"));
         connectTime = settings.distribution("engine.connect-time");
+        connectCpu = settings.nanos("engine.connect-cpu");
+        scale = settings.scale();
         maxConnections = settings.number("engine.max-connections");
         deadlockTimeout = settings.nanos("engine.deadlock-timeout");
         lockTimeout = settings.nanos("engine.lock-timeout");

@@ -319,6 +319,23 @@ public abstract class Instance extends Node implements LockingDatabase {
 
     // ---- for sessions
 
+    /** Gives the processors the work of a new connection, and returns the nanoseconds until the connection is ready. */
+    long connectWork(Connection connection) {
+        long total = config.connectTime.sample(draw(7, connection.id));
+        long cpu = Math.min(total, config.connectCpu);
+        if (cpu == 0) {
+            return total;
+        }
+        long done = doneAt(processors, cpu);
+        // In a scale model, a workload's connection stands for several. Probes have negative ids.
+        if (config.scale.loadsServers() && connection.id >= 0 && connection.workload < config.scale.workloads().size()) {
+            for (double left = config.scale.workloads().get(connection.workload).connections() - 1; left > 0; left--) {
+                doneAt(processors, (long) (Math.min(1, left) * cpu));
+            }
+        }
+        return done - world.now() + total - cpu;
+    }
+
     /** When the work of a statement will be done. */
     long work(long attempt, int statement, boolean writing, int extraRows) {
         long nanos = config.statementTime.sample(draw(5, Randomness.key(attempt, statement)));

@@ -59,7 +59,7 @@ public final class SqlMessages {
         @Override
         protected void deliver() {
             SqlSession session = to.accept(connection, site, null);
-            long work = session == null ? 0 : to.config.connectTime.sample(to.draw(7, connection.id));
+            long work = session == null ? 0 : to.connectWork(connection);
             boolean full = session == null && to.accepts();
             to.answer(site, new SqlConnected(connection, session, reading, full), work);
         }
@@ -163,6 +163,7 @@ public final class SqlMessages {
                 if (session == null) {
                     to.answer(site, new NotTaken(connection, attempt), 0);
                 } else {
+                    to.connectWork(connection); // The transaction waits only if the processors are busy.
                     end.set(session);
                     if (!to.divert(session, attempt, ClientRequest.BEGIN, 0)) {
                         session.ask(attempt, ClientRequest.BEGIN, 0);

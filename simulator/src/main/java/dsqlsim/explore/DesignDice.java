@@ -83,6 +83,7 @@ final class DesignDice {
         }
         if (family != Family.ACTIVE_ACTIVE) {
             perhaps("engine.isolation", "repeatable-read");
+            perhaps("engine.connect-cpu", "0ms", "20ms");
             perhaps("engine.deadlock-timeout", "50ms", "200ms");
         }
     }

@@ -747,6 +747,13 @@ engine.connect-time:
   ideal: 0ms
   plausible: 2ms to 200ms
 
+engine.connect-cpu:
+  note: The part of engine.connect-time, at most, that occupies a processor. Statements and other new connections queue behind it.
+  duration: 12ms
+  ideal: 0ms
+  plausible: 2ms to 20ms
+  inferred: pgbench -C on PostgreSQL 15 on a busy machine cost 11.5 to 12.8 ms with TLS and SCRAM, and 8 to 9.4 ms without
+
 engine.max-connections:
   note: Maximum number of open connections per instance.
   number: 5000

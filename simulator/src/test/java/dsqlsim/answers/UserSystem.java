@@ -125,7 +125,7 @@ public final class UserSystem {
         }
         String settings = "backup.data-size: 1MB";
         if (architecture.startsWith("aurora")) {
-            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy") + choices.sometimes("aurora.readers: 0", "aurora.readers: 2", "aurora.standby-reads: off");
+            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy") + choices.sometimes("aurora.readers: 0", "aurora.readers: 2", "aurora.standby-reads: off", "engine.connect-cpu: 20ms");
         }
         if (architecture.equals("aurora-global")) {
             settings += ", aurora-global.write-forwarding: " + choices.feature("forwarding", "off", "session");
