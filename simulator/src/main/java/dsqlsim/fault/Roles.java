@@ -13,9 +13,12 @@ public final class Roles {
     public static final String CROSSBAR = "crossbar";
     public static final String STORAGE = "storage";
 
+    /** The instances of the workloads that have the key {@code application}. */
+    public static final String APPLICATION = "application";
+
     /** The roles of nodes around every design, where a scenario has them. */
     public static final List<String> AROUND =
-            List.of("health-checker", "health-page", "control-api", "monitor", "cache");
+            List.of("health-checker", "health-page", "control-api", "monitor", "cache", APPLICATION);
 
     private Roles() {}
 

@@ -107,7 +107,7 @@ public final class UserFaults {
         String links = choices.any("isolate: [" + zone + "]", "isolate: [" + region + "]",
                 "between: [[" + (twoRegions ? HOME + "], [" + OTHER : HOME + "a], [" + HOME + "b") + "]]");
         return switch (kind) {
-            case "crash", "pause" -> "{" + nodes + "}";
+            case "crash", "pause" -> "{" + (choices.get("application").equals("external") ? nodes : choices.any(nodes, "role: application, region: " + region)) + "}";
             case "slow" -> "{" + nodes + ", factor: " + choices.any("x10", "x3000") + "}";
             case "zone-outage" -> zone;
             case "region-outage" -> region;

@@ -274,6 +274,18 @@ class ApplicationTierTest {
     }
 
     @Test
+    void aFaultCanStopTheApplicationAlone() throws InvalidScenario {
+        String nodes = "{role: application, region: us-east-1}";
+        for (String fault : List.of("crash: " + nodes, "pause: " + nodes, "partition: {isolate: [" + nodes + "]}")) {
+            String[] drill = {"duration=80s", "topology.regions=[us-east-1, us-east-2]", "faults=[{at: 20s, " + fault + "}]"};
+            ServiceRecovery figures = figures(run("{standby: us-east-2}", drill));
+            assertThat(figures.service()).as(fault).isBetween(15.0, 32.0);
+            assertThat(figures.database()).as(fault).isZero();
+            assertThat(figures(run("{standby: none}", drill)).service()).as(fault).isNull();
+        }
+    }
+
+    @Test
     void staleDnsStopsADnsSwitchButNoAccelerator() throws InvalidScenario {
         String faults = "faults=[{at: 20s, region-outage: us-east-1}, {at: 19s, dns: stale}]";
         assertThat(switches(run("{standby: us-east-2}", faults, "duration=70s")))

@@ -19,6 +19,7 @@ public final class FailureNames {
             case "partition" -> "Region cut off";
             case "region" -> "Region lost";
             case "failback" -> "Region lost and back";
+            case "app-outage" -> "Application stopped";
             case "endpoint" -> "Database unreachable";
             case "surge" -> "Traffic surge";
             case "migration" -> "Schema change";

@@ -3,6 +3,8 @@ package dsqlsim.assess.internal;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Roles;
+import dsqlsim.fault.Target;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
 
@@ -55,7 +57,11 @@ record FailureTarget(
 
     /** Returns true if the failure keeps users from an application in a region. */
     boolean displaces(String region) {
-        return loses(region) || (fault.action() instanceof Partition cut && cut.other() == null && covers(region));
+        return loses(region) || stopsApplication(region) || (fault.action() instanceof Partition cut && cut.other() == null && covers(region));
+    }
+
+    private boolean stopsApplication(String region) {
+        return fault.action().targets().contains(Target.role(Roles.APPLICATION).in(region, null));
     }
 
     private boolean covers(String region) {

@@ -7,6 +7,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Roles;
 import dsqlsim.run.ShortRun;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -61,6 +62,7 @@ final class StandardFailures {
         addRegions();
         addEveryday(EverydayFailures.FAILBACK, Disruption.REGION, everyday.failbacks());
         addEndpoints();
+        addApplications();
         addEveryday(EverydayFailures.SURGE, Disruption.APPLICATION, List.of(everyday.surge()));
         addEveryday(EverydayFailures.MIGRATION, Disruption.APPLICATION, List.of(everyday.migration()));
         addMistake();
@@ -221,6 +223,19 @@ final class StandardFailures {
         }
         // The operator of a self-managed database replaces only a failed machine, so no design could pass this row.
         add("endpoint", Disruption.REGION, system.architecture().selfOperated() ? List.of() : targets, targets.get(0));
+    }
+
+    /** Adds the usual regional drill: an application with a standby stops, and the database keeps running. */
+    private void addApplications() {
+        List<FailureTarget> targets = new ArrayList<>();
+        for (String region : occupiedRegions()) {
+            if (system.scenario().workloads().stream()
+                    .anyMatch(each -> each.hosted() && each.region().equals(region) && each.application().standby() != null)) {
+                YamlMap fault = writer.fault("app-outage", "crash", new YamlMap().put("role", Roles.APPLICATION).put("region", region));
+                targets.add(writer.target("application in " + region + " stopped", fault, writer.parsed(fault)));
+            }
+        }
+        addEveryday("app-outage", Disruption.REGION, targets);
     }
 
     private boolean usesInNormalOperation(WorkloadSpec workload, String region) {
