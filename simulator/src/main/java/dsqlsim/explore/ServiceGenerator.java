@@ -71,6 +71,8 @@ final class ServiceGenerator {
                 dice.pick("capacity", "0%", "25%", "100%"),
                 "scale-up",
                 dice.pick("scale-up", "0ms", "400ms"),
+                "scale-first",
+                dice.pick("scale-first", "false", "false", "true"),
                 "switch",
                 kind,
                 "probe",

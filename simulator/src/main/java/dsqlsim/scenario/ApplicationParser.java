@@ -42,6 +42,7 @@ final class ApplicationParser {
                 "capacity", "The share of this workload's requests that the standby serves at once. Default: 100%.");
         Cursor scaleUpField = fields.optional(
                 "scale-up", "Time from the first moved request until the standby serves all requests. Default: never.");
+        Cursor scaleFirstField = fields.optional("scale-first", "With true, the traffic switch waits for the scale-up. Default: false.");
         Cursor switchField = fields.optional("switch", "The mechanism that moves the users. Default: dns.");
         Cursor probeField = fields.optional(
                 "probe",
@@ -65,17 +66,21 @@ final class ApplicationParser {
                 decisionField.or(
                         kind == SwitchKind.OPERATOR ? settings.distribution("monitoring.reaction") : Distribution.ZERO,
                         Shapes.DISTRIBUTION),
-                ownEndpoint);
+                ownEndpoint,
+                scaleFirstField.or(false, Shape.SWITCH));
         if (standbyField.refused()) {
             return spec;
         }
         if (standby.equals(region)) {
             standbyField.reject("expected a region other than the workload's own, " + region);
         }
-        for (Cursor each : List.of(capacityField, scaleUpField, switchField, probeField)) {
+        for (Cursor each : List.of(capacityField, scaleUpField, scaleFirstField, switchField, probeField)) {
             if (each.present() && !standbyField.present()) {
                 each.reject("applies only with a 'standby' region");
             }
+        }
+        if (spec.scaleFirst() && spec.capacity() < 1 && spec.scaleUpNanos() == WorkloadSpec.NONE && !scaleUpField.refused()) {
+            scaleFirstField.reject("needs a 'scale-up' time");
         }
         if (decisionField.present() && kind != SwitchKind.OPERATOR && !switchField.refused()) {
             decisionField.reject("applies only with 'switch: operator'");

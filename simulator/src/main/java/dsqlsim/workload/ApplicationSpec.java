@@ -12,6 +12,7 @@ import dsqlsim.kernel.Distribution;
  * @param deepProbe true if the health check also uses the database
  * @param decision the time that an operator takes after the health check has failed
  * @param ownEndpoint true if the routing names no home, so that the standby prefers the endpoint of its own region
+ * @param scaleFirst true if the standby scales up before the users move
  */
 public record ApplicationSpec(
         boolean external,
@@ -21,7 +22,8 @@ public record ApplicationSpec(
         SwitchKind switchKind,
         boolean deepProbe,
         Distribution decision,
-        boolean ownEndpoint) {
+        boolean ownEndpoint,
+        boolean scaleFirst) {
     /** Clients that no fault stops. */
     public static final ApplicationSpec EXTERNAL =
             new ApplicationSpec(true, null, 1, WorkloadSpec.NONE, SwitchKind.DNS, true, Distribution.ZERO, true);
@@ -41,5 +43,10 @@ public record ApplicationSpec(
             throw new IllegalArgumentException(
                     "a standby needs a capacity from 0 to 1 and a scale-up time of at least 0");
         }
+    }
+
+    /** An application whose standby starts to scale up with the first moved request. */
+    public ApplicationSpec(boolean external, String standby, double capacity, long scaleUpNanos, SwitchKind switchKind, boolean deepProbe, Distribution decision, boolean ownEndpoint) {
+        this(external, standby, capacity, scaleUpNanos, switchKind, deepProbe, decision, ownEndpoint, false);
     }
 }

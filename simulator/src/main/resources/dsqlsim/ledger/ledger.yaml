@@ -1504,6 +1504,11 @@ aurora-global.dns-update:
   plausible: 1s to 30s
   engineer: <talk>
 
+aurora-global.endpoint:
+  note: Endpoint through which clients write. The global writer endpoint follows the primary region. A regional cluster endpoint takes no writes while its region is a secondary, unless it forwards them.
+  choice: global, regional
+  documented: <aurora-guide>, connecting to a global database
+
 aurora-global.write-forwarding:
   note: "Whether secondaries forward writes to the primary, and what their reads wait for: nothing (eventual), the session's own writes (session), or all earlier commits (global)."
   choice: off, eventual, session, global

@@ -129,6 +129,7 @@ public final class UserSystem {
         }
         if (architecture.equals("aurora-global")) {
             settings += ", aurora-global.write-forwarding: " + choices.feature("forwarding", "off", "session");
+            settings += choices.get("forwarding").equals("off") ? "" : choices.sometimes("aurora-global.endpoint: regional");
         }
         if (architecture.equals("active-active-lww")) {
             settings += ", active-active-lww.write-quorum: " + choices.any("1", "2");

@@ -107,7 +107,7 @@ String read = "reads: 2, " + work;
             case "external" -> choices.any("", ", application: external");
             case "hosted" -> ", application: {standby: none}";
             default -> ", application: {standby: " + other + ", switch: " + choices.any("dns", "accelerator", "operator, decision-time: 5s")
-                    + ", probe: " + choices.any("deep", "shallow") + choices.sometimes("capacity: 50%, scale-up: 15s", "capacity: 0%, scale-up: 10s") + "}";
+                    + ", probe: " + choices.any("deep", "shallow") + choices.sometimes("capacity: 50%, scale-up: 15s", "capacity: 0%, scale-up: 10s", "capacity: 50%, scale-up: 10s, scale-first: true") + "}";
         };
     }
 }

@@ -286,6 +286,32 @@ class ApplicationTierTest {
     }
 
     @Test
+    void aScaleUpBeforeTheSwitchAddsToTheTtlButSparesAPlannedMove() throws InvalidScenario {
+        String overlapping = "{standby: us-east-2, capacity: 25%, scale-up: 40s}";
+        String first = overlapping.replace("}", ", scale-first: true}");
+        assertThat(writes(run(first)).seconds() - writes(run(overlapping)).seconds()).isCloseTo(10, within(3.0));
+        RunResult planned = run(first, "faults=[]", "operations=[{at: 20s, take-out: us-east-1}]");
+        assertThat(Told.at(planned, "traffic-switched")).isEqualTo(70);
+        assertThat(planned.metrics().get("availability")).isEqualTo(1);
+        assertThatThrownBy(() -> read("{standby: us-east-2, capacity: 0%, scale-first: true}")).hasMessageContaining("'scale-up'");
+    }
+
+    @Test
+    void aRegionalEndpointTakesNoWritesFromTheSwitchoverUntilTheUsersMove() throws InvalidScenario {
+        for (String driver : List.of("dns", "wrapper", "proxy")) {
+            RunResult result = run(
+                    "{standby: us-east-2, switch: operator}",
+                    "topology={architecture: aurora-global, regions: [us-east-1, us-east-2]}",
+                    "aurora.driver=" + driver,
+                    "aurora-global.endpoint=regional",
+                    "aurora-global.switchover-time=5s",
+                    "faults=[{at: 20s, switchover: {to: us-east-2, decision-time: 0s}}]",
+                    "operations=[{at: 80s, take-out: us-east-1}]");
+            assertThat(writes(result).seconds()).as(driver).isBetween(62.0, 80.0);
+        }
+    }
+
+    @Test
     void staleDnsStopsADnsSwitchButNoAccelerator() throws InvalidScenario {
         String faults = "faults=[{at: 20s, region-outage: us-east-1}, {at: 19s, dns: stale}]";
         assertThat(switches(run("{standby: us-east-2}", faults, "duration=70s")))

@@ -41,6 +41,12 @@ final class HostedWorkload implements Hosting {
         application = spec.application();
         scaled = application.capacity() == 1;
         key = Randomness.key(Randomness.key(world.seed(), "users"), spec.name());
+        if (traffic != null && application.scaleFirst() && !scaled) {
+            traffic.waitFor(() -> {
+                scaleUp();
+                return scaled;
+            });
+        }
     }
 
     @Override
@@ -84,6 +90,7 @@ final class HostedWorkload implements Hosting {
         steps.after(application.scaleUpNanos(), () -> {
             scaled = true;
             note(EventTypes.SCALED_UP);
+            traffic.answer();
         });
     }
 

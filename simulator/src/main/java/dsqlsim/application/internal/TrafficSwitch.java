@@ -8,6 +8,7 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides whether a workload's users go to the standby. Each user caches the answer for the TTL, and the caches expire at different times.
@@ -38,6 +39,9 @@ final class TrafficSwitch {
     /** The times at which the answer changed. It names the standby after an odd number of changes. */
     private final List<Long> changes = new ArrayList<>();
 
+    /** Prepares the standby, and returns true once users may move there. */
+    private BooleanSupplier prepare = () -> true;
+
     private boolean deciding;
 
     /** True from the end of the TTL until the last connection to the former region has ended. */
@@ -59,6 +63,11 @@ final class TrafficSwitch {
                 : spec.routing().dnsTtlNanos();
         operatorResponds = application.switchKind() == SwitchKind.OPERATOR && !hasOwnOrder;
         key = Randomness.key(Randomness.key(world.seed(), "traffic-switch"), spec.name());
+    }
+
+    /** Makes a move to the standby wait for a preparation, whose end must call {@link #answer}. */
+    void waitFor(BooleanSupplier preparation) {
+        prepare = preparation;
     }
 
     void begin() {
@@ -142,8 +151,8 @@ final class TrafficSwitch {
     }
 
     /** Like Route 53, it returns the home region if neither is offered. */
-    private void answer() {
-        boolean standby = !isOffered(HOME) && isOffered(STANDBY);
+    void answer() {
+        boolean standby = !isOffered(HOME) && isOffered(STANDBY) && prepare.getAsBoolean();
         if (staleFaults > 0 || standby == namesStandby()) {
             return;
         }

@@ -63,6 +63,7 @@ final class AuroraConfig {
     final long dbRpo;
     final boolean dbRpoEverywhere;
     final boolean headless;
+    final boolean regionalEndpoints;
     final Distribution failoverTime;
     final Distribution fenceTime;
     final long fenceWait;
@@ -119,6 +120,7 @@ final class AuroraConfig {
         dbRpo = settings.nanos("aurora-global.db-rpo");
         dbRpoEverywhere = settings.text("aurora-global.db-rpo-in").equals("all-regions");
         headless = settings.on("aurora-global.headless");
+        regionalEndpoints = settings.text("aurora-global.endpoint").equals("regional");
         failoverTime = settings.distribution("aurora-global.failover-time");
         fenceTime = settings.distribution("aurora-global.fence-time");
         fenceWait = settings.nanos("aurora-global.fence-wait");

@@ -101,6 +101,10 @@ final class Endpoints implements Directory {
         // A secondary region takes no writes. Its clients use the global writer endpoint, and share the faults of the
         // writer's region.
         DbInstance writer = writer(site);
+        if (config.regionalEndpoints && writer.region != near.region) {
+            connection.servingRegion = near.region;
+            return near.control.writer() != null ? near.control.writer() : reader(near, connection);
+        }
         connection.servingRegion = writer.region;
         if (findsNoCluster(site)) {
             return null;

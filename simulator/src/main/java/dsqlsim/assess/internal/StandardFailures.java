@@ -232,7 +232,11 @@ final class StandardFailures {
             if (system.scenario().workloads().stream()
                     .anyMatch(each -> each.hosted() && each.region().equals(region) && each.application().standby() != null)) {
                 YamlMap fault = writer.fault("app-outage", "crash", new YamlMap().put("role", Roles.APPLICATION).put("region", region));
-                targets.add(writer.target("application in " + region + " stopped", fault, writer.parsed(fault)));
+                // With regional endpoints, the standby cannot write until an operator has moved the database too.
+                boolean movesDatabase = system.is(Family.AURORA) && system.servingRegions().size() > 1
+                        && system.settings().text("aurora-global.endpoint").equals("regional");
+                Fault seen = writer.parsed(movesDatabase ? writer.fault("app-outage", "region-outage", region) : fault);
+                targets.add(writer.target("application in " + region + " stopped", fault, seen));
             }
         }
         addEveryday("app-outage", Disruption.REGION, targets);
