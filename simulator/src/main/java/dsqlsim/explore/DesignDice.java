@@ -121,6 +121,7 @@ final class DesignDice {
         set("self-managed.standbys", "1", "2");
         set("self-managed.sync-strict", "on", "off");
         set("self-managed.sender-timeout", "300ms", "3s");
+        set("self-managed.follow-time", "0ms", "300ms");
         set("self-managed.promote-time", "200ms");
         set("self-managed.proxy", "on", "on", "off");
         set("self-managed.proxy-interval", "100ms", "300ms");

@@ -824,6 +824,13 @@ self-managed.sender-timeout:
   plausible: 5s to 120s
   documented: <postgresql>
 
+self-managed.follow-time:
+  note: Time from a promotion until the remaining standby streams from the new primary.
+  duration: 5s
+  ideal: 0ms
+  plausible: 0s to 15s
+  inferred: <patroni-drills>; it equals PostgreSQL's wal_retrieve_retry_interval
+
 self-managed.resend-after:
   note: Time after which log records that the standby has not acknowledged are resent.
   duration: 1s

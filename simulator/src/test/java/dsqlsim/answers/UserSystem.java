@@ -119,7 +119,7 @@ public final class UserSystem {
             String standby = choices.feature("standby", "none", "async", "sync");
             return "self-managed.data-size: 1MB, self-managed.standby: " + standby
                     + choices.any("", ", self-managed.standbys: 2") + choices.any("", ", self-managed.sync-strict: off")
-                    + choices.sometimes("self-managed.timer-limits: off", "self-managed.sender-timeout: 10s")
+                    + choices.sometimes("self-managed.timer-limits: off", "self-managed.sender-timeout: 10s", "self-managed.follow-time: 1s")
                     + (standby.equals("none") ? "" : choices.any("", ", self-managed.failover: automatic",
                             ", self-managed.failover: automatic, self-managed.proxy: off"));
         }

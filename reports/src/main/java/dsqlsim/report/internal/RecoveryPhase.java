@@ -91,7 +91,7 @@ public enum RecoveryPhase {
     FAULT("fault", "waiting for the fault to end"),
     NO_QUORUM("no-quorum", "no quorum"),
     LAG_LIMIT("lag-limit", "commits blocked by db-rpo"),
-    SYNC_STANDBY("sync-standby", "waiting for the synchronous standby", "self-managed.loop-wait", "self-managed.failover-after", "self-managed.sender-timeout"),
+    SYNC_STANDBY("sync-standby", "waiting for the synchronous standby", "self-managed.loop-wait", "self-managed.failover-after", "self-managed.sender-timeout", "self-managed.follow-time"),
     CONTROL_PLANE("control-plane", "waiting for the control plane"),
     SLOW("slow", "slow answers"),
     READMIT("readmit", "region readmission", "membership.stable-time", "journal.catch-up-rate"),

@@ -51,6 +51,9 @@ final class Machine extends Instance {
     /** The rows in the log up to {@link #shownLsn}. Only the difference between a primary and its standby has a meaning. */
     private long shownRows;
 
+    /** The time before which this standby receives no log, because it is changing to a new primary. */
+    long connectsAtNanos;
+
     private long diskFreeAt;
 
     private boolean acknowledged;
@@ -194,7 +197,7 @@ final class Machine extends Instance {
 
     /** Returns true if this database runs and exchanges messages with another machine. */
     boolean streamsFrom(Machine primary) {
-        return running && !paused() && world.reachable(this, primary) && world.reachable(primary, this);
+        return running && !paused() && now() >= connectsAtNanos && world.reachable(this, primary) && world.reachable(primary, this);
     }
 
     boolean fenced() {
@@ -273,7 +276,7 @@ final class Machine extends Instance {
 
     /** Takes in entries of the primary; as far as they follow on those that are here they go to the disk, and are shown. */
     void onShipped(Machine from, int ofTimeline, List<Redo> entries) {
-        if (state != MachineUse.STANDBY || ofTimeline != timeline || !running) {
+        if (state != MachineUse.STANDBY || ofTimeline != timeline || !running || now() < connectsAtNanos) {
             return;
         }
         long last = Math.max(lastLsn, onDisk);

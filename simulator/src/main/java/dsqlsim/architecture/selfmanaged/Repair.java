@@ -90,7 +90,8 @@ final class Repair {
                 deadline = Math.min(deadline, stepEnds + config.copyNanos());
             }
         }
-        if (agents != null && agents.isActing()) {
+        boolean connecting = site.standbys.stream().anyMatch(each -> each.connectsAtNanos > 0 && each.now() - each.connectsAtNanos < config.resend);
+        if (connecting || (agents != null && agents.isActing())) {
             deadline = desk.world().now();
         }
         return new Outlook(down, false, deadline);

@@ -21,6 +21,7 @@ final class SelfManagedConfig {
     final boolean strict;
 
     final long resend;
+    final long followTime;
     /** Null unless failover is automatic. */
     final AgentConfig agents;
 
@@ -51,6 +52,7 @@ final class SelfManagedConfig {
         boolean standby = !settings.text("self-managed.standby").equals("none");
         standbys = standby ? (int) settings.number("self-managed.standbys") : 0;
         synchronous = settings.text("self-managed.standby").equals("sync");
+        followTime = settings.nanos("self-managed.follow-time");
         resend = settings.nanos("self-managed.resend-after");
         boolean automatic = settings.text("self-managed.failover").equals("automatic") && standby;
         strict = synchronous && (!automatic || settings.on("self-managed.sync-strict"));

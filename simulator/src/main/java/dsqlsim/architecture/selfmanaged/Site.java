@@ -94,6 +94,7 @@ final class Site {
             each.retire();
             if (follows) {
                 addStandby(each);
+                each.connectsAtNanos = each.now() + config.followTime;
             }
         }
         World world = successor.world();
