@@ -55,6 +55,7 @@ class MechanismTest {
     @ValueSource(
             strings = {
                 "storage-away",
+                "slow-distant-peer",
                 "partition-splits",
                 "late-partition-maps",
                 "late-vote",

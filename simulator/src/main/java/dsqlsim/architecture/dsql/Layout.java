@@ -203,8 +203,7 @@ final class Layout {
     }
 
     private long delay(int fromRegion, int toRegion) {
-        Journal from = journals[0][fromRegion];
-        return from.world().nominalDelay(from, journals[0][toRegion]);
+        return known.nominalDelay(journals[0][fromRegion], journals[0][toRegion]);
     }
 
     private static Adjudicator first(Adjudicator[] all, int region, int zone) {

@@ -475,4 +475,9 @@ final class LocalKnowledge {
         }
         return archived;
     }
+
+    /** Returns the usual one-way delay between two nodes. It is part of the cluster's configuration. */
+    long nominalDelay(DsqlNode from, DsqlNode to) {
+        return from.world().nominalDelay(from, to);
+    }
 }
