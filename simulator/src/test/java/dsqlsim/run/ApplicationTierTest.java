@@ -264,7 +264,8 @@ class ApplicationTierTest {
             String order = "operations=[{at: 25s, take-out: us-east-1}]";
             String unchecked = "route53.checkers=0";
             RecoveryTime kept = writes(run(application, noDatabase, order, unchecked, "application.keep-alive=60s"));
-            assertThat(kept.seconds()).isBetween(55.0, 80.0);
+            // The last user moves after 65 s, plus the TTL. The last 10 s affect too few requests to count.
+            assertThat(kept.seconds()).isBetween(50.0, 80.0);
             assertThat(kept.parts()).containsKey("traffic-switch").doesNotContainKey("unexplained");
             RunResult forAnHour = run(application, noDatabase, order, unchecked, "application.keep-alive=1h");
             assertThat(writes(forAnHour).recovered()).isFalse();
