@@ -35,6 +35,7 @@ workload:
 faults:
   - {id: f1, at: 1500ms, for: 10500ms, region-outage: us-east-1}
 settings:
+  journal.peer-confirmation: off
   adjudicator.promise-interval: 10ms
   adjudicator.keepalive-interval: 50ms
   adjudicator.takeover-timeout: 1s

@@ -6,6 +6,7 @@ topology: {regions: [us-east-1, eu-west-1], witness: us-east-2, shards: 1, parti
 workload:
   - {name: virginia, region: us-east-1, arrivals: 200/s, transactions: {reads: 1, writes: 1}, timeout: 1s}
 settings:
+  journal.peer-confirmation: off
   adjudicator.leader-placement: eu-west-1
   adjudicator.promise-interval: 50ms
   membership.heartbeat: 100ms

@@ -36,6 +36,7 @@ workload:
 faults:
   - {id: f1, at: 1500ms, for: 10500ms, crash: {role: journal, region: eu-west-1, shard: 2}}
 settings:
+  journal.peer-confirmation: off
   adjudicator.promise-interval: 50ms
   adjudicator.keepalive-interval: 50ms
   adjudicator.takeover-timeout: 1s

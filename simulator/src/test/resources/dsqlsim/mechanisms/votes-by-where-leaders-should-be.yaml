@@ -302,3 +302,4 @@ workload:
     retry: {attempts: 3, base: 50ms, cap: 1s, jitter: none}
 faults:
   - {id: adjudicators, at: 10s, for: 8s, crash: {role: adjudicator, region: us-east-1, shard: 2}}
+settings: {journal.peer-confirmation: off}
