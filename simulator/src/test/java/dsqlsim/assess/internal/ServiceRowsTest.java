@@ -127,6 +127,31 @@ class ServiceRowsTest {
     }
 
     @Test
+    void aStoppedApplicationIsBackAfterItsTrafficSwitch() {
+        SystemFile system = system(GLOBAL, "timeout: 2s, application: {standby: us-east-2}", "region: {rto: 60s}", "");
+        Symptom symptom = symptom(system, "app-outage");
+        assertThat(symptom.trial().target().operations()).isEmpty();
+        assertThat(verdictWith(new FasterTrafficSwitch(), symptom)).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void aShorterKeepAliveMovesUsersAwayFromAFailedEndpoint() {
+        String topology = "{architecture: active-active-lww, regions: [us-east-1, us-east-2]}";
+        SystemFile system = system(topology, "timeout: 2s, application: {standby: us-east-2}", "region: {rto: 5m}", "");
+        assertThat(verdictWith(new ShorterKeepAlive(), symptom(system, "endpoint"))).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void eachRemedyOfAStrictPairLetsCommitsContinue() {
+        String topology = "{architecture: self-managed, regions: [us-east-1]}";
+        String strict = "self-managed.standby: sync, self-managed.failover: automatic";
+        Symptom symptom = symptom(system(topology, "timeout: 2s", "zone: {rto: 60s}", strict), "zone");
+        assertThat(new StandbyServer().propose(symptom))
+                .hasSize(3)
+                .allMatch(step -> verdictWith(any -> List.of(step), symptom) == Verdict.MET);
+    }
+
+    @Test
     void aFailoverReplacesASlowWriter() {
         String busy = "engine.capacity: 2, engine.statement-time: 40ms";
         Symptom symptom = symptom(system(ONE_REGION, "timeout: 3s", "infrastructure: {rto: 10m}", busy), "slow");

@@ -9,7 +9,6 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -104,7 +103,7 @@ class PatroniTest {
     }
 
     /** The drills of one fault. {@code restarts} holds the seconds that each restart of a crashed process took. */
-    private record Drilled(Timers timers, Replication replication, RealFault fault, List<RunResult> results, DoubleSummaryStatistics restarts) {}
+    private record Drilled(Timers timers, Replication replication, RealFault fault, List<RunResult> results, List<Double> restarts) {}
 
     private static List<Drilled> drill(Timers timers, Replication replication, RealFault... faults) throws Exception {
         List<Drilled> drilled = new ArrayList<>();
@@ -112,7 +111,7 @@ class PatroniTest {
             PatroniCluster cluster = new PatroniCluster(sandbox, timers, replication);
             for (RealFault fault : faults) {
                 List<RunResult> results = new ArrayList<>();
-                DoubleSummaryStatistics restarts = new DoubleSummaryStatistics();
+                List<Double> restarts = new ArrayList<>();
                 for (double position : LOOP_POSITIONS) {
                     results.add(measure(cluster, fault, position * timers.loopWait(), restarts));
                 }
@@ -172,20 +171,20 @@ class PatroniTest {
                 "self-managed.proxy-fall=" + timers.fall(),
                 "self-managed.proxy-rise=" + timers.rise());
         // Crash recovery depends on the disk and the load of this machine, so its time is an input.
-        Scenario scenario = drilled.restarts.getCount() == 0 ? stated : stated.assuming(
-                "self-managed.agent-restart-time",
-                String.format(Locale.ROOT, "uniform(%.3fs, %.3fs)", drilled.restarts.getMin(), drilled.restarts.getMax()));
+        List<Scenario> scenarios = drilled.restarts.isEmpty() ? List.of(stated) : drilled.restarts.stream()
+                .map(each -> stated.assuming("self-managed.agent-restart-time", Math.round(1000 * each) + "ms"))
+                .toList();
         double[] seconds = new double[SEEDS];
         Arrays.setAll(
                 seconds,
                 seed -> Drills.writeRto(
-                        Drills.simulate(scenario, seed + 1).faults().get(0)));
+                        Drills.simulate(scenarios.get(seed % scenarios.size()), seed + 1).faults().get(0)));
         Arrays.sort(seconds);
         return seconds;
     }
 
     /** Drills without {@code --inject}, so that the drill must find the outage. It ends once service has been back for a while. */
-    private static RunResult measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop, DoubleSummaryStatistics restarts) throws Exception {
+    private static RunResult measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop, List<Double> restarts) throws Exception {
         boolean ofStandby = fault == RealFault.STANDBY_LOSS || fault == RealFault.STANDBY_PAUSE;
         AtomicInteger goodSeconds = new AtomicInteger();
         List<ProcessHandle> paused = new ArrayList<>();
@@ -202,7 +201,7 @@ class PatroniTest {
                 }
                 case PROCESS_CRASH -> {
                     cluster.processes(false, false).forEach(ProcessHandle::destroyForcibly);
-                    restarts.accept(cluster.awaitRestart());
+                    restarts.add(cluster.awaitRestart());
                     System.out.println("Restart times: " + restarts);
                 }
                 case MACHINE_RETURN -> {
