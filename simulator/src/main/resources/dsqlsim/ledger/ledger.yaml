@@ -825,11 +825,11 @@ self-managed.sender-timeout:
   documented: <postgresql>
 
 self-managed.follow-time:
-  note: Time from a promotion until the remaining standby streams from the new primary.
+  note: Time from the election of a new primary until the remaining standby streams from it.
   duration: 5s
   ideal: 0ms
   plausible: 0s to 15s
-  inferred: <patroni-drills>; it equals PostgreSQL's wal_retrieve_retry_interval
+  inferred: <patroni-drills>; the first try finds no replication slot, and the next follows after wal_retrieve_retry_interval
 
 self-managed.resend-after:
   note: Time after which log records that the standby has not acknowledged are resent.

@@ -58,6 +58,7 @@ final class Agents {
     /** The primary's log position, in rows, that its agent stored with the last renewal. The standby's lag is measured from it. */
     private long publishedRows;
 
+    private long electedAtNanos;
     private long restartBeganNanos;
     private long switchoverDeadlineNanos;
 
@@ -243,6 +244,7 @@ final class Agents {
     private void campaign() {
         if (!store.held() && !election.isSet() && !promotion.isSet() && canTakeOver()) {
             holder = candidate();
+            electedAtNanos = world.now();
             store.renew();
             loop.set(loopNanos);
             promotion.set(sample(config.promoteTime, "promote"));
@@ -264,7 +266,7 @@ final class Agents {
         demotion.cancel();
         desk.tell(EventTypes.AGENT_PROMOTED, holder);
         desk.tell(EventTypes.STANDBY_PROMOTED, holder);
-        site.makePrimary(holder, holder.onDisk());
+        site.makePrimary(holder, holder.onDisk(), electedAtNanos);
         former.removeIf(each -> each.state() != MachineUse.SPARE);
         if (synchronous != null) {
             synchronous.forget(holder);

@@ -236,7 +236,7 @@ final class Repair {
     }
 
     private void takeOver(Machine successor, long lsn) {
-        site.makePrimary(successor, lsn);
+        site.makePrimary(successor, lsn, successor.now());
         if (agents != null) {
             agents.onOperatorTakeover();
         }

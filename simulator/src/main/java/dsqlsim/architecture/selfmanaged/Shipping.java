@@ -107,7 +107,7 @@ final class Shipping {
         void add(Redo redo) {
             unconfirmed.add(redo);
             send(List.of(redo));
-            resend.ensure(from.own.resend);
+            resend.ensure(to.connectsAtNanos > from.now() ? to.connectsAtNanos - from.now() : from.own.resend);
         }
 
         void sendAgain() {

@@ -80,7 +80,7 @@ final class Site {
     }
 
     /** Makes a machine the primary, on a new timeline that branches off at a log position. The old primary's data no longer counts. */
-    void makePrimary(Machine successor, long lsn) {
+    void makePrimary(Machine successor, long lsn, long electedAtNanos) {
         int timeline = timelines.begin(successor.timeline(), lsn);
         if (primary != successor) {
             primary.retire();
@@ -94,7 +94,7 @@ final class Site {
             each.retire();
             if (follows) {
                 addStandby(each);
-                each.connectsAtNanos = each.now() + config.followTime;
+                each.connectsAtNanos = electedAtNanos + config.followTime;
             }
         }
         World world = successor.world();
