@@ -23,7 +23,7 @@ workload:
     arrivals: 40/s
     timeout: 2s
     retry: {attempts: 4, base: 100ms, cap: 1s}
-    application: {standby: us-east-2, switch: dns}  # a full second copy, behind DNS failover
+    application: {standby: us-east-2, switch: accelerator}  # a full second copy, behind Global Accelerator
     routing: {failover: [us-east-2]}  # the application can also use Ohio's endpoint
     transactions:
       - name: browse
