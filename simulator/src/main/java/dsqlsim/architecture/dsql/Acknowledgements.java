@@ -100,9 +100,8 @@ final class Acknowledgements {
         self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
         noteFirst();
         Committed outcome = new Committed(pending.entry.timestamp, pending.entry.sequence);
-        Journal peer = leader.followers().distantPeer();
-        // A resent request is answered directly, so a failed peer delays a commit by one timeout at most.
-        if (peer != null && request.request.host().region == self.region && request.round <= request.tryNumber) {
+        Journal peer = leader.followers().distantPeer(request.round > request.tryNumber);
+        if (peer != null && request.request.host().region == self.region) {
             world.send(self, peer, new PeerConfirmation(request, leader.epoch(), outcome));
         } else {
             leader.certifier().reply(request, outcome);

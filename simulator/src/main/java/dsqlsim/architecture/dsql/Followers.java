@@ -261,13 +261,17 @@ final class Followers {
         return head;
     }
 
-    /** Returns the other peer's replica if the usual quorum leaves it out. Returns null otherwise, and while it does not answer. */
-    Journal distantPeer() {
+    /**
+     * Returns the other peer's replica if it must confirm a commit, and otherwise null. A silent replica is awaited for as long as an
+     * eviction takes. One that answers but lags delays a commit only until that is resent.
+     */
+    Journal distantPeer(boolean resent) {
         if (!besideWitness) {
             return null;
         }
         FollowerProgress peer = progress[1 - self.region];
-        return counts(peer) && answers(peer) && answers(progress[Layout.third(0, 1)]) ? peer.replica : null;
+        boolean awaited = answers(peer) ? !resent : peer.adopted() && world.now() - peer.repliedAt() < config.detect;
+        return counts(peer) && awaited && answers(progress[Layout.third(0, 1)]) ? peer.replica : null;
     }
 
     private boolean answers(FollowerProgress follower) {
