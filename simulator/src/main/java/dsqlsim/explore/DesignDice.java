@@ -83,6 +83,7 @@ final class DesignDice {
         }
         if (family != Family.ACTIVE_ACTIVE) {
             perhaps("engine.isolation", "repeatable-read");
+            perhaps("engine.connect-cpu", "0ms", "20ms");
             perhaps("engine.deadlock-timeout", "50ms", "200ms");
         }
     }
@@ -103,15 +104,24 @@ final class DesignDice {
         set("aurora.old-blue-time", "0ms", "300ms");
         perhaps("aurora.readers", "0", "2", "4");
         perhaps("aurora.driver", "wrapper");
+        perhaps("aurora.standby-reads", "off");
         perhaps("aurora.reader-restart", "secondary-regions", "all");
         perhaps("aurora-global.db-rpo", "20s");
         perhaps("aurora-global.write-forwarding", "session", "global");
+        if (settings.containsKey("aurora-global.write-forwarding")) { // Otherwise a secondary's writes would rightly fail.
+            perhaps("aurora-global.endpoint", "regional");
+        }
     }
 
     private void selfManaged() {
         set("self-managed.standby", "none", "async", "sync");
         set("self-managed.failover", "manual", "automatic");
         set("self-managed.failover-after", "500ms", "2s");
+        set("self-managed.timer-limits", "off");
+        set("self-managed.standbys", "1", "2");
+        set("self-managed.sync-strict", "on", "off");
+        set("self-managed.sender-timeout", "300ms", "3s");
+        set("self-managed.follow-time", "0ms", "300ms");
         set("self-managed.promote-time", "200ms");
         set("self-managed.proxy", "on", "on", "off");
         set("self-managed.proxy-interval", "100ms", "300ms");

@@ -84,6 +84,7 @@ public record Target(String region, String zone, String role, int shard, int pic
     boolean means(Node node, RunningSystem system) {
         boolean plays = role == null
                 || Roles.AROUND.contains(role) && node.role.equals(role)
+                || (Roles.APPLICATION.equals(role) && node.role.equals(FaultyLinks.CLIENT) && node.failsWithPlace())
                 || system.deployment().plays(node, role);
         return contains(node, system.world().geography()) && plays && (shard < 0 || shard == node.shard);
     }

@@ -456,7 +456,7 @@ adjudicator.lease-on-promises:
   choice: on, off
 
 adjudicator.leader-placement:
-  note: Location of the leaders. 'spread' distributes the shards over the full regions; a region name puts all leaders there.
+  note: Location of the leaders. 'spread' distributes the shards over the full regions, unless journal.peer-confirmation applies; a region name puts all leaders there.
   region: spread
   or: spread
   inferred: both regions show the same commit latency in the paper's figure 6
@@ -530,6 +530,12 @@ journal.head:
   note: "Location of a journal's head: next to its leader (hypothesis H1) or in the nearest other region (H2)."
   choice: leader, remote
   inferred: both fit the paper's p99; its figure 4 shows remote heads
+
+journal.peer-confirmation:
+  note: Applies if the witness is nearer to a peer than the other peer is. The peer nearest to the witness then leads all shards, and its own clients get their acknowledgements by way of the other peer.
+  choice: on, off
+  ideal: off
+  inferred: three reports of 80 to 93 ms for writes in Virginia and Oregon (github.com/gkoufie1/aws-dr-proven-rto-rpo, marcbowes/riv26-codetalk, eranmaha/loki-examples)
 
 journal.catch-up-rate:
   note: Speed at which a returning replica replays missed entries, relative to the rate at which they were written.
@@ -741,6 +747,13 @@ engine.connect-time:
   ideal: 0ms
   plausible: 2ms to 200ms
 
+engine.connect-cpu:
+  note: The part of engine.connect-time, at most, that occupies a processor. Statements and other new connections queue behind it.
+  duration: 12ms
+  ideal: 0ms
+  plausible: 2ms to 20ms
+  inferred: pgbench -C on PostgreSQL 15 on a busy machine cost 11.5 to 12.8 ms with TLS and SCRAM, and 8 to 9.4 ms without
+
 engine.max-connections:
   note: Maximum number of open connections per instance.
   number: 5000
@@ -791,9 +804,32 @@ self-managed.restart-time:
   plausible: 1s to 30m
 
 self-managed.standby:
-  note: Replication to a standby in another zone. With 'sync', commits wait for the standby's disk and block while the standby is down.
+  note: Replication to a standby in another zone. With 'sync', commits wait for one standby's disk.
   choice: none, async, sync
   documented: <postgresql>, log-shipping standby servers
+
+self-managed.standbys:
+  note: Number of standbys, unless self-managed.standby is 'none'. Each needs a zone of its own.
+  number: 1
+  plausible: 1 to 2
+
+self-managed.sync-strict:
+  note: With 'on', synchronous commits wait while no standby is left (Patroni's synchronous_mode_strict). With 'off' and automatic failover, they continue without one (synchronous_mode).
+  choice: on, off
+  documented: Patroni documentation, replication modes
+
+self-managed.sender-timeout:
+  note: Time after which the primary ends the replication to a silent standby (wal_sender_timeout).
+  duration: 60s
+  plausible: 5s to 120s
+  documented: <postgresql>
+
+self-managed.follow-time:
+  note: Time from the election of a new primary until the remaining standby streams from it.
+  duration: 5s
+  ideal: 0ms
+  plausible: 0s to 15s
+  inferred: <patroni-drills>; the first try finds no replication slot, and the next follows after wal_retrieve_retry_interval
 
 self-managed.resend-after:
   note: Time after which log records that the standby has not acknowledged are resent.
@@ -811,7 +847,7 @@ self-managed.failover-after:
   documented: <patroni>
 
 self-managed.loop-wait:
-  note: Interval at which an agent renews the lease and restarts a crashed database (loop_wait). At most half the lease is used.
+  note: Interval at which an agent renews the lease and restarts a crashed database (loop_wait).
   duration: 10s
   plausible: 2s to 15s
   documented: <patroni>
@@ -821,6 +857,11 @@ self-managed.retry-timeout:
   duration: 10s
   plausible: 3s to 20s
   documented: <patroni>
+
+self-managed.timer-limits:
+  note: Applies Patroni's limits to failover-after (at least 20 s), loop-wait (1 s) and retry-timeout (3 s). One loop and two retry timeouts must fit into the lease. Use 'off' for older versions and other agents.
+  choice: on, off
+  documented: Patroni 3.2, dynamic configuration
 
 self-managed.start-timeout:
   note: Time that a crashed primary may take to restart before its agent releases the lease (primary_start_timeout).
@@ -1164,6 +1205,11 @@ aurora.readers:
   plausible: 0 to 15
   documented: "<aurora-guide>: up to 15"
 
+aurora.standby-reads:
+  note: With 'off', the readers of aurora-multi-az accept no connections until they are promoted, like the standby of an RDS Multi-AZ instance.
+  choice: on, off
+  documented: Amazon RDS user guide, Multi-AZ DB instance deployments
+
 aurora.reader-tiers:
   note: Promotion tiers of the readers, in order. The lowest tier is promoted first, and the largest instance breaks ties.
   choice: rising, equal, falling
@@ -1465,6 +1511,11 @@ aurora-global.dns-update:
   plausible: 1s to 30s
   engineer: <talk>
 
+aurora-global.endpoint:
+  note: Endpoint through which clients write. The global writer endpoint follows the primary region. A regional cluster endpoint takes no writes while its region is a secondary, unless it forwards them.
+  choice: global, regional
+  documented: <aurora-guide>, connecting to a global database
+
 aurora-global.write-forwarding:
   note: "Whether secondaries forward writes to the primary, and what their reads wait for: nothing (eventual), the session's own writes (session), or all earlier commits (global)."
   choice: off, eventual, session, global
@@ -1488,11 +1539,18 @@ connections.wait:
   documented: "HikariCP README: connectionTimeout, 30 seconds"
 
 application.health-check:
-  note: Time from the failure of a zone's application instances until the load balancer stops using them.
+  note: Time from the failure of a zone's application instances until the load balancer stops using them. An accelerator's own checks follow this time.
   distribution: uniform(35s, 65s)
   ideal: 0ms
   plausible: 7s to 120s
   inferred: "the defaults of an Application Load Balancer: two failed checks, 30 s apart, with a timeout of 5 s"
+
+application.keep-alive:
+  note: Lifetime of a user's connection to the application. While the old region answers, a user follows a traffic switch only with the next connection. Use 0s for a probe that connects for each request.
+  duration: 1h
+  ideal: 0ms
+  plausible: 0s to 1h
+  documented: "Application Load Balancer user guide: the HTTP client keepalive duration is 1 h by default, and at least 60 s"
 
 application.error-time:
   note: Time until a user sees the error of a request that no application instance takes. It paces closed loops, and is at least 1 ms.
@@ -1510,7 +1568,7 @@ routing.retry-home-after:
   plausible: 1s to 300s
 
 routing.dns-ttl:
-  note: Time for which clients cache a DNS answer.
+  note: Time for which clients cache a DNS answer. An alias record for a load balancer always has 60 s.
   duration: 60s
   plausible: 1s to 300s
   documented: "<route53>: 60 s or less with health checks"

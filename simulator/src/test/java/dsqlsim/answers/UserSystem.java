@@ -57,7 +57,7 @@ public final class UserSystem {
                 workload:
                 %s""".formatted(DURATION, choices.any("0s", "1s", "8s"), seed,
                 architecture.equals("active-active-lww") ? "snapshot" : choices.any("snapshot", "snapshot", "snapshot", "serializable"),
-                architecture, twoRegions ? HOME + ", " + OTHER : HOME, choices.any("1", "2"), QUICK_RECOVERY, design(),
+                architecture, twoRegions ? HOME + ", " + OTHER : HOME, choices.any("1", "2"), QUICK_RECOVERY, design() + choices.any("", ", application.keep-alive: 10s"),
                 new UserWorkloads(choices, architecture, twoRegions).text());
         fault = faults().featured();
     }
@@ -131,15 +131,18 @@ public final class UserSystem {
         if (architecture.equals("self-managed")) {
             String standby = choices.feature("standby", "none", "async", "sync");
             return "self-managed.data-size: 1MB, self-managed.standby: " + standby
+                    + choices.any("", ", self-managed.standbys: 2") + choices.any("", ", self-managed.sync-strict: off")
+                    + choices.sometimes("self-managed.timer-limits: off", "self-managed.sender-timeout: 10s", "self-managed.follow-time: 1s")
                     + (standby.equals("none") ? "" : choices.any("", ", self-managed.failover: automatic",
                             ", self-managed.failover: automatic, self-managed.proxy: off"));
         }
         String settings = "backup.data-size: 1MB";
         if (architecture.startsWith("aurora")) {
-            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy") + choices.sometimes("aurora.readers: 0", "aurora.readers: 2");
+            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy") + choices.sometimes("aurora.readers: 0", "aurora.readers: 2", "aurora.standby-reads: off", "engine.connect-cpu: 20ms");
         }
         if (architecture.equals("aurora-global")) {
             settings += ", aurora-global.write-forwarding: " + choices.feature("forwarding", "off", "session");
+            settings += choices.get("forwarding").equals("off") ? "" : choices.sometimes("aurora-global.endpoint: regional");
         }
         if (architecture.equals("active-active-lww")) {
             settings += ", active-active-lww.write-quorum: " + choices.any("1", "2");

@@ -30,7 +30,7 @@ class ApplicationTierTest {
             topology: {architecture: aurora-multi-az, regions: [us-east-2, us-east-1]}
             workload:
               - {name: web, region: us-east-1, arrivals: 20/s, transactions: {reads: 1, writes: 1}, timeout: 2s}
-            settings: {route53.interval: 5s, routing.dns-ttl: 10s}
+            settings: {route53.interval: 5s, routing.dns-ttl: 10s, application.keep-alive: 0s, application.health-check: 8s}
             faults: [{id: lost, at: 20s, region-outage: us-east-1}]
             """;
     private static final List<String> SWITCHES = List.of("dns", "accelerator", "operator");
@@ -126,7 +126,7 @@ class ApplicationTierTest {
             latest += databaseWork + 3;
         }
         int effectiveTtl = kind.equals("accelerator") ? 0 : ttl;
-        double afterDetection = decision + Math.max(effectiveTtl, scaleUp);
+        double afterDetection = decision + (kind.equals("accelerator") ? 8 : 0) + Math.max(effectiveTtl, scaleUp);
         // At 20 requests per second, the first and the last user move within this time of the ends of the TTL.
         double sampling = 1 + Math.sqrt(effectiveTtl);
         ServiceRecovery figures = figures(result);
@@ -254,6 +254,62 @@ class ApplicationTierTest {
         assertThat(figures(run("{standby: us-east-2, probe: shallow}", endpoint))
                         .service())
                 .isNull();
+    }
+
+    @Test
+    void openConnectionsStayOnlyWhileTheOldApplicationAnswers() throws InvalidScenario {
+        String noDatabase = "faults=[{at: 20s, partition: {between: [[us-east-1], [us-east-2]]}}]";
+        for (String kind : List.of("dns", "accelerator")) {
+            String application = "{standby: us-east-2, switch: " + kind + "}";
+            String order = "operations=[{at: 25s, take-out: us-east-1}]";
+            String unchecked = "route53.checkers=0";
+            RecoveryTime kept = writes(run(application, noDatabase, order, unchecked, "application.keep-alive=60s"));
+            // The last user moves after 65 s, plus the TTL. The last 10 s affect too few requests to count.
+            assertThat(kept.seconds()).isBetween(50.0, 80.0);
+            assertThat(kept.parts()).containsKey("traffic-switch").doesNotContainKey("unexplained");
+            RunResult forAnHour = run(application, noDatabase, order, unchecked, "application.keep-alive=1h");
+            assertThat(writes(forAnHour).recovered()).isFalse();
+            assertThat(forAnHour.warnings()).anyMatch(each -> each.contains("application.keep-alive"));
+            assertThat(writes(run(application, "application.keep-alive=1h")).seconds()).isEqualTo(writes(run(application)).seconds());
+        }
+    }
+
+    @Test
+    void aFaultCanStopTheApplicationAlone() throws InvalidScenario {
+        String nodes = "{role: application, region: us-east-1}";
+        for (String fault : List.of("crash: " + nodes, "pause: " + nodes, "partition: {isolate: [" + nodes + "]}")) {
+            String[] drill = {"duration=80s", "topology.regions=[us-east-1, us-east-2]", "faults=[{at: 20s, " + fault + "}]"};
+            ServiceRecovery figures = figures(run("{standby: us-east-2}", drill));
+            assertThat(figures.service()).as(fault).isBetween(15.0, 32.0);
+            assertThat(figures.database()).as(fault).isZero();
+            assertThat(figures(run("{standby: none}", drill)).service()).as(fault).isNull();
+        }
+    }
+
+    @Test
+    void aScaleUpBeforeTheSwitchAddsToTheTtlButSparesAPlannedMove() throws InvalidScenario {
+        String overlapping = "{standby: us-east-2, capacity: 25%, scale-up: 40s}";
+        String first = overlapping.replace("}", ", scale-first: true}");
+        assertThat(writes(run(first)).seconds() - writes(run(overlapping)).seconds()).isCloseTo(10, within(3.0));
+        RunResult planned = run(first, "faults=[]", "operations=[{at: 20s, take-out: us-east-1}]");
+        assertThat(Told.at(planned, "traffic-switched")).isEqualTo(70);
+        assertThat(planned.metrics().get("availability")).isEqualTo(1);
+        assertThatThrownBy(() -> read("{standby: us-east-2, capacity: 0%, scale-first: true}")).hasMessageContaining("'scale-up'");
+    }
+
+    @Test
+    void aRegionalEndpointTakesNoWritesFromTheSwitchoverUntilTheUsersMove() throws InvalidScenario {
+        for (String driver : List.of("dns", "wrapper", "proxy")) {
+            RunResult result = run(
+                    "{standby: us-east-2, switch: operator}",
+                    "topology={architecture: aurora-global, regions: [us-east-1, us-east-2]}",
+                    "aurora.driver=" + driver,
+                    "aurora-global.endpoint=regional",
+                    "aurora-global.switchover-time=5s",
+                    "faults=[{at: 20s, switchover: {to: us-east-2, decision-time: 0s}}]",
+                    "operations=[{at: 80s, take-out: us-east-1}]");
+            assertThat(writes(result).seconds()).as(driver).isBetween(62.0, 80.0);
+        }
     }
 
     @Test

@@ -21,6 +21,7 @@ final class AuroraConfig {
     final long storageResend;
     final Distribution segmentRepair;
     final int readers;
+    final boolean standbyReads;
     final String readerTiers;
     final String readerSizes;
     final Distribution readerLag;
@@ -62,6 +63,7 @@ final class AuroraConfig {
     final long dbRpo;
     final boolean dbRpoEverywhere;
     final boolean headless;
+    final boolean regionalEndpoints;
     final Distribution failoverTime;
     final Distribution fenceTime;
     final long fenceWait;
@@ -79,6 +81,7 @@ final class AuroraConfig {
         storageResend = settings.nanos("aurora.storage-resend");
         segmentRepair = settings.distribution("aurora.segment-repair");
         readers = (int) Math.min(15, settings.number("aurora.readers"));
+        standbyReads = settings.on("aurora.standby-reads");
         readerTiers = settings.text("aurora.reader-tiers");
         readerSizes = settings.text("aurora.reader-sizes");
         readerLag = settings.distribution("aurora.reader-lag");
@@ -117,6 +120,7 @@ final class AuroraConfig {
         dbRpo = settings.nanos("aurora-global.db-rpo");
         dbRpoEverywhere = settings.text("aurora-global.db-rpo-in").equals("all-regions");
         headless = settings.on("aurora-global.headless");
+        regionalEndpoints = settings.text("aurora-global.endpoint").equals("regional");
         failoverTime = settings.distribution("aurora-global.failover-time");
         fenceTime = settings.distribution("aurora-global.fence-time");
         fenceWait = settings.nanos("aurora-global.fence-wait");

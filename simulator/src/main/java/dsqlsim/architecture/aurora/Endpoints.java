@@ -101,6 +101,10 @@ final class Endpoints implements Directory {
         // A secondary region takes no writes. Its clients use the global writer endpoint, and share the faults of the
         // writer's region.
         DbInstance writer = writer(site);
+        if (config.regionalEndpoints && writer.region != near.region) {
+            connection.servingRegion = near.region;
+            return near.control.writer() != null ? near.control.writer() : reader(near, connection);
+        }
         connection.servingRegion = writer.region;
         if (findsNoCluster(site)) {
             return null;
@@ -195,6 +199,6 @@ final class Endpoints implements Directory {
     }
 
     private static boolean readable(AuroraCluster cluster, DbInstance each) {
-        return each.state() == DbInstance.InstanceState.READER && cluster.control.offers(each);
+        return each.state() == DbInstance.InstanceState.READER && cluster.readersServe() && cluster.control.offers(each);
     }
 }

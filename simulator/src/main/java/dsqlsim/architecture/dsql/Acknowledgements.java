@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.dsql.CommitMessages.Certify;
+import dsqlsim.architecture.dsql.CommitMessages.PeerConfirmation;
 import dsqlsim.architecture.dsql.CommitOutcome.Committed;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Timer;
@@ -98,7 +99,13 @@ final class Acknowledgements {
         boolean past = pending.entry.timestamp < world.now();
         self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
         noteFirst();
-        leader.certifier().reply(request, new Committed(pending.entry.timestamp, pending.entry.sequence));
+        Committed outcome = new Committed(pending.entry.timestamp, pending.entry.sequence);
+        Journal peer = leader.followers().distantPeer(request.round > request.tryNumber);
+        if (peer != null && request.request.host().region == self.region) {
+            world.send(self, peer, new PeerConfirmation(request, leader.epoch(), outcome));
+        } else {
+            leader.certifier().reply(request, outcome);
+        }
     }
 
     private void noteFirst() {

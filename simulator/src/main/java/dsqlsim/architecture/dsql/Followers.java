@@ -20,6 +20,7 @@ final class Followers {
     private long followedTogether = -1;
 
     private final long[] scratch;
+    private final boolean besideWitness;
 
     /** {@code answerIn} is the duration of the election. The first replies may take as long. */
     Followers(Adjudicator self, Journal[] members, long answerIn) {
@@ -27,6 +28,7 @@ final class Followers {
         this.world = self.world();
         this.config = self.config();
         this.members = members;
+        besideWitness = self.layout().peerBesideWitness() == self.region;
         progress = new FollowerProgress[members.length];
         for (int i = 0; i < members.length; i++) {
             progress[i] = new FollowerProgress(members[i], world.now() + answerIn);
@@ -257,6 +259,19 @@ final class Followers {
             }
         }
         return head;
+    }
+
+    /**
+     * Returns the other peer's replica if it must confirm a commit, and otherwise null. A silent replica is awaited for as long as an
+     * eviction takes. One that answers but lags delays a commit only until that is resent.
+     */
+    Journal distantPeer(boolean resent) {
+        if (!besideWitness) {
+            return null;
+        }
+        FollowerProgress peer = progress[1 - self.region];
+        boolean awaited = answers(peer) ? !resent : peer.adopted() && world.now() - peer.repliedAt() < config.detect;
+        return counts(peer) && awaited && answers(progress[Layout.third(0, 1)]) ? peer.replica : null;
     }
 
     private boolean answers(FollowerProgress follower) {

@@ -51,6 +51,9 @@ final class Machine extends Instance {
     /** The rows in the log up to {@link #shownLsn}. Only the difference between a primary and its standby has a meaning. */
     private long shownRows;
 
+    /** The time before which this standby receives no log, because it is changing to a new primary. */
+    long connectsAtNanos;
+
     private long diskFreeAt;
 
     private boolean acknowledged;
@@ -132,7 +135,7 @@ final class Machine extends Instance {
         take(primary.timeline, primary.rows.copy(), primary.shownLsn, primary.shown);
         shownRows = primary.shownRows;
         state = MachineUse.STANDBY;
-        primary.shipping.to(this, onDisk);
+        primary.shipping.to(this, primary.logged.stream().filter(each -> each.lsn <= primary.onDisk).toList());
     }
 
     /** Has what a backup has, and is still nobody's primary. */
@@ -192,6 +195,11 @@ final class Machine extends Instance {
         acknowledged = false;
     }
 
+    /** Returns true if this database runs and exchanges messages with another machine. */
+    boolean streamsFrom(Machine primary) {
+        return running && !paused() && now() >= connectsAtNanos && world.reachable(this, primary) && world.reachable(primary, this);
+    }
+
     boolean fenced() {
         return fenced;
     }
@@ -246,7 +254,7 @@ final class Machine extends Instance {
 
     /** Shows what is durable by now. */
     void advance() {
-        long durable = own.synchronous ? Math.min(onDisk, shipping.confirmed(onDisk)) : onDisk;
+        long durable = Math.min(onDisk, shipping.confirmed());
         while (!logged.isEmpty() && logged.peek().lsn <= durable) {
             Redo redo = logged.poll();
             shown = redo.timestamp;
@@ -268,7 +276,7 @@ final class Machine extends Instance {
 
     /** Takes in entries of the primary; as far as they follow on those that are here they go to the disk, and are shown. */
     void onShipped(Machine from, int ofTimeline, List<Redo> entries) {
-        if (state != MachineUse.STANDBY || ofTimeline != timeline || !running) {
+        if (state != MachineUse.STANDBY || ofTimeline != timeline || !running || now() < connectsAtNanos) {
             return;
         }
         long last = Math.max(lastLsn, onDisk);

@@ -7,6 +7,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Roles;
 import dsqlsim.run.ShortRun;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -64,6 +65,7 @@ final class StandardFailures {
         addRegions();
         addEveryday(EverydayFailures.FAILBACK, Disruption.REGION, everyday.failbacks());
         addEndpoints();
+        addApplications();
         addEveryday(EverydayFailures.SURGE, Disruption.APPLICATION, List.of(everyday.surge()));
         addEveryday(EverydayFailures.MIGRATION, Disruption.APPLICATION, List.of(everyday.migration()));
         addMistake();
@@ -242,6 +244,23 @@ private boolean hasServer(String role, String region) {
         }
         // The operator of a self-managed database replaces only a failed machine, so no design could pass this row.
         add("endpoint", Disruption.REGION, system.architecture().selfOperated() ? List.of() : targets, targets.get(0));
+    }
+
+    /** Adds the usual regional drill: an application with a standby stops, and the database keeps running. */
+    private void addApplications() {
+        List<FailureTarget> targets = new ArrayList<>();
+        for (String region : occupiedRegions()) {
+            if (system.scenario().workloads().stream()
+                    .anyMatch(each -> each.hosted() && each.region().equals(region) && each.application().standby() != null)) {
+                YamlMap fault = writer.fault("app-outage", "crash", new YamlMap().put("role", Roles.APPLICATION).put("region", region));
+                // With regional endpoints, the standby cannot write until an operator has moved the database too.
+                boolean movesDatabase = system.is(Family.AURORA) && system.servingRegions().size() > 1
+                        && system.settings().text("aurora-global.endpoint").equals("regional");
+                Fault seen = writer.parsed(movesDatabase ? writer.fault("app-outage", "region-outage", region) : fault);
+                targets.add(writer.target("application in " + region + " stopped", fault, seen));
+            }
+        }
+        addEveryday("app-outage", Disruption.REGION, targets);
     }
 
     private boolean usesInNormalOperation(WorkloadSpec workload, String region) {
