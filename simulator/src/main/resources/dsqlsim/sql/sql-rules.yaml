@@ -20,6 +20,8 @@
 # all:       false if the name "all" does not include the rule.
 # The session enforces the rules that have no match or query. The SQLSTATE 00000 marks a rule that changes a result.
 # Rules with the source dsqlsim are limits of dsqlsim, not of DSQL. They come last and cannot be turned off.
+# The date of the newest release note of DSQL that the rules include.
+as-of: "2026-12-18"
 sources:
   guide:
     name: the Aurora DSQL User Guide of November 2026, docs.aws.amazon.com/aurora-dsql/latest/userguide
@@ -42,6 +44,9 @@ sources:
   savepoints:
     name: docs.aws.amazon.com/aurora-dsql/latest/userguide/savepoint-syntax-support.html
     checked: "2026-12-25"
+  triggers:
+    name: the features that docs.aws.amazon.com/aurora-dsql/latest/userguide/working-with-triggers.html lists (the SQLSTATE is assumed)
+    checked: "2026-12-28"
   dsqlsim:
     name: a limit of dsqlsim, not of DSQL
     checked: "2026-12-25"
@@ -369,23 +374,19 @@ rules:
       (?<name>xx00[012]|58030|internal_error|data_corrupted|index_corrupted|io_error)'? (;|,|using )"
     source: guide
   # ---- objects
+  # DSQL has had triggers on INSERT, UPDATE and DELETE since 2026-12-18. This rule covers the remaining kinds.
   - id: triggers
     sqlstate: "0A000"
-    message: CREATE TRIGGER not supported
-    match: '^create( or replace)?( constraint| event)? trigger '
-    source: recordings
-  - id: triggers
-    sqlstate: "0A000"
-    message: triggers are not supported
+    message: only triggers on INSERT, UPDATE and DELETE are supported
     text: own
-    match: '^(alter trigger|drop trigger(?! if exists \S+ on )) '
-    source: lint
+    match: '^((create|alter|drop) event trigger|create( or replace)? trigger \S+ (before|after) (((?!on )\S+ )*?or )?truncate) '
+    source: triggers
   - id: triggers
     sqlstate: "0A000"
-    message: unsupported ALTER TABLE {NAME} TRIGGER statement
+    message: unsupported ALTER TABLE ENABLE {NAME} TRIGGER statement
     text: own
     part: action
-    match: '^(?<name>enable|disable)( always| replica)? trigger (?!(all|user) )'
+    match: '^enable (?<name>always|replica) trigger '
     source: lint
   - id: temporary-tables
     sqlstate: "0A000"
@@ -516,12 +517,11 @@ rules:
     text: own
     match: "^(?<name>(create( or replace)?|alter|drop|comment on) (access method|aggregate|cast|collation|(default )?conversion\
       |database|foreign data wrapper|function|index|language|large object|operator|owned|procedure|routine|rule|server\
-      |text search|transform|trigger|type|user mapping(?= (for|if) ))) "
+      |text search|transform|type|user mapping(?= (for|if) ))) "
     allow:
       - '(create( or replace)?|drop|comment on) (function|procedure|routine|index) '
       - 'alter (function|procedure|routine) .* (owner to|rename to|set schema|depends on) '
       - 'alter index .* rename to '
-      - 'drop trigger if exists '
     source: guide
   - id: statements
     sqlstate: "0A000"
@@ -766,7 +766,7 @@ rules:
       - 'alter constraint '
       - 'alter (column )?\S+ (set (default|storage|generated)|drop|add generated|restart) '
       - 'alter (column )?\S+ set (cache|cycle|increment|maxvalue|minvalue|no|start) '
-      - '(enable|disable) trigger (all|user) '
+      - '(enable|disable) trigger '
       - 'set schema '
     source: guide
   # ---- sizes and quotas
@@ -992,7 +992,7 @@ instead:
   select-wait-for-job: Use CALL sys.wait_for_job.
   plpgsql-exceptions: Handle the error in the application, or avoid it with ON CONFLICT.
   plpgsql-raise: Use RAISE NOTICE, or another error code.
-  triggers: Move the trigger's work into the application's transaction.
+  triggers: Use an ordinary trigger on INSERT, UPDATE or DELETE, or move the work into the application.
   temporary-tables: Use a WITH query, or an ordinary table with a session key.
   unlogged-tables: Use an ordinary table.
   partitions: Use one ordinary table. DSQL partitions it by its primary key.

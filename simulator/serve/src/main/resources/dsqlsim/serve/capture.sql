@@ -89,6 +89,7 @@ begin
   if changed is null then
     perform dsqlsim.patch_clock(true);
   end if;
+  perform dsqlsim.copy_trigger_functions();
   -- A client owns its tables, so it can drop or disable the engine's triggers.
   foreach tab in array array(select unnest(coalesce(changed, tables)) union (select unnest(tables) except
     select tgrelid from pg_trigger where tgname in ('dsqlsim_capture', 'dsqlsim_guard') and tgenabled = 'O'

@@ -21,6 +21,8 @@ begin
         (select string_agg(sibling.inhrelid::text, ',' order by sibling.inhrelid) from pg_inherits sibling
           where inhparent = c.oid or inhparent in (select inhparent from pg_inherits where inhrelid = c.oid)),
         (select string_agg(pg_get_indexdef(indexrelid), ',' order by indexrelid) from pg_index where indrelid = c.oid),
+        (select string_agg(concat(pg_get_triggerdef(t.oid), tgenabled), ',' order by tgname) from pg_trigger t
+          where tgrelid = c.oid and not tgisinternal),
         (select string_agg(conname || pg_get_constraintdef(k.oid) || array(select relid from pg_partition_tree(confrelid))::text,
             ',' order by conname, conrelid)
           from pg_constraint k where k.oid >= 16384 and c.oid in (conrelid, confrelid)))) end

@@ -143,6 +143,9 @@ class DifferentialTest {
                 if (random.nextInt(6) == 0) {
                     next.toggleTransaction();
                 }
+                if (random.nextInt(12) == 0 && next.inTransaction) {
+                    next.step("set constraints all " + (random.nextBoolean() ? "immediate" : "deferred"));
+                }
                 if (random.nextInt(20) == 0 && !next.inTransaction) {
                     next.compare(SETTINGS.get(random.nextInt(SETTINGS.size())));
                 }

@@ -33,7 +33,7 @@ class EngineScriptsTest {
     /** A normal build runs every second script of each file. */
     static List<SessionScript> scripts() throws IOException {
         List<SessionScript> scripts = new ArrayList<>();
-        for (String name : List.of("moves", "locks", "ddl", "keys", "state")) {
+        for (String name : List.of("moves", "locks", "ddl", "keys", "state", "triggers")) {
             List<SessionScript> all = SessionScript.readResource(name + ".txt");
             for (int i = 0; i < all.size(); i++) {
                 if (Campaign.includes(i % 2 == 0)) {

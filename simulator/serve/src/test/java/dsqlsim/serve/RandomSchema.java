@@ -64,6 +64,27 @@ final class RandomSchema {
             end $$;
             """;
 
+    private static final String TRIGGER_FUNCTIONS = """
+            create table fired (line text);
+            create function note() returns trigger language plpgsql as $$ begin
+              insert into fired values (concat_ws(' ', tg_name, tg_table_name, tg_when, tg_level, tg_op, tg_argv[0], old, new));
+              return case tg_op when 'DELETE' then old else new end; end $$;
+            create function count_changed() returns trigger language plpgsql as $$ begin
+              insert into fired select count(*) from changed; return null; end $$;
+            create function require_few() returns trigger language plpgsql as $$ declare n int; begin
+              execute 'select count(*) from ' || tg_relid::regclass into n;
+              if n = 4 then raise check_violation; end if; return null; end $$
+            """;
+
+    /** The names sort before and after that of the engine's own trigger. */
+    private static final List<String> TRIGGERS = List.of(
+            "trigger a before insert or update or delete on # for each row execute function note()",
+            "trigger b after insert or update or delete on # for each row execute function note('x')",
+            "trigger y after update on # referencing new table as changed execute function count_changed()",
+            "constraint trigger c after insert or update or delete on # initially deferred for each row execute function note(1)",
+            "constraint trigger x after insert or delete on # deferrable for each row execute function note()",
+            "constraint trigger z after insert on # initially deferred for each row execute function require_few()");
+
     private static final List<String> KEY_ACTIONS = List.of(
             "",
             "on delete cascade on update cascade",
@@ -86,6 +107,8 @@ final class RandomSchema {
         for (String name : shuffled(TABLE_NAMES).subList(0, 3)) {
             addTable(quoted(name));
         }
+        definitions.add(TRIGGER_FUNCTIONS);
+        tables.forEach(this::addTriggers);
         definitions.add("create view everything as " + everything());
     }
 
@@ -137,11 +160,17 @@ final class RandomSchema {
         tables.add(new RandomTable(name, columns, key));
     }
 
+    private void addTriggers(RandomTable table) {
+        for (String trigger : shuffled(TRIGGERS).subList(0, any(List.of(0, 0, 2, 4)))) {
+            definitions.add("create " + trigger.replace("#", table.name));
+        }
+    }
+
     /** A query for all rows of all tables. */
     String everything() {
         return tables.stream()
                 .map(table -> "select row(x.*)::text from " + table.name + " x")
-                .collect(joining(" union all "));
+                .collect(joining(" union all ", "select line from fired union all ", ""));
     }
 
     String query() {

@@ -51,6 +51,11 @@ public final class SqlEngine {
         default boolean defersKeys() {
             return false;
         }
+
+        /** The OIDs of the constraint triggers whose events the next statement must report instead of firing. */
+        default List<Long> deferredTriggers() {
+            return List.of();
+        }
     }
 
     /** A client's session in PostgreSQL, and what the engine has set up in it. */
@@ -247,7 +252,7 @@ public final class SqlEngine {
         }
         List<PgMessage> checks = new ArrayList<>(StatementExchange.guard(unusable));
         checks.addAll(after);
-        Evaluation result = new StatementExchange(backend, statement, reach).run(view, scope, messages, checks);
+        Evaluation result = new StatementExchange(backend, statement, reach, view.deferredTriggers()).run(view, scope, messages, checks);
         if (!result.isUndone()) {
             recordChanges(result, view, reach);
             recordLocks(result);

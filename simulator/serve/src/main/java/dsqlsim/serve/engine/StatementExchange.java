@@ -15,6 +15,7 @@ final class StatementExchange {
     private final ClientBackend backend;
     private final BoundStatement statement;
     private final StatementReach reach;
+    private final List<Long> deferredTriggers;
     private final List<PgMessage> prelude = new ArrayList<>();
     private final List<PgMessage> epilogue = new ArrayList<>();
     /** True if it runs in a transaction block. That forbids COMMIT in a routine, and lets deferred triggers fire before the epilogue. */
@@ -22,11 +23,12 @@ final class StatementExchange {
 
     private int statementsBefore;
 
-    StatementExchange(ClientBackend backend, BoundStatement statement, StatementReach reach) {
+    StatementExchange(ClientBackend backend, BoundStatement statement, StatementReach reach, List<Long> deferredTriggers) {
+        this.deferredTriggers = deferredTriggers;
         this.backend = backend;
         this.statement = statement;
         this.reach = reach;
-        block = statement.sql().mayEndTransactions() || reach.opensCursors() || reach.runsRoutine() && reach.locks();
+        block = statement.sql().mayEndTransactions() || !deferredTriggers.isEmpty() || reach.opensCursors() || reach.runsRoutine() && reach.locks();
     }
 
     /** The statement that fails if the transaction has used a table whose move failed. */
@@ -44,6 +46,10 @@ final class StatementExchange {
         }
         if (reach.runsRoutine() && reach.writes()) {
             epilogue.addAll(SqlBackend.statement("select dsqlsim.end_capture()"));
+        }
+        if (!deferredTriggers.isEmpty()) {
+            before(diversion(true));
+            epilogue.addAll(SqlBackend.statement(diversion(false)));
         }
         epilogue.addAll(after);
         if (block) {
@@ -82,6 +88,10 @@ final class StatementExchange {
         if (view.isReadOnly() && reach.usesSequences()) {
             before("select dsqlsim_set('transaction_read_only', 'on', true)");
         }
+    }
+
+    private String diversion(boolean diverted) {
+        return "select dsqlsim.divert_triggers('" + TextArrays.write(deferredTriggers) + "', " + diverted + ")";
     }
 
     private void before(String sql) {

@@ -24,6 +24,7 @@ final class EngineInstaller {
             "clock",
             "relations",
             "session",
+            "triggers",
             "drafts",
             "probes",
             "dialect",

@@ -7,6 +7,7 @@ import dsqlsim.serve.summary.UnknownCommit.TrueOutcome;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 
 /** Commits a session's transactions: it checks the limits and the catalog, applies aimed faults and records the outcome. */
 final class Committer {
@@ -18,6 +19,10 @@ final class Committer {
     private final ClusterLink link;
     private final Definitions definitions;
     private final DeferredKeys keys;
+
+    /** Fires all deferred triggers, and then continues. */
+    private final Consumer<Runnable> triggers;
+
     private final SchemaChanges.CatalogCache cache;
 
     Committer(
@@ -26,12 +31,14 @@ final class Committer {
             ClusterLink link,
             Definitions definitions,
             DeferredKeys keys,
+            Consumer<Runnable> triggers,
             SchemaChanges.CatalogCache cache) {
         this.cluster = cluster;
         this.session = session;
         this.link = link;
         this.definitions = definitions;
         this.keys = keys;
+        this.triggers = triggers;
         this.cache = cache;
     }
 
@@ -43,6 +50,10 @@ final class Committer {
             return;
         }
         link.requireYoung();
+        if (!transaction.events.isEmpty() && !cluster.schema.blocks(transaction)) {
+            triggers.accept(() -> commit(then));
+            return;
+        }
         cluster.limits.requireSizeAtMost(session.enforcer, cluster.byteLimit, transaction, session.backend());
         if (transaction.claimsRows() && cluster.schema.blocks(transaction)) {
             cache.refresh();

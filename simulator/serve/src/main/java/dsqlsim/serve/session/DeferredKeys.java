@@ -12,22 +12,28 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Checks deferrable foreign keys. PostgreSQL cannot defer them, because it commits after every statement. */
+/** Keeps the modes of deferrable constraints, and checks foreign keys. PostgreSQL cannot, because it commits after every statement. */
 final class DeferredKeys {
-    /** A foreign key from the table {@code child} to the table {@code parent}. */
-    record DeferrableKey(String name, long oid, long child, long parent, boolean initiallyDeferred) {
+    /** A foreign key from the table {@code child} to the table {@code parent}, or a trigger on {@code child} if it has a {@code function}. */
+    record DeferrableKey(String name, long oid, long child, long parent, boolean initiallyDeferred, @Nullable String function) {
         static List<DeferrableKey> readAll(SqlBackend backend) {
             return backend
                     .query(
-                            "select conname, oid, conrelid, confrelid, condeferred from dsqlsim.deferrable_keys() order by 2")
+                            "select conname, oid, conrelid, confrelid, condeferred, null from dsqlsim.deferrable_keys()"
+                                    + " union all select conname, k.oid, tgrelid, 0, condeferred, dsqlsim.quoted(proname)"
+                                    + " from dsqlsim.deferrable_triggers() join pg_constraint k on k.oid = tgconstraint"
+                                    + " join pg_proc p on p.oid = tgfoid order by 2")
                     .stream()
                     .map(row -> new DeferrableKey(
                             row.get(0),
                             Long.parseLong(row.get(1)),
                             Long.parseLong(row.get(2)),
                             Long.parseLong(row.get(3)),
-                            row.get(4).equals("t")))
+                            row.get(4).equals("t"),
+                            row.get(5)))
                     .toList();
         }
     }
@@ -56,6 +62,28 @@ final class DeferredKeys {
         if (!link.transaction().writes.isEmpty()) {
             checkWrites(keys(true));
         }
+    }
+
+    /** The constraint triggers on some tables that are now deferred. */
+    List<Long> deferredTriggersOn(Set<Long> tables) {
+        return keys(true).stream()
+                .filter(key -> key.function() != null && tables.contains(key.child()))
+                .map(DeferrableKey::oid)
+                .toList();
+    }
+
+    /** Returns true if SET CONSTRAINTS has made the trigger of an event immediate. */
+    boolean isImmediate(TriggerEvent event) {
+        return !link.transaction().deferred.getOrDefault(event.constraint(), true);
+    }
+
+    /** Returns a statement that names the functions of some events, and so has their reach. */
+    SqlStatement callOf(List<TriggerEvent> events) {
+        return SqlStatement.split(cluster.schema.deferrableKeys(backend.sql).stream()
+                        .filter(key -> events.stream().anyMatch(event -> event.constraint() == key.oid()))
+                        .map(key -> key.function() + "()")
+                        .collect(Collectors.joining(", ", "select ", "")))
+                .get(0);
     }
 
     /** Returns true if PostgreSQL alone gives SET CONSTRAINTS in a routine its whole effect. */
@@ -124,7 +152,7 @@ final class DeferredKeys {
 
     private void check(List<DeferrableKey> keys, List<RowChange> changes) {
         List<DeferrableKey> affected = keys.stream()
-                .filter(key -> changes.stream().anyMatch(change -> affects(change, key)))
+                .filter(key -> key.function() == null && changes.stream().anyMatch(change -> affects(change, key)))
                 .toList();
         if (affected.isEmpty()) {
             return;

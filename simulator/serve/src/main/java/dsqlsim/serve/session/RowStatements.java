@@ -1,8 +1,10 @@
 package dsqlsim.serve.session;
 
 import dsqlsim.serve.engine.Evaluation;
+import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.engine.SqlEngine.BoundStatement;
 import dsqlsim.serve.engine.SqlEngine.ClientBackend;
+import dsqlsim.serve.engine.TextArrays;
 import dsqlsim.serve.engine.internal.StatementReach;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlStatement;
@@ -37,6 +39,20 @@ final class RowStatements {
     }
 
     Evaluation run(SqlStatement sql, StatementReach reach, QueryPortal portal, List<PgMessage> messages) {
+        return run(new BoundStatement(sql, portal.query.types, portal.binding, reach.locks()), reach, messages);
+    }
+
+    /** Runs the events of deferred triggers. {@code call} stands for their functions. */
+    Evaluation fire(List<TriggerEvent> events, SqlStatement call, StatementReach reach) {
+        String calls = TextArrays.write(events.stream().map(TriggerEvent::call).toList());
+        return run(
+                new BoundStatement(call, new byte[0], new byte[0], reach.locks()),
+                reach,
+                SqlBackend.statement("select dsqlsim.fire_triggers($1)", calls));
+    }
+
+    private Evaluation run(BoundStatement bound, StatementReach reach, List<PgMessage> messages) {
+        SqlStatement sql = bound.sql();
         if (reach.computesSettingName() && block.status() == 'T') {
             enforcer.enforce("no-computed-settings");
         }
@@ -48,12 +64,17 @@ final class RowStatements {
         }
         SqlTransaction transaction = link.transaction();
         transaction.readOnly = block.isReadOnly();
-        BoundStatement bound = new BoundStatement(sql, portal.query.types, portal.binding, reach.locks());
+        transaction.deferredTriggers = reach.runsRoutine() && reach.writes() && !transaction.readOnly
+                ? keys.deferredTriggersOn(reach.tables())
+                : List.of();
         RoutineSettings watched = new RoutineSettings(backend.sql, settings, reach.settings());
         Evaluation result = cluster.engine.run(backend, transaction, bound, reach, messages, watched.observation());
         if (result.error != null && result.error.field('C').equals("2D000") && block.status() == 'I') {
             result.error = null;
             return ClusterErrors.checked(result, () -> enforcer.enforce("no-transaction-control-in-routines"));
+        }
+        if (result.error == null && !transaction.deferredTriggers.isEmpty()) {
+            transaction.events.addAll(TriggerEvent.takeFrom(result));
         }
         result.changes.forEach(change -> transaction.write(change, cluster.engine.catalog()));
         result.locked.forEach(slot -> {

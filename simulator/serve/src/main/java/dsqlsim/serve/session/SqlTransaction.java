@@ -35,6 +35,7 @@ final class SqlTransaction implements TransactionView {
             Map<RowSlot, RowImage> writes,
             Map<RowSlot, Verb> locks,
             Map<Long, Boolean> deferred,
+            List<TriggerEvent> events,
             int definitions,
             int channelCommands) {}
 
@@ -49,8 +50,14 @@ final class SqlTransaction implements TransactionView {
     final Map<RowSlot, RowImage> snapshot = new LinkedHashMap<>();
     /** Rows and unique keys that it holds exclusively or references. */
     private final Map<RowSlot, Verb> locks = new LinkedHashMap<>();
-    /** The modes that SET CONSTRAINTS has given to foreign keys, by OID. True stands for DEFERRED. */
+    /** The modes that SET CONSTRAINTS has given to constraints, by OID. True stands for DEFERRED. */
     final Map<Long, Boolean> deferred = new LinkedHashMap<>();
+
+    /** The events of deferred triggers that have not fired yet, with the oldest first. */
+    final List<TriggerEvent> events = new ArrayList<>();
+
+    /** The deferred triggers that the current statement can reach. */
+    List<Long> deferredTriggers = List.of();
     /** Its first DDL statement and all later changes. They take effect at COMMIT, after {@link #writes}. */
     final List<DraftStep> definitions = new ArrayList<>();
     /** The existing relations that its DDL changes. */
@@ -124,6 +131,11 @@ final class SqlTransaction implements TransactionView {
     @Override
     public boolean defersKeys() {
         return deferred.containsValue(true);
+    }
+
+    @Override
+    public List<Long> deferredTriggers() {
+        return deferredTriggers;
     }
 
     @Override
@@ -226,6 +238,7 @@ final class SqlTransaction implements TransactionView {
                 new LinkedHashMap<>(writes),
                 new LinkedHashMap<>(locks),
                 new LinkedHashMap<>(deferred),
+                List.copyOf(events),
                 definitions.size(),
                 channelCommands.size());
     }
@@ -237,6 +250,8 @@ final class SqlTransaction implements TransactionView {
         locks.putAll(saved.locks);
         deferred.clear();
         deferred.putAll(saved.deferred);
+        events.clear();
+        events.addAll(saved.events);
         definitions.subList(saved.definitions, definitions.size()).clear();
         channelCommands.subList(saved.channelCommands, channelCommands.size()).clear();
     }

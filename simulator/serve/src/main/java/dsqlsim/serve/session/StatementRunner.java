@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Executes the statements of one connected session. */
 final class StatementRunner {
@@ -59,7 +60,7 @@ final class StatementRunner {
         unchangedDdl = new UnchangedDdl(cluster, link, backend);
         keys = new DeferredKeys(cluster, link, backend);
         catalogCache = cluster.schema.new CatalogCache(session.id());
-        committer = new Committer(cluster, session, link, definitions, keys, catalogCache);
+        committer = new Committer(cluster, session, link, definitions, keys, then -> fireTriggers(event -> true, then), catalogCache);
         control = new ControlFunctions(cluster, enforcer, committer);
         block = new TransactionBlock(cluster, link, committer, settings, pipeline, replies);
         rows = new RowStatements(cluster, enforcer, link, backend, block, keys, settings);
@@ -150,7 +151,7 @@ final class StatementRunner {
             case CONSTRAINTS ->
                 link.read(() -> {
                     keys.setMode(sql);
-                    replies.complete(PgMessage.tag(sql.tag()));
+                    fireTriggers(keys::isImmediate, () -> replies.complete(PgMessage.tag(sql.tag())));
                 });
             case CHANNEL ->
                 link.read(() -> {
@@ -225,6 +226,10 @@ final class StatementRunner {
         }
         requireCurrentTables();
         requireCurrentCatalog();
+        if (!transaction.events.isEmpty()) {
+            fireTriggers(event -> true, () -> define(portal, limit));
+            return;
+        }
         if (!definitions.areOpen()) {
             keys.checkDeferred();
         }
@@ -252,7 +257,7 @@ final class StatementRunner {
         }
         Evaluation result =
                 control.withOutcomes(meant, backend.sql, () -> run(meant, reach, portal, pipeline.executing(portal)));
-        String stop = result.error != null && result.error.field('C').equals("P0004") ? result.error.field('M') : "";
+        String stop = stopOf(result);
         if (stop.equals("dsqlsim: ddl")) {
             abandon(result);
             define(portal, limit);
@@ -266,6 +271,44 @@ final class StatementRunner {
             }
             finish(portal, limit, result);
         }
+    }
+
+    /** Fires the deferred triggers that are due, and those that they cause in turn. Each round takes the time of a statement. */
+    private void fireTriggers(Predicate<TriggerEvent> isDue, Runnable then) {
+        SqlTransaction transaction = link.transaction();
+        List<TriggerEvent> due = transaction.events.stream().filter(isDue).toList();
+        if (due.isEmpty()) {
+            then.run();
+            return;
+        }
+        link.read(() -> {
+            requireCurrentTables();
+            SqlStatement call = keys.callOf(due);
+            StatementReach reach = cluster.engine.reach(backend.sql, List.of(call), List::of);
+            catalogCache.check(transaction, call, reach);
+            int earlier = transaction.events.size();
+            Evaluation result = rows.fire(due, call, reach);
+            noteLocks(result);
+            if (stopOf(result).equals("dsqlsim: wait")) {
+                link.sleep(LOCK_POLL_NANOS, () -> fireTriggers(isDue, then));
+                return;
+            }
+            if (stopOf(result).equals("dsqlsim: ddl")) {
+                enforcer.enforce("ddl-with-dml");
+                enforcer.enforce("not-simulated");
+            }
+            result.replies.stream().filter(reply -> reply.type() == 'N' || reply.type() == 'S').forEach(replies::add);
+            if (result.error != null) {
+                throw new SqlError(result.error);
+            }
+            transaction.events.subList(0, earlier).removeIf(isDue);
+            carryOutRequests(call, result, () -> fireTriggers(isDue, then));
+        });
+    }
+
+    /** The message with which session.sql has stopped a statement, or the empty string. */
+    private static String stopOf(Evaluation result) {
+        return result.error != null && result.error.field('C').equals("P0004") ? result.error.field('M') : "";
     }
 
     /** Sends the replies to the messages before a statement that will run again. */
@@ -334,10 +377,14 @@ final class StatementRunner {
             block.callSnapshotFunction(function, () -> replies.complete(portal.fetch(limit, replies::add)));
             return;
         }
+        carryOutRequests(portal.sql(), result, () -> replies.complete(portal.fetch(limit, replies::add)));
+    }
+
+    private void carryOutRequests(SqlStatement sql, Evaluation result, Runnable complete) {
         double sleepSeconds = 0;
         double timeoutSeconds = 0;
         if (result.requests.removeIf(request -> request.what().equals("job"))) {
-            enforcer.checkJobWait(portal.sql()).forEach(this::warn);
+            enforcer.checkJobWait(sql).forEach(this::warn);
         }
         List<String> changedSettings = new ArrayList<>();
         for (FunctionRequest request : result.requests) {
@@ -359,10 +406,9 @@ final class StatementRunner {
                 default -> control.carryOut(request);
             }
         }
-        if (definitions.areOpen() && !control.bypassesCluster(portal.sql())) {
+        if (definitions.areOpen() && !control.bypassesCluster(sql)) {
             keepOutsideDraft(changedSettings);
         }
-        Runnable complete = () -> replies.complete(portal.fetch(limit, replies::add));
         if (sleepSeconds > 0) {
             sleep(sleepSeconds, timeoutSeconds, complete);
         } else {
