@@ -15,6 +15,7 @@
 #            DROP, GRANT, REVOKE, COMMENT and DDL on roles or routines are not inspected.
 # offenders: the same, but the query returns a name for each object.
 # offline:   matches a part that certainly breaks a catalog rule. It stands in for the query where there is no PostgreSQL.
+# instead:   the replacement for this entry alone. Such an entry is a change of design, even if its rule is mechanical.
 # lifted:    DSQL has accepted such statements since this date, so the rule is not in force.
 # strict:    the rule is off by default. --strict turns it on, and --strict-login too if the value is "login".
 # all:       false if the name "all" does not include the rule.
@@ -44,6 +45,12 @@ sources:
   savepoints:
     name: docs.aws.amazon.com/aurora-dsql/latest/userguide/savepoint-syntax-support.html
     checked: "2026-12-25"
+  domains:
+    name: github.com/slsdotdev/dsqlbase, measured in October 2026, and the User Guide's list of statements (the SQLSTATE is assumed)
+    checked: "2026-12-28"
+  ports:
+    name: the notes of one project that ported its SQL to DSQL in 2026 (second hand)
+    checked: "2026-12-28"
   triggers:
     name: the features that docs.aws.amazon.com/aurora-dsql/latest/userguide/working-with-triggers.html lists (the SQLSTATE is assumed)
     checked: "2026-12-28"
@@ -255,6 +262,13 @@ rules:
     text: own
     match: '^create (or replace )?(function|procedure) .* refcursor (?=[,)=\[]|(as|default|language|stable|volatile|immutable|strict|security) )'
     source: guide
+  # github.com/iw/temporal-dsql, docs/dsql/connection-pool.md
+  - id: cancel-requests
+    sqlstate: "0A000"
+    message: cancel requests are not supported
+    text: own
+    strict: true
+    source: ports
   - id: message-size
     sqlstate: "08P01"
     message: invalid message length
@@ -338,6 +352,35 @@ rules:
     match: '^(select|values|insert|update|delete|with).* sys \. wait_for_job \('
     needs: [wait_for_job]
     source: recordings
+  - id: call-subquery
+    sqlstate: "0A000"
+    message: cannot use subquery in CALL argument
+    match: '^call sys \. wait_for_job \( (.* )?\( (select|with|table|values(?= \()) '
+    source: recordings
+  # Bref's Laravel driver and github.com/yoshuacas/pgrest-lambda work around this. The SQLSTATE is assumed.
+  - id: ctid
+    sqlstate: "42703"
+    message: column "ctid" does not exist
+    text: own
+    match: '^(?!.* as ctid )(select|insert|update|delete|create (or replace )?view) (.* )?(?<!from |join |into |update |view )ctid (?![.(])'
+    needs: [' ctid ']
+    source: reports
+  - id: ctid
+    sqlstate: "42703"
+    message: column "ctid" does not exist
+    text: own
+    part: body
+    match: '(\b(select|where|and|by)|\.) ctid '
+    source: reports
+  # github.com/multi-api/laravel-aurora-dsql
+  - id: relation-size
+    sqlstate: "0A000"
+    message: function pg_total_relation_size not supported
+    text: own
+    strict: true
+    match: ' pg_total_relation_size \('
+    needs: [pg_total_relation_size]
+    source: ports
   # ---- PL/pgSQL
   - id: plpgsql
     sqlstate: "0A000"
@@ -454,6 +497,26 @@ rules:
     message: unsupported object in DROP statement
     match: '^drop type '
     source: recordings
+  - id: domain-changes
+    sqlstate: "0A000"
+    message: unsupported ALTER DOMAIN {NAME} statement
+    text: own
+    match: '^alter domain \S+ (\. \S+ )*(?<name>set not null|add) '
+    source: domains
+  - id: domain-changes
+    sqlstate: "0A000"
+    message: DROP DOMAIN with CASCADE unsupported
+    match: '^drop domain (if exists )?+.*[^,.] cascade $'
+    source: domains
+  # github.com/yoshuacas/pgrest-lambda
+  - id: return-types
+    sqlstate: "0A000"
+    message: datatype {name} not supported
+    text: own
+    strict: true
+    part: outline
+    match: '^create (or replace )?function [^(]*\( \) returns (setof )?(pg_catalog \. )?(?<name>money|(int[48]|num|ts|tstz|date)range) (?![.\[])'
+    source: ports
   - id: materialized-views
     sqlstate: "0A000"
     message: 'unsupported statement: CreateTableAs'
@@ -636,7 +699,7 @@ rules:
     text: own
     catalog: >-
       select count(*) from pg_index where indexrelid >= 16384 and not indimmediate
-    offline: '^(create|alter) table .* (unique|primary key) (\( [^()]*\) )?(deferrable|initially deferred) '
+    offline: '^(create|alter) table .* (unique|primary key) (nulls (not )?distinct )?((include )?\( [^()]*\) )*(deferrable|initially deferred) '
     source: guide
   # ---- indexes
   - id: synchronous-index
@@ -653,7 +716,14 @@ rules:
     sqlstate: "0A000"
     message: USING not supported for CREATE INDEX
     part: outline
-    match: '^create( unique)? index [^(]* using (?!btree_index )'
+    match: '^create( unique)? index [^(]* using (btree|hash) '
+    source: reports
+  - id: index-methods
+    sqlstate: "0A000"
+    message: USING not supported for CREATE INDEX
+    part: outline
+    match: '^create( unique)? index [^(]* using (?!(btree_index|btree|hash) )'
+    instead: DSQL has only ordered indexes. Index the searched values as columns or in a child table, or use a search service.
     source: reports
   - id: index-order
     sqlstate: "0A000"
@@ -782,13 +852,14 @@ rules:
     sqlstate: "54000"
     message: key size too large
     source: limits
+  # Columns of a fixed width count too, as github.com/iw/temporal-dsql measured.
   - id: declared-key-size
     sqlstate: "54000"
     message: key size greater than 2000 bytes not supported
     catalog: >-
       select count(*) from (select from pg_index join pg_attribute on attrelid = indexrelid
-      where indexrelid >= 16384 and attnum <= indnkeyatts and atttypid in ('varchar'::regtype, 'bpchar'::regtype)
-      and atttypmod > 0 group by indexrelid having sum(atttypmod - 4) > 2000) t
+      where indexrelid >= 16384 and attnum <= indnkeyatts group by indexrelid having sum(greatest(0,
+      case when atttypid in ('varchar'::regtype, 'bpchar'::regtype) then atttypmod - 4 else attlen end)) > 2000) t
     source: limits
   - id: transaction-overhead
     sqlstate: "00000"
@@ -963,6 +1034,10 @@ rules:
     sqlstate: "0A000"
     message: dsqlsim cannot follow a dynamic SET whose name is computed; use set_config
     source: dsqlsim
+# The rules that another spelling of the schema satisfies, without a change to the data or the application.
+mechanical: [serial, sequence-cache, sequence-cache-size, sequence-type, identity-type, unlogged-tables, table-options, column-options,
+  synchronous-index, index-methods, index-order, index-options, add-column-constraint, alter-column-type, set-not-null, add-key,
+  add-validated-constraint, synchronous-validation, statistics-target, domain-changes, select-wait-for-job, call-subquery, vacuum, maintenance]
 # The usual replacement for what each rule refuses.
 instead:
   role-passwords: Map the role to an IAM identity with AWS IAM GRANT.
@@ -1017,7 +1092,7 @@ instead:
   index-methods: Remove USING. DSQL has only ordered indexes.
   index-order: Remove ASC and DESC.
   index-options: Remove the option.
-  key-types: Index a text or uuid column that is derived from the value.
+  key-types: Change the column to uuid or text, or index such a column that is derived from the value.
   key-columns: Use at most 8 key columns, and INCLUDE the others.
   add-column-constraint: Add the bare column, then set its default and fill it in batches.
   alter-column-type: Add a new column, copy the values in batches, and drop the old one.
@@ -1027,3 +1102,15 @@ instead:
   synchronous-validation: Use ALTER TABLE ASYNC.
   alter-actions: Remove the action, or create the table again.
   statistics-target: Use a target of at most 100.
+  call-subquery: Read the job id first, and pass it as a value.
+  ctid: Find the rows by their primary key.
+  relation-size: Estimate the size from pg_class.reltuples.
+  domain-changes: Declare constraints in CREATE DOMAIN, and drop dependent columns before their domain.
+  return-types: Return numeric, text or the bounds of the range.
+  declared-size: Use text.
+  declared-key-size: Shorten the key columns, or index a hash of them.
+  index-count: Drop indexes, or move the indexed columns into another table.
+  column-count: Split the table, or combine columns as jsonb.
+  schema-count: Merge schemas, or use several clusters.
+  relation-count: Merge these objects, or use several clusters.
+  statistics-count: Drop some of the statistics.

@@ -266,4 +266,17 @@ class ImportCloudFormationTest {
                 """);
         assertThat(run(cycle, "--region=us-east-1").refusal()).contains("cycle");
     }
+
+    @Test
+    void aDefaultThatCannotBeEvaluatedIsAskedFor() throws IOException {
+        Path file = write("member.yaml", """
+                Parameters:
+                  Global: {Type: String, Default: !Sub "${Stage}-global"}
+                Resources:
+                  Db:
+                    Type: AWS::RDS::DBCluster
+                    Properties: {Engine: aurora-postgresql, GlobalClusterIdentifier: !Ref Global}
+                """);
+        assertThat(run(file + "@us-east-1,us-west-2").refusal()).contains("--parameter us-east-1:Global=VALUE");
+    }
 }

@@ -156,6 +156,10 @@ final class RunMonitor implements ClusterListener {
 
     void cancel(int processId) {
         MemorySocket socket = sockets.get(WireSession.idOf(processId));
+        if (socket.session.cancelRefusal().isPresent()) {
+            history.add(socket.user.name(), "sends a cancel request, which DSQL refuses");
+            return;
+        }
         history.add(socket.user.name(), "cancels its statement");
         scheduler.after(0, socket.session::cancel);
     }

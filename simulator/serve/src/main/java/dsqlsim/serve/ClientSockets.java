@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,12 +62,18 @@ final class ClientSockets implements AutoCloseable {
         });
     }
 
-    /** Carries out a cancel request. The cluster's thread may be blocked by the statement, so PostgreSQL is asked directly. */
-    void cancel(int id, int secret) {
+    /** Carries out or refuses a cancel request. The cluster's thread may be blocked by the statement, so PostgreSQL is asked directly. */
+    Optional<SqlError> cancel(int id, int secret) {
         SessionSocket client = clients.get(id);
-        if (client != null && client.session.secret() == secret && !client.session.interrupt()) {
+        if (client == null || client.session.secret() != secret) {
+            return Optional.empty();
+        }
+        post(client.session::noteCancelRequest);
+        Optional<SqlError> refusal = client.session.cancelRefusal();
+        if (refusal.isEmpty() && !client.session.interrupt()) {
             post(client.session::cancel);
         }
+        return refusal;
     }
 
     /** Ends {@link #await}, and cancels whichever statement PostgreSQL is evaluating. Any thread may call this. */

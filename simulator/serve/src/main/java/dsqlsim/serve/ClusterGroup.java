@@ -112,10 +112,10 @@ final class ClusterGroup implements AutoCloseable {
     }
 
     /** Passes a cancel request to all clusters. Its secret matches a session in only one. */
-    void cancel(int id, int secret) {
+    void cancel(int id, int secret, Consumer<SqlError> refusals) {
         for (ClusterThread each : all()) {
             if (each.started.isDone() && !each.started.isCompletedExceptionally()) {
-                each.started.join().cancel(id, secret);
+                each.started.join().cancel(id, secret).ifPresent(refusals);
             }
         }
     }

@@ -147,7 +147,7 @@ final class Reception implements AutoCloseable {
                 sessions.admit(channel, region, received);
             } else if (received.length >= CANCEL_BYTES) {
                 if (input.getInt(0) == CANCEL_BYTES) { // PostgreSQL ignores a request of any other length.
-                    sessions.cancel(input.getInt(8), input.getInt(12));
+                    sessions.cancel(input.getInt(8), input.getInt(12), channel::refuse);
                 }
                 close();
             }

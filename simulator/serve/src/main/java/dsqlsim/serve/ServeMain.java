@@ -8,6 +8,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.sql.SqlRules;
+import dsqlsim.sql.internal.DialectRules;
 import dsqlsim.yaml.UserText;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -109,6 +110,7 @@ public final class ServeMain {
         if (flags.listRules) {
             SqlRules rules = SqlRules.bundled();
             rules.all().forEach(rule -> print(rule, rules));
+            out.println(DialectRules.bundled().dateNote());
             return 0;
         }
         if (flags.health) {

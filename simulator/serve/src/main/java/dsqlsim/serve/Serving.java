@@ -19,6 +19,7 @@ import dsqlsim.serve.session.ServeScenario;
 import dsqlsim.serve.summary.ClientExperience;
 import dsqlsim.serve.summary.ServeReport;
 import dsqlsim.serve.summary.internal.ClusterReports;
+import dsqlsim.sql.internal.DialectRules;
 import dsqlsim.yaml.UserText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -238,7 +239,7 @@ final class Serving {
             warn("listening on " + flags.listen
                     + " without authentication. Anyone who can reach it can run SQL and inject faults.");
         }
-        console.println(addresses.text() + (command == null ? "Ready. Press Ctrl-C to stop." : "Ready."));
+        console.println(addresses.text() + DialectRules.bundled().dateNote() + "\n" + (command == null ? "Ready. Press Ctrl-C to stop." : "Ready."));
     }
 
     private void report(JsonObject json) throws IOException {

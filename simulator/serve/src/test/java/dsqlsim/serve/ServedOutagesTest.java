@@ -175,4 +175,29 @@ class ServedOutagesTest {
                 .contains("Database &lt;w2000&gt;")
                 .doesNotContain("<w2000>");
     }
+
+    /** Returns the report of commits at one endpoint, some logins to the lost one that each wait 10 s, and commits at the other. */
+    private JsonObject withUnansweredLogins(int firstEndpoint, int logins) throws InvalidScenario {
+        begin("{region: {rto: 3s}}");
+        send(firstEndpoint, 0, FAULT_AT, 100, at -> false);
+        for (int i = 0; i < logins; i++) {
+            now = (FAULT_AT + 10_000L * (i + 1)) * MILLI;
+            recording.service().loginFailed(1, now - 10_000 * MILLI, true);
+        }
+        send(0, now / MILLI, 60_000, 100, at -> false);
+        return report(60_000);
+    }
+
+    @Test
+    void oneUnansweredLoginBesideAnIdleEndpointCountsOnlyForItsRegion() throws Exception {
+        JsonObject report = withUnansweredLogins(0, 1);
+        assertThat(report).containsEntry("rto-ms", 0L).doesNotContainEntry("verdict", "missed");
+        assertThat(element(report, "regions", 1)).containsEntry("recovered", false);
+    }
+
+    @Test
+    void repeatedLoginsAndASlowFailoverAreOutages() throws Exception {
+        assertThat(withUnansweredLogins(0, 2)).containsEntry("verdict", "missed");
+        assertThat(withUnansweredLogins(1, 1)).containsEntry("verdict", "missed");
+    }
 }

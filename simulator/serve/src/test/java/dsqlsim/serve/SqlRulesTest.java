@@ -28,6 +28,7 @@ class SqlRulesTest {
             create table t (id int primary key, n int);
             alter table t add constraint positive check (n > 0) not valid;
             create table notes (id int primary key, padded bpchar storage plain, tag text unique);
+            create domain code as text constraint short check (length(value) < 5);
             create function nothing() returns trigger language plpgsql as 'begin return new; end';
             """;
 
@@ -85,7 +86,13 @@ class SqlRulesTest {
             tablesample | | select * from t tablesample system (1)
             lock-modes | | select * from t for share
             english-text-search | | select to_tsvector('english', 'a')
-            triggers | | create trigger a before insert on t for each row execute function nothing()
+            triggers | | create trigger a before insert or truncate on t execute function nothing()
+            ctid | | delete from t where ctid in (select t.ctid from t limit 10)
+            ctid | | do 'begin delete from t where ctid = any (array(select ctid from t)); end'
+            domain-changes | | alter domain code set not null
+            domain-changes | | alter domain code add constraint filled check (value <> 'a') not valid
+            domain-changes | | drop domain code cascade
+            declared-key-size | | create table a (n int, u uuid, v varchar(1981), primary key (n, u, v))
             temporary-tables | no-temporary-tables | create temp table a (id int)
             unlogged-tables | | create unlogged table a (id int)
             partitions | | create table a (id int) partition by range (id)
@@ -125,6 +132,7 @@ class SqlRulesTest {
     private static final Set<String> TESTED_ELSEWHERE = Set.of(
             "role-passwords",
             "set-role",
+            "call-subquery",
             "failed-unique-index",
             "row-size",
             "statistics-count",
@@ -201,6 +209,11 @@ class SqlRulesTest {
                 "alter table t add column unique_code text",
                 "alter table async t validate constraint positive",
                 "drop table t",
+                "create or replace trigger truncate after update of n on t for each row execute function nothing()",
+                "alter domain code drop constraint short",
+                "alter domain code drop not null",
+                "drop domain code",
+                "create table a (n int, u uuid, v varchar(1980), primary key (n, u, v))",
                 "create schema a create sequence b cache 1 grant usage on sequence b to public",
                 "do 'declare share int; begin for share in 1..2 loop update t set n = share; end loop; end'",
                 "do 'begin if false then create table a (id int); else create table b (id int unique); end if; end'",
@@ -280,5 +293,39 @@ class SqlRulesTest {
                             warnings::add))
                     .hasMessageContaining("exclusion constraints");
         }
+    }
+
+    @Test
+    void aJobIdCannotComeFromASubquery() {
+        assertThat(client.sql("call sys.wait_for_job((select job_id from sys.jobs limit 1))")).isEqualTo("0A000");
+    }
+
+    @Test
+    void triggersAreManagedUnderTheDefaultRules() {
+        VirtualClient own = served.connect(0);
+        own.run("create table watched (id int)");
+        own.run("create trigger a before insert on watched for each row execute function nothing()");
+        own.run("alter table watched disable trigger a");
+        own.run("alter trigger a on watched rename to b");
+        own.run("alter table watched enable trigger b");
+        assertThat(own.sql("insert into watched values (1) returning id")).isEqualTo("1");
+        own.run("drop trigger b on watched");
+        own.run("drop table watched");
+    }
+
+    @Test
+    void rulesWithOneSourceRefuseOnlyIfTheyAreEnforced() {
+        VirtualClient strict = served.connect(0);
+        assertThat(strict.session.cancelRefusal()).isEmpty();
+        strict.run("select dsqlsim.enforce('relation-size, return-types, cancel-requests', 'session')");
+        assertThat(strict.session.cancelRefusal().orElseThrow().state()).isEqualTo("0A000");
+        for (String sql : List.of(
+                "select pg_catalog.pg_total_relation_size('t')",
+                "create function span() returns int4range language sql as 'select int4range(1, 2)'",
+                "create function cost(n int) returns setof money language sql as 'select n::money'")) {
+            assertThat(failure(sql)).as(sql).isEmpty();
+            assertThat(strict.sql(sql)).as(sql).isEqualTo("0A000");
+        }
+        strict.run("begin; create function ends(r int4range) returns int[] return array[lower(r)]; rollback");
     }
 }

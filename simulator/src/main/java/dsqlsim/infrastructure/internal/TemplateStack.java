@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
 import dsqlsim.infrastructure.internal.AttributeValue.AbsentValue;
 import dsqlsim.infrastructure.internal.AttributeValue.TextValue;
 import dsqlsim.infrastructure.internal.AttributeValue.UnknownValue;
@@ -198,7 +199,7 @@ final class TemplateStack {
         }
         JsonNode declaration = section("Parameters").path(name);
         // The default of a Systems Manager parameter is the name under which its value is stored.
-        boolean hasDefault = declaration.has("Default")
+        boolean hasDefault = isLiteral(declaration.path("Default"))
                 && !declaration.path("Type").asText().startsWith("AWS::SSM::Parameter::Value");
         if (parameters.containsKey(name) || hasDefault) {
             AttributeValue value = TemplateFunctions.text(
@@ -214,6 +215,11 @@ final class TemplateStack {
             default ->
                 UnknownValue.external(declaration.isMissingNode() && !name.equals("AWS::StackName") ? "" : flag(name));
         };
+    }
+
+    /** CloudFormation evaluates no function in a default, so only a scalar or a list of scalars states a value. */
+    private static boolean isLiteral(JsonNode value) {
+        return value.isValueNode() || (value.isArray() && Iterables.all(value, JsonNode::isValueNode));
     }
 
     private static String defaultOf(JsonNode declaration) {

@@ -37,6 +37,8 @@ public final class DialectRules {
 
     private final List<RuleEntry> entries = new ArrayList<>();
     private final Map<?, ?> replacements;
+    private final List<?> mechanical;
+    private final String date;
     /** The entries that judge a statement by its text. */
     private final List<RuleEntry> textEntries;
     /** The entries whose offenders in the catalog can also show in a statement's text. */
@@ -57,6 +59,8 @@ public final class DialectRules {
             entries.add(new RuleEntry((Map<?, ?>) each, (Map<?, ?>) file.get("sources")));
         }
         replacements = (Map<?, ?>) file.get("instead");
+        mechanical = (List<?>) file.get("mechanical");
+        date = (String) file.get("as-of");
         textEntries = entries.stream().filter(RuleEntry::judgesText).toList();
         offlineEntries = entries.stream().filter(entry -> entry.offline != null).toList();
         for (String command : COMMON_COMMANDS) {
@@ -76,6 +80,27 @@ public final class DialectRules {
     private static boolean mayMatch(RuleEntry entry, String start) {
         Matcher match = entry.pattern.matcher(start);
         return entry.part == StatementPart.STATEMENT && (match.find() || match.hitEnd());
+    }
+
+    /** The date of the newest release note of DSQL that the rules include. */
+    public String date() {
+        return date;
+    }
+
+    /** The sentence with which the tools state {@link #date}. */
+    public String dateNote() {
+        return "The SQL rules include DSQL's release notes up to " + date + ".";
+    }
+
+    /** Returns true if another spelling of the schema satisfies an entry. */
+    public boolean isMechanical(RuleEntry entry) {
+        return entry.instead == null && mechanical.contains(entry.id);
+    }
+
+    /** Returns the refusal by a rule that the caller has found broken. {@code name} completes its message. */
+    public SqlRefusal refusal(String id, String name) {
+        RuleEntry entry = entries.stream().filter(each -> each.id.equals(id)).findFirst().orElseThrow();
+        return new SqlRefusal(entry, RuleEntry.withName(entry.message, name), 0, instead(id));
     }
 
     /** Every entry, in the order of the file. */
@@ -164,7 +189,8 @@ public final class DialectRules {
                             ? RuleEntry.withName(entry.message, nameIn(entry, match))
                             : entry.message;
                     int index = entry.part == StatementPart.STATEMENT ? match.start() + 1 : part.index();
-                    found.add(new SqlRefusal(entry, message, statement.offsetAt(index), instead(entry.id)));
+                    String instead = entry.instead == null ? instead(entry.id) : entry.instead;
+                    found.add(new SqlRefusal(entry, message, statement.offsetAt(index), instead));
                 }
             }
         }

@@ -33,6 +33,9 @@ public final class RuleEntry {
     /** True if the name {@code all} includes the rule. */
     public final boolean inAll;
 
+    /** The replacement for this entry alone. */
+    final @Nullable String instead;
+
     final StatementPart part;
     /** Matches the start of the parts that an allow list accepts. It is null for any other entry. */
     final @Nullable Pattern allowed;
@@ -53,6 +56,7 @@ public final class RuleEntry {
         source = (String) origin.get("name");
         checked = (String) origin.get("checked");
         lifted = (String) entry.get("lifted");
+        instead = (String) entry.get("instead");
         fixed = entry.get("source").equals("dsqlsim");
         strict = entry.containsKey("strict");
         strictLogin = "login".equals(entry.get("strict"));

@@ -20,7 +20,7 @@ public record SqlText(String source, int from, int to, List<SqlToken> tokens, St
     /** The built-in names in rules that are not keywords. Quotes do not change their meaning. */
     private static final Pattern BUILT_IN = Pattern.compile("pg_\\w+|\\w+_ts(vector|query)|ts_\\w+|regconfig|refcursor"
             + "|sys|wait_for_job|dsql(_audit)?|(small|big)?serial[248]?|int[248]|box|circle|line|lseg|path|polygon|pglz|lz4"
-            + "|btree_index|bernoulli");
+            + "|btree(_index)?|bernoulli|ctid|money|(int[48]|num|ts|tstz|date)range");
 
     /** The text search configurations that PostgreSQL has besides {@code simple}. */
     private static final Set<String> LANGUAGES = Set.of(

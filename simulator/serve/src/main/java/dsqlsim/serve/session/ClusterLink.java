@@ -243,9 +243,19 @@ final class ClusterLink implements Client {
 
     private void giveUp() {
         if (askedAt >= 0) {
-            cluster.recording.service().abandoned(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+            recordUnserved(true);
         }
         stopWaiting();
+    }
+
+    private void recordUnserved(boolean abandoned) {
+        if (afterConnect != null) {
+            cluster.recording.service().loginFailed(connection.endpoint, askedAt, abandoned);
+        } else if (abandoned) {
+            cluster.recording.service().abandoned(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+        } else {
+            cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
+        }
     }
 
     private boolean isWriteCommit() {
@@ -307,7 +317,7 @@ final class ClusterLink implements Client {
             return;
         }
         if (askedAt >= 0 && (outcome.failed() || outcome == Outcome.UNKNOWN)) {
-            cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
+            recordUnserved(false);
         } else if (askedAt >= 0) {
             cluster.recording.service().answered(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
         }
@@ -472,7 +482,7 @@ final class ClusterLink implements Client {
 
     private void abandonRequest() {
         if (askedAt >= 0) {
-            cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
+            recordUnserved(false);
         }
         stopWaiting();
         if (isCommitting()) {

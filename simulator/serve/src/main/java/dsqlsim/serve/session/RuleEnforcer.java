@@ -32,7 +32,7 @@ final class RuleEnforcer {
     private final Map<String, Boolean> overrides = new LinkedHashMap<>();
 
     /** The cluster's rules, which clients can replace. For a session, this is the cache of {@link #rules()}. */
-    SqlRules rules;
+    volatile SqlRules rules;
 
     /** The cluster's rules from which a session's were derived. */
     private SqlRules derivedFrom;
@@ -168,7 +168,7 @@ final class RuleEnforcer {
         broken.forEach(rule -> report(rule, statement, false));
     }
 
-    private void report(SqlRule rule, SqlStatement statement, boolean refused) {
+    void report(SqlRule rule, SqlStatement statement, boolean refused) {
         if (reported.add(rule.id() + " " + refused)) {
             listener.ruleBroken(rule, rule.messageFor(statement), refused);
             if (!refused && !rule.changesResult() && !rule.id().startsWith("login-")) {

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The server's end of one client connection. It takes bytes and gives bytes, and has no thread, socket or clock of its own. */
@@ -147,6 +148,18 @@ public final class WireSession {
     public boolean interrupt() {
         SqlBackend used = backend;
         return used != null && used.cancel();
+    }
+
+    /** Returns the error that a cancel request gets under the rules of the latest statement. Any thread may call this. */
+    public Optional<SqlError> cancelRefusal() {
+        return Optional.ofNullable(enforcer.rules)
+                .filter(rules -> rules.enforces("cancel-requests"))
+                .map(rules -> rules.get("cancel-requests").refusal(null));
+    }
+
+    /** Reports a client's cancel request, which DSQL would refuse. */
+    public void noteCancelRequest() {
+        enforcer.report(enforcer.rules().get("cancel-requests"), null, cancelRefusal().isPresent());
     }
 
     /** Cancels a statement that waits for the cluster or for COPY data. A COMMIT cannot be cancelled. */

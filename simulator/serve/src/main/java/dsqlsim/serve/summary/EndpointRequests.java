@@ -19,10 +19,11 @@ final class EndpointRequests {
      *
      * @param answered false if it failed or its client gave up
      * @param blockedSince for a probe, the time at which the stalled request was sent; otherwise {@code sentAt}
+     * @param login true for a connection request, but not for its probes
      */
-    record TimedRequest(long sentAt, long endedAt, boolean answered, long blockedSince) {
+    record TimedRequest(long sentAt, long endedAt, boolean answered, long blockedSince, boolean login) {
         TimedRequest(long sentAt, long endedAt, boolean answered) {
-            this(sentAt, endedAt, answered, sentAt);
+            this(sentAt, endedAt, answered, sentAt, false);
         }
 
         boolean stalled() {
@@ -71,7 +72,7 @@ final class EndpointRequests {
         for (TimedRequest stall : stalls.kept) {
             long step = Math.max(PROBE_NANOS, (stall.endedAt - stall.sentAt) / probes);
             for (long at = stall.sentAt; at < stall.endedAt; at += step) {
-                all.add(new TimedRequest(at, stall.endedAt, stall.answered, stall.sentAt));
+                all.add(new TimedRequest(at, stall.endedAt, stall.answered, stall.sentAt, stall.login && at == stall.sentAt));
             }
         }
         return all;

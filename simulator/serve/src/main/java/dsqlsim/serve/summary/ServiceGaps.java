@@ -2,12 +2,19 @@ package dsqlsim.serve.summary;
 
 import static dsqlsim.serve.summary.EndpointRequests.STALL_NANOS;
 
+import com.google.common.collect.BoundType;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.TreeMultiset;
 import dsqlsim.measure.internal.RequestLog;
 import dsqlsim.serve.summary.EndpointRequests.TimedRequest;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
@@ -37,6 +44,15 @@ public final class ServiceGaps {
     public void failed(int region, boolean write, long sentAt) {
         series(write).get(region).add(new TimedRequest(sentAt, Math.max(sentAt, clock.getAsLong()), false));
         activity.failed(region, clock.getAsLong());
+    }
+
+    /** A connection request failed, or its client stopped waiting for it. */
+    public void loginFailed(int region, long sentAt, boolean abandoned) {
+        long now = Math.max(sentAt, clock.getAsLong());
+        if (!abandoned || now - sentAt >= TIMEOUT_NANOS) {
+            transactions.get(region).add(new TimedRequest(sentAt, now, false, sentAt, true));
+            activity.failed(region, now);
+        }
     }
 
     /** A COMMIT was refused because of a conflict or a limit. */
@@ -89,9 +105,10 @@ public final class ServiceGaps {
         return log;
     }
 
-    /** Returns the log of the whole cluster. It omits an unserved request if another endpoint served one just after it. */
+    /** Returns the log of the whole cluster. It omits stray logins, and an unserved request if another endpoint served one just after it. */
     RequestLog overall() {
         RequestLog log = new RequestLog(List.of("the application"));
+        Set<Long> stray = strayLogins();
         for (boolean write : List.of(false, true)) {
             List<List<TimedRequest>> byRegion =
                     series(write).stream().map(EndpointRequests::all).toList();
@@ -99,13 +116,44 @@ public final class ServiceGaps {
                 NavigableSet<Long> elsewhere = servedElsewhere(byRegion, region);
                 for (TimedRequest each : byRegion.get(region)) {
                     Long next = elsewhere.ceiling(each.blockedSince());
-                    if (each.served() || next == null || next - each.sentAt() > STALL_NANOS) {
+                    boolean excused = stray.contains(each.blockedSince()) || (next != null && next - each.sentAt() <= STALL_NANOS);
+                    if (each.served() || !excused) {
                         add(log, write, each);
                     }
                 }
             }
         }
         return log;
+    }
+
+    /**
+     * Returns the start of each failed login that is the only unserved request between a commit at another endpoint and the next commit.
+     * That endpoint was merely idle. Repeated logins count, and so does a login to the endpoint that was in use.
+     */
+    private Set<Long> strayLogins() {
+        TreeMap<Long, Integer> commits = new TreeMap<>();
+        Map<Long, Integer> logins = new TreeMap<>();
+        TreeMultiset<Long> unserved = TreeMultiset.create();
+        for (int region = 0; region < writes.size(); region++) {
+            for (TimedRequest each : Iterables.concat(transactions.get(region).all(), writes.get(region).all())) {
+                if (each.login()) {
+                    logins.put(each.sentAt(), region);
+                }
+                if (each.sentAt() == each.blockedSince() && each.served()) {
+                    commits.put(each.sentAt(), region);
+                } else if (each.sentAt() == each.blockedSince()) {
+                    unserved.add(each.sentAt());
+                }
+            }
+        }
+        logins.entrySet().removeIf(login -> {
+            Map.Entry<Long, Integer> last = commits.floorEntry(login.getKey());
+            long next = Objects.requireNonNullElse(commits.higherKey(login.getKey()), Long.MAX_VALUE);
+            return last == null
+                    || last.getValue().equals(login.getValue())
+                    || unserved.subMultiset(last.getKey(), BoundType.CLOSED, next, BoundType.OPEN).size() > 1;
+        });
+        return logins.keySet();
     }
 
     private static NavigableSet<Long> servedElsewhere(List<List<TimedRequest>> byRegion, int region) {
