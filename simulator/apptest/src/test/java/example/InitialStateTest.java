@@ -50,4 +50,21 @@ class InitialStateTest {
                     .hasMessageContainingAll("the migration 'typo' failed", "tabel");
         }
     }
+
+    @Test
+    void aDeferredTriggerOfTheSchemaFiresAtTheCommitInEveryRun() {
+        for (int run = 0; run < 2; run++) {
+            try (SimulatedApp app = new SimulatedApp(FaultPlan.parse("" + run))) {
+                app.schema("""
+                        create table entry (id int primary key);
+                        create table seen (entries bigint);
+                        create function note() returns trigger language plpgsql as
+                          'begin insert into seen select count(*) from entry; return null; end';
+                        create constraint trigger note after insert on entry initially deferred for each row execute function note()
+                        """);
+                app.actor("clerk", () -> Bank.sql(app.dataSource(), "insert into entry values (1); insert into entry values (2)")).run();
+                assertThat(app.query("select entries from seen")).containsExactly(List.of("2"), List.of("2"));
+            }
+        }
+    }
 }

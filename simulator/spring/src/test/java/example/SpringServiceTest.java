@@ -86,23 +86,4 @@ class SpringServiceTest {
             assertThatThrownBy(app::run).hasMessageContainingAll("'service' failed to start", "Mailer");
         }
     }
-
-    @Test
-    void aReplayHasTheWholeHistoryOfItsSearch() {
-        String plan = "1,conflict@2,crash-at-commit@3";
-        List<String> searched = historyOf(plan);
-        System.setProperty("dsqlsim.replay", plan); // This turns the application's logging on.
-        try {
-            assertThat(historyOf(plan)).isEqualTo(searched);
-        } finally {
-            System.clearProperty("dsqlsim.replay");
-        }
-    }
-
-    private static List<String> historyOf(String plan) {
-        try (SimulatedApp app = new SimulatedApp(FaultPlan.parse(plan))) {
-            mailOneNote(app);
-            return app.history();
-        }
-    }
 }

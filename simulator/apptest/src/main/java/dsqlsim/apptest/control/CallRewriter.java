@@ -29,6 +29,10 @@ final class CallRewriter extends MethodVisitor {
             "java/util/Random", Type.getInternalName(VirtualRandomness.ActorRandom.class),
             "java/security/SecureRandom", Type.getInternalName(VirtualRandomness.ActorSecureRandom.class));
 
+    /** It reads the clock for each property. If those reads counted, the duration of a start would depend on the logging. */
+    private static final String PROPERTY_CACHE =
+            "org/springframework/boot/context/properties/source/SoftReferenceConfigurationPropertyCache";
+
     /** The replacements by owner, name and descriptor of the original. */
     private static final Map<String, Handle> REPLACEMENTS = new HashMap<>(); // Looked up, never iterated.
 
@@ -43,13 +47,15 @@ final class CallRewriter extends MethodVisitor {
     }
 
     private final ClassLoader loader;
+    private final String className;
     private final Runnable changed;
     /** The number of objects whose class was replaced and whose constructor has not been called yet. */
     private int unconstructed;
 
-    private CallRewriter(@Nullable MethodVisitor next, ClassLoader loader, Runnable changed) {
+    private CallRewriter(@Nullable MethodVisitor next, ClassLoader loader, String className, Runnable changed) {
         super(Opcodes.ASM9, next);
         this.loader = loader;
+        this.className = className;
         this.changed = changed;
     }
 
@@ -95,7 +101,7 @@ final class CallRewriter extends MethodVisitor {
                     return next;
                 }
                 Runnable changed = () -> affected.add(method);
-                return new MonitorRewriter(new CallRewriter(next, loader, changed), reader, access, method, changed);
+                return new MonitorRewriter(new CallRewriter(next, loader, reader.getClassName(), changed), reader, access, method, changed);
             }
         };
     }
@@ -158,7 +164,8 @@ final class CallRewriter extends MethodVisitor {
                 ? null
                 : replacement(owner, name, descriptor, opcode == Opcodes.INVOKESTATIC);
         if (replacement != null) {
-            call(replacement.getOwner(), name, replacement.getDesc());
+            boolean uncounted = name.equals("now") && className.equals(PROPERTY_CACHE);
+            call(replacement.getOwner(), uncounted ? "uncountedNow" : name, replacement.getDesc());
         } else if (name.equals("<init>")) {
             construct(owner, descriptor);
         } else {

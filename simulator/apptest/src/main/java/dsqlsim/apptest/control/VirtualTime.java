@@ -118,6 +118,12 @@ public final class VirtualTime {
         return actor == null ? Instant.now() : START.plusNanos(actor.readClock() / 1000 * 1000);
     }
 
+    /** The same for a caller that never polls the clock, so that no number of reads ends its turn. */
+    public static Instant uncountedNow() {
+        Actor actor = Actor.controlled();
+        return actor == null ? Instant.now() : START.plusNanos(actor.scheduler.now() / 1000 * 1000);
+    }
+
     @Replaces(Calendar.class)
     public static Calendar getInstance() {
         Calendar calendar = Calendar.getInstance();
