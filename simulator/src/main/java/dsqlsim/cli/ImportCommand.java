@@ -68,7 +68,7 @@ final class ImportCommand implements Callable<Integer> {
     @Mixin
     private IgnoredPgbenchOptions ignored;
 
-    @Option(names = "--schema", paramLabel = "FILE", description = "SQL file that defines the tables. Repeatable.")
+    @Option(names = "--schema", paramLabel = "FILE", description = "SQL file or folder of migrations that defines the tables. Repeatable.")
     private List<String> schemas = List.of();
 
     @Option(
@@ -149,10 +149,7 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() throws InvalidScenario, UnwritableOutputException {
         ImportOptions options = options();
         target.requireWritable();
-        List<SqlFile> definitions = new ArrayList<>();
-        for (String each : schemas) {
-            definitions.add(read(each, 1));
-        }
+        List<SqlFile> definitions = SqlFiles.schemas(spec, schemas);
         List<SqlFile> scripts = scripts();
         Scenario base = into == null ? null : InputFiles.scenario(into, List.of());
         PgbenchImport translation =

@@ -11,6 +11,7 @@ import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.sql.internal.DialectRules;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class ImportLogCommand implements Callable<Integer> {
             names = "--schema",
             required = true,
             paramLabel = "FILE",
-            description = "SQL file that defines the tables. Repeatable.")
+            description = "SQL file or folder of migrations that defines the tables. Repeatable.")
     private List<String> schemas;
 
     @Option(
@@ -114,11 +115,8 @@ final class ImportLogCommand implements Callable<Integer> {
         if (report != null) {
             FileOutput.requireWritable(report);
         }
-        List<SqlFile> definitions = new ArrayList<>();
-        for (String each : schemas) {
-            definitions.add(new SqlFile(each, SqlFiles.read(each), 1));
-            OutputGuard.requireNotWritten(spec, each);
-        }
+        takeGlobbedSchemas();
+        List<SqlFile> definitions = SqlFiles.schemas(spec, schemas);
         Scenario base = into == null ? null : InputFiles.scenario(into, List.of());
         PrintWriter err = spec.commandLine().getErr();
         LogImport log = new LogImport(definitions, database);
@@ -152,6 +150,17 @@ final class ImportLogCommand implements Callable<Integer> {
         }
         target.write(scenario, summary);
         return 0;
+    }
+
+    /** A shell expands {@code --schema *.sql} into one value and further parameters, which are not logs. */
+    private void takeGlobbedSchemas() {
+        String previous = "";
+        for (String each : spec.root().commandLine().getParseResult().expandedArgs()) {
+            if (schemas.contains(previous) && each.endsWith(".sql") && files.remove(each)) {
+                schemas.add(schemas.indexOf(previous) + 1, each);
+            }
+            previous = each;
+        }
     }
 
     private int checkSchema(LogReport found) throws UnwritableOutputException {
@@ -189,6 +198,7 @@ final class ImportLogCommand implements Callable<Integer> {
         } else if (!partial && found.dsql().modelledShare() < MODELLED_SHARE_MIN) {
             lines.addAll(LogSummary.refusals(found));
             lines.addAll(LogSummary.unsupported(found));
+            found.warnings().forEach(each -> lines.add("warning: " + each));
             lines.add("Nothing was written, because the scenario would model only "
                     + Figures.share(found.dsql().modelledShare()) + " of the traffic; --partial writes it anyway.");
         }
@@ -199,6 +209,7 @@ final class ImportLogCommand implements Callable<Integer> {
             throws UnwritableOutputException {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("log", found);
+        json.put("rules-date", DialectRules.bundled().date());
         json.put("simulated-abort-rates", simulated);
         JsonFile.write(report, json);
     }

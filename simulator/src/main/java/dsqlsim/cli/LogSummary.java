@@ -12,28 +12,34 @@ import dsqlsim.pgbench.MigrationReport.UserOutcome;
 import dsqlsim.pgbench.internal.SimulatedAborts;
 import dsqlsim.report.Figures;
 import dsqlsim.scenario.ImportFindings;
+import dsqlsim.sql.internal.DialectRules;
 import dsqlsim.sql.internal.TransactionLimit;
 import dsqlsim.workload.RetrySpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The page that {@code import log} prints: what DSQL refuses, what aborts, what users see, and what is unknown. */
 final class LogSummary {
     private static final int TYPES_MAX = 15;
     private static final int RULES_MAX = 12;
+    private static final int TABLES_MAX = 30;
     private static final int STATEMENTS_MAX = 5;
     private static final int STATEMENT_LENGTH_MAX = 100;
 
     private static final String SINGLE_REGION = "dsql-single-region";
 
     private static final String SCHEMA_RULES_UNCHECKED =
-            "  Quotas, sizes of values and some column types need a database to check: run dsqlsim serve --init on the schema.";
+            "  Sizes of values, and objects that code or queries create, need a database to check: run dsqlsim serve --init.";
 
     private LogSummary() {}
 
@@ -97,7 +103,16 @@ final class LogSummary {
     private static void addSchemaRules(List<String> lines, MigrationReport dsql) {
         lines.add(
                 dsql.schemaRefusals().isEmpty() ? "  In the schema: no statement breaks a rule." : "  In the schema:");
-        addRules(lines, dsql.schemaRefusals());
+        addRules(lines, dsql.schemaRefusals().stream().filter(each -> !each.mechanical()).toList());
+        Map<String, Long> mechanical = dsql.schemaRefusals().stream()
+                .filter(RefusedRule::mechanical)
+                .collect(Collectors.toMap(RefusedRule::rule, RefusedRule::statements, Long::sum, LinkedHashMap::new));
+        if (!mechanical.isEmpty()) {
+            lines.add(mechanical.entrySet().stream()
+                    .map(each -> each.getKey() + " (" + Figures.count(each.getValue()) + ")")
+                    .collect(Collectors.joining(", ", "    Mechanical rewrites, which --report explains: ", "")));
+        }
+        lines.add("  " + DialectRules.bundled().dateNote());
     }
 
     /** Adds each error text with its place, and the replacement once for each rule. */
@@ -113,7 +128,14 @@ final class LogSummary {
                         + "  " + each.rule() + ": " + each.message() + " (" + each.file() + ":" + each.line() + ")");
             }
             addRest(lines, "    ", rule.size() - STATEMENTS_MAX);
-            lines.add("      " + rule.get(0).instead());
+            Set<String> tables = new LinkedHashSet<>();
+            rule.forEach(each -> tables.addAll(each.tables()));
+            if (!tables.isEmpty()) {
+                lines.add("      " + Figures.counted(tables.size(), "table") + ": "
+                        + tables.stream().limit(TABLES_MAX).collect(Collectors.joining(", ")));
+                addRest(lines, "      ", tables.size() - TABLES_MAX);
+            }
+            rule.stream().map(RefusedRule::instead).distinct().forEach(each -> lines.add("      " + each));
         }
         addRest(lines, "    ", byRule.size() - RULES_MAX);
     }
@@ -126,13 +148,11 @@ final class LogSummary {
             rows.get(0).addAll(List.of("scenario", "multi-region"));
         }
         // The types with the most aborts come first, so that a rare one is not cut off.
-        List<Integer> order = IntStream.range(0, aborts.size())
-                .boxed()
+        List<Integer> order = writingTypes(log)
                 .sorted(Comparator.comparingDouble(
                         i -> -aborts.get(i).abortRate() * log.types().get(i).attempts()))
-                .limit(TYPES_MAX)
                 .toList();
-        for (int i : order) {
+        for (int i : order.subList(0, Math.min(TYPES_MAX, order.size()))) {
             LoggedType type = log.types().get(i);
             List<String> row = new ArrayList<>(List.of(
                     type.name(),
@@ -148,11 +168,31 @@ final class LogSummary {
         List<String> lines =
                 new ArrayList<>(List.of("What will abort" + (isRefused(log) ? ", once nothing is refused" : "")));
         Output.aligned(rows).forEach(each -> lines.add("  " + each));
-        addRest(lines, "  ", aborts.size() - TYPES_MAX);
+        addRest(lines, "  ", order.size() - TYPES_MAX);
+        if (order.size() < aborts.size()) {
+            lines.add("  " + Figures.counted(aborts.size() - order.size(), "read-only type") + " cannot abort.");
+        }
         lines.add("  DSQL: its commit rule, applied to the logged transactions in one region"
                 + (log.dsql().showsRetries() ? " with their retries." : " without retries.")
                 + (simulated.isEmpty() ? "" : " The last two columns are simulated."));
         return lines;
+    }
+
+    /** The positions of the types that may write or lock rows. */
+    private static Stream<Integer> writingTypes(LogReport log) {
+        return IntStream.range(0, log.types().size()).filter(i -> !log.dsql().aborts().get(i).readOnly()).boxed();
+    }
+
+    /** Describes the writing type that fails most often. The share of a type that ran once is no rate. */
+    private static Optional<String> worstWrite(LogReport log) {
+        List<TypeAborts> aborts = log.dsql().aborts();
+        return writingTypes(log)
+                .max(Comparator.<Integer, Boolean>comparing(i -> log.types().get(i).attempts() > 1)
+                        .thenComparingDouble(i -> aborts.get(i).abortRateWithoutRetries()))
+                .map(aborts::get)
+                .map(worst -> "  The worst writing transaction is " + worst.transaction() + ": "
+                        + bound(worst.mayBeLower(), worst.mayBeHigher())
+                        + Figures.share(worst.abortRateWithoutRetries()) + " fail on DSQL without retries.");
     }
 
     private static boolean isRefused(LogReport log) {
@@ -179,7 +219,7 @@ final class LogSummary {
         String bound = bound(
                 dsql.aborts().stream().anyMatch(TypeAborts::mayBeLower),
                 dsql.modelledShare() < 1 || dsql.aborts().stream().anyMatch(TypeAborts::mayBeHigher));
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("transactions", "fail by conflict", "p50", "p99")));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("all transactions", "fail by conflict", "p50", "p99")));
         if (dsql.logged() != null) {
             rows.add(outcome("in the log", "", dsql.logged()));
         }
@@ -192,6 +232,7 @@ final class LogSummary {
                 dsql.withRetries()));
         List<String> lines =
                 new ArrayList<>(List.of("What users will see" + (isRefused(log) ? ", once nothing is refused" : "")));
+        worstWrite(log).ifPresent(lines::add);
         Output.aligned(rows).forEach(each -> lines.add("  " + each));
         if (!dsql.showsRetries()) {
             lines.add("  The log shows no retry code, so the scenario assumes none.");

@@ -2,18 +2,26 @@ package dsqlsim.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dsqlsim.pgbench.PgbenchImport.SqlFile;
+import dsqlsim.pgbench.internal.InitFile;
+import dsqlsim.pgbench.internal.MigrationFolder;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.TextInput;
+import dsqlsim.yaml.UserText;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads a file of SQL. One that is not Unicode may declare its encoding, as pg_dump does. */
 final class SqlFiles {
@@ -23,6 +31,23 @@ final class SqlFiles {
     private static final List<Integer> LATIN_PARTS = List.of(1, 2, 3, 4, 9, 10, 13, 14, 15, 16);
 
     private SqlFiles() {}
+
+    /** Reads the files and folders of {@code --schema}, without their down migrations. */
+    static List<SqlFile> schemas(CommandSpec spec, List<String> arguments) throws InvalidScenario {
+        Consumer<String> warnings = text -> spec.commandLine().getErr().println(UserText.printable("warning: " + text));
+        List<SqlFile> files = new ArrayList<>();
+        for (String given : arguments) {
+            if (new File(given).isDirectory()) {
+                for (Path each : new MigrationFolder(Path.of(given), warnings).files()) {
+                    files.add(new SqlFile(each.toString(), InitFile.read(each), 1));
+                }
+            } else {
+                files.add(new SqlFile(given, InitFile.statementsOf(read(given)), 1));
+            }
+        }
+        files.forEach(each -> OutputGuard.requireNotWritten(spec, each.name()));
+        return files;
+    }
 
     static String read(String file) throws InvalidScenario {
         try {

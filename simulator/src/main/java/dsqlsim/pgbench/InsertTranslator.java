@@ -1,5 +1,6 @@
 package dsqlsim.pgbench;
 
+import com.google.common.collect.Maps;
 import dsqlsim.pgbench.RowAccess.KeySpan;
 import dsqlsim.pgbench.SqlTable.UniqueKey;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ final class InsertTranslator {
             } else {
                 insertRow(table, row);
             }
+            writes.triggers.inserted(table, row);
         }
     }
 
@@ -117,6 +119,7 @@ final class InsertTranslator {
         writes.session.tables.findBy(table, key);
         writes.accesses.add(new RowAccess(RowAccess.UPDATE, table, key, values.get()));
         writes.addReferences(table, assigned, values.get());
+        writes.triggers.updated(table, Maps.filterKeys(row, key.columns()::contains), assigned);
         item.approximated("the row is assumed to exist, so the upsert is an update");
     }
 

@@ -8,6 +8,7 @@ import dsqlsim.pgbench.LogReport.ExceededLimit;
 import dsqlsim.pgbench.LogReport.LoggedItem;
 import dsqlsim.pgbench.LogReport.LoggedType;
 import dsqlsim.pgbench.LoggedAttempt.AttemptEnding;
+import dsqlsim.pgbench.MigrationReport.RefusedRule;
 import dsqlsim.pgbench.PgbenchImport.SqlFile;
 import dsqlsim.pgbench.StatementTemplate.TemplateRole;
 import dsqlsim.pgbench.internal.LogReader;
@@ -43,6 +44,7 @@ public final class LogImport {
     private static final int STATEMENT_CAVEATS_MAX = 12;
 
     private final List<SourceItem> schemaItems = new ArrayList<>();
+    private final List<RefusedRule> schemaRefusals;
     private final LogTraffic traffic;
     private final LogReader reader = new LogReader(this::accept);
     private final boolean selectsDatabase;
@@ -60,11 +62,17 @@ public final class LogImport {
     /** Starts an import. {@code database} selects the statements of one database; null imports all of them. */
     public LogImport(List<SqlFile> schemas, String database) {
         SqlSchema schema = new SqlSchema();
+        SchemaFindings findings = new SchemaFindings(schema);
         for (SqlFile each : schemas) {
             List<SourceItem> items = SourceSplitter.split(each.name(), each.text());
             SchemaReader.read(schema, items);
             schemaItems.addAll(items);
+            if (!items.isEmpty()) {
+                findings.check(items.get(items.size() - 1));
+            }
         }
+        schemaRefusals = findings.refusals(schemaItems);
+        findings.rounding().ifPresent(warnings::add);
         traffic = new LogTraffic(schema, database, reader::hasWholeSeconds);
         selectsDatabase = database != null;
     }
@@ -152,6 +160,9 @@ public final class LogImport {
             traffic.gaps.addCaveats(warnings, traffic.load.attempts);
             traffic.isolation.addOtherLevels(warnings, isolation, workload.modelled.keySet());
         }
+        Set<String> triggers = new LinkedHashSet<>();
+        traffic.templates.all().forEach(each -> triggers.addAll(each.item.omittedTriggers));
+        warnings.addAll(triggers);
         addOmittedConflicts();
         double attempts = (double) traffic.load.attempts;
         double unfinished = workload.modelled.keySet().stream()
@@ -222,7 +233,7 @@ public final class LogImport {
                 items(),
                 limits(),
                 warnings(),
-                MigrationFindings.report(schemaItems, traffic, workload, reader, supported / Math.max(1, relevant)));
+                MigrationFindings.report(schemaRefusals, traffic, workload, reader, supported / Math.max(1, relevant)));
     }
 
     private List<String> warnings() {

@@ -5,8 +5,6 @@ import dsqlsim.pgbench.MigrationReport.RefusedRule;
 import dsqlsim.pgbench.MigrationReport.TypeAborts;
 import dsqlsim.pgbench.MigrationReport.UserOutcome;
 import dsqlsim.pgbench.internal.LogReader;
-import dsqlsim.pgbench.internal.LoggedEvent.LogPosition;
-import dsqlsim.pgbench.internal.RefusedSql;
 import dsqlsim.pgbench.internal.ReplayTally;
 import dsqlsim.pgbench.internal.RequestOutcomes;
 import dsqlsim.report.Figures;
@@ -17,13 +15,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Builds the {@link MigrationReport} of a log, and the part of it that a scenario carries to {@code assess}. */
 final class MigrationFindings {
-    /** A dump sets up its own session, which is not part of the schema. */
-    private static final Pattern SESSION_SETUP = Pattern.compile("(?i)set |select (pg_catalog\\.)?set_config");
-
     /** A type's abort rate is an upper bound if at least this share of its aborts depends on a condition. */
     private static final double CONDITIONAL_SHARE_MIN = 0.1;
 
@@ -33,7 +27,7 @@ final class MigrationFindings {
 
     /** {@code statementShare} is the share of the statements that were translated. */
     static MigrationReport report(
-            List<SourceItem> schema,
+            List<RefusedRule> schemaRefusals,
             LogTraffic traffic,
             LoggedWorkload workload,
             LogReader reader,
@@ -41,7 +35,7 @@ final class MigrationFindings {
         long attempts = Math.max(1, traffic.load.attempts);
         double complete = workload.modelled.keySet().stream()
                 .filter(type -> type.key.templates().stream()
-                        .noneMatch(each -> each.omitsConflicts() && each.item.isUnsupported()))
+                        .noneMatch(each -> each.omitsConflicts() && (each.item.isUnsupported() || !each.item.omittedTriggers.isEmpty())))
                 .mapToDouble(ObservedType::attempts)
                 .sum();
         boolean retries = traffic.load.retries();
@@ -49,7 +43,7 @@ final class MigrationFindings {
                 || traffic.gaps.mayShowOnlyWrites()
                 || !traffic.gaps.signs().isEmpty();
         return new MigrationReport(
-                schemaRefusals(schema),
+                schemaRefusals,
                 traffic.refusals.results(attempts),
                 traffic.refusals.transactions() / (double) attempts,
                 workload.modelled.keySet().stream()
@@ -66,16 +60,6 @@ final class MigrationFindings {
                         .toList());
     }
 
-    private static List<RefusedRule> schemaRefusals(List<SourceItem> schema) {
-        RefusedSql refusals = new RefusedSql();
-        for (SourceItem item : schema) {
-            if (!item.isMetaCommand() && !SESSION_SETUP.matcher(item.text).lookingAt()) {
-                refusals.check(item.sql, new LogPosition(item.file, item.line));
-            }
-        }
-        return refusals.results(0);
-    }
-
     private static TypeAborts aborts(ObservedType type, boolean retries, boolean mayBeHigher) {
         ReplayTally tally = type.replayed();
         Map<String, Double> tables = new LinkedHashMap<>();
@@ -88,7 +72,8 @@ final class MigrationFindings {
                 tally.abortRate(false),
                 tables,
                 tally.conditionalAborts > CONDITIONAL_SHARE_MIN * tally.aborts,
-                mayBeHigher);
+                mayBeHigher,
+                type.key.templates().stream().noneMatch(each -> each.mayLock() || each.omitsConflicts()) && tally.aborts == 0);
     }
 
     private static UserOutcome outcome(RequestOutcomes outcomes, boolean showsLatency) {
@@ -112,7 +97,7 @@ final class MigrationFindings {
             refusals.add(each.transaction() + " exceeds " + each.limit() + " in "
                     + Figures.counted(each.attempts(), "attempt"));
         }
-        log.dsql().schemaRefusals().forEach(each -> refusals.add(refusal(each, "the schema")));
+        log.dsql().schemaRefusals().forEach(each -> refusals.add(refusal(each, each.tables().isEmpty() || each.mechanical() ? "the schema" : "the schema of " + ObservedType.listed(each.tables()))));
         YamlList listed = new YamlList();
         refusals.stream().limit(REFUSALS_MAX).forEach(listed::add);
         if (refusals.size() > REFUSALS_MAX) {

@@ -34,9 +34,16 @@ public record MigrationReport(
      * @param line the line of the first statement that breaks it
      * @param share the share of the attempts that break it; 0 for a schema, and for statements outside the workload's transactions
      * @param instead the usual replacement
+     * @param tables the tables that break it; empty for a log
+     * @param mechanical true if another spelling of the schema satisfies the rule
      */
     public record RefusedRule(
-            String rule, String message, String file, int line, long statements, double share, String instead) {}
+            String rule, String message, String file, int line, long statements, double share, String instead, List<String> tables, boolean mechanical) {
+        /** A change of design without tables. */
+        public RefusedRule(String rule, String message, String file, int line, long statements, double share, String instead) {
+            this(rule, message, file, line, statements, share, instead, List.of(), false);
+        }
+    }
 
     /**
      * The aborts of one type of transaction.
@@ -45,6 +52,7 @@ public record MigrationReport(
      * @param tables the share of its aborts without retries that each table causes
      * @param mayBeLower true if writes with further conditions cause aborts, although they may match no row
      * @param mayBeHigher true if the log does not show all rows that can conflict
+     * @param readOnly true if it is known to neither write nor lock
      */
     public record TypeAborts(
             String transaction,
@@ -52,7 +60,13 @@ public record MigrationReport(
             double abortRateWithoutRetries,
             Map<String, Double> tables,
             boolean mayBeLower,
-            boolean mayBeHigher) {}
+            boolean mayBeHigher,
+            boolean readOnly) {
+        /** The aborts of a type that may write. */
+        public TypeAborts(String transaction, double abortRate, double abortRateWithoutRetries, Map<String, Double> tables, boolean mayBeLower, boolean mayBeHigher) {
+            this(transaction, abortRate, abortRateWithoutRetries, tables, mayBeLower, mayBeHigher, false);
+        }
+    }
 
     /**
      * The transactions as their users see them, with all retries.

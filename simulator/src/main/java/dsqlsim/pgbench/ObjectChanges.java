@@ -36,6 +36,8 @@ final class ObjectChanges {
             schema.namespaces.add(to);
         } else if (ROUTINES.contains(kind) && schema.routines.containsKey(from)) {
             schema.routines.put(to, schema.routines.remove(from));
+        } else if (TYPES.contains(kind) && schema.domains.containsKey(from)) {
+            schema.domains.put(to, schema.domains.remove(from));
         }
         for (SqlTable table : schema.tables()) {
             if (kind.equals("schema") && table.name.schema().equals(from)) {
@@ -45,7 +47,7 @@ final class ObjectChanges {
                         .filter(each -> each.function.equals(from))
                         .forEach(each -> each.function = to);
             } else if (TYPES.contains(kind)) {
-                table.types.replaceAll((column, type) -> type.equals(from) ? to : type);
+                table.types.replaceAll((column, type) -> type.renamed(from, to));
             }
         }
     }
@@ -56,6 +58,9 @@ final class ObjectChanges {
         if (!sql.acceptAny(ROUTINES) && !sql.acceptAny(OTHER_OBJECTS)) {
             throw new UnsupportedSql("DROP " + kind + " is not supported", TableDefinition.KEYS_BY_HAND);
         }
+        if (kind.equals("statistics")) {
+            SchemaReader.names(sql.copy()).forEach(each -> schema.tables().forEach(table -> table.statistics.remove(each.name())));
+        }
         if (!sql.contains("cascade") || !(ROUTINES.contains(kind) || TYPES.contains(kind))) {
             return;
         }
@@ -65,7 +70,7 @@ final class ObjectChanges {
                     table.triggers.removeIf(each -> each.function.equals(dropped.name()));
                 } else {
                     List.copyOf(table.columns).stream()
-                            .filter(each -> dropped.name().equals(table.types.get(each)))
+                            .filter(each -> table.hasType(each, dropped.name()))
                             .forEach(each -> schema.dropColumn(table, each));
                 }
             }

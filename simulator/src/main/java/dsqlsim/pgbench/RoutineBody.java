@@ -59,25 +59,40 @@ final class RoutineBody {
     /** Returns true if, as a trigger on a table, it can only set columns of the new row that belong to no key or foreign key. */
     boolean onlySetsValuesOf(SqlTable table) {
         SqlTokens sql = SqlTokens.of(code);
-        if (!language.equals("plpgsql") || sql.containsAny(SQL_COMMANDS) || SqlParser.unknownCall(sql.rest()) != null) {
-            return false;
-        }
-        List<String> tokens = sql.rest();
-        for (int i = 0; i + 3 < tokens.size(); i++) {
-            if (!tokens.get(i).equals("new")) {
-                continue;
+        return language.equals("plpgsql") && !sql.containsAny(SQL_COMMANDS) && SqlParser.unknownCall(sql.rest()) == null && !setsKeyOf(table);
+    }
+
+    /** Returns its tokens, or none if it has another language. */
+    SqlTokens plpgsql() {
+        return SqlTokens.of(language.equals("plpgsql") ? code : "");
+    }
+
+    boolean setsKeyOf(SqlTable table) {
+        return assignedColumns(table).stream()
+                .anyMatch(column -> table.isKeyColumn(column) || table.foreignKeys.stream().anyMatch(each -> each.columns.contains(column)));
+    }
+
+    /** Returns the columns of the new row that it can set as a trigger on a table. */
+    Set<String> assignedColumns(SqlTable table) {
+        Set<String> columns = new LinkedHashSet<>();
+        SqlTokens sql = plpgsql();
+        while (!sql.atEnd()) {
+            String previous = sql.next();
+            boolean into = previous.matches("into|strict");
+            if (into || previous.matches(";|begin|then|else|loop")) {
+                for (SqlTokens target = sql.copy(); !target.atEnd(); ) {
+                    boolean isNew = target.next().equals("new");
+                    List<String> named = target.accept(".") ? List.of(SqlTokens.identifier(target.next())) : table.columns;
+                    if (isNew && (into || target.peek().matches("[:=\\[]"))) {
+                        columns.addAll(named);
+                    }
+                    if (!into || !target.accept(",")) {
+                        break;
+                    }
+                }
             }
-            boolean field = tokens.get(i + 1).equals(".");
-            String column = SqlTokens.identifier(tokens.get(i + 2));
-            boolean assigned = List.of(":", "=").contains(tokens.get(i + (field ? 3 : 1)));
-            if (assigned
-                    && (!field
-                            || table.isKeyColumn(column)
-                            || table.foreignKeys.stream().anyMatch(each -> each.columns.contains(column)))) {
-                return false;
-            }
         }
-        return true;
+        return columns;
     }
 
     /**

@@ -18,6 +18,7 @@ final class RowWrites {
     final List<RowAccess> accesses = new ArrayList<>();
 
     final ScriptSession session;
+    final TriggerWrites triggers;
 
     private final ScriptVariables variables;
     private final SourceItem item;
@@ -26,6 +27,7 @@ final class RowWrites {
         this.session = session;
         this.variables = variables;
         this.item = item;
+        triggers = new TriggerWrites(session, variables, item);
     }
 
     /** Returns the values of some columns in a row. Returns nothing if one of them is absent, null or generated. */

@@ -91,6 +91,9 @@ final class SchemaReader {
         } catch (UnsupportedSql e) {
             obstacle(subject != null ? List.of(subject) : tablesNamed(RoutineBody.names(whole)), e.getMessage());
         }
+        if (subject != null) {
+            item.tables.add(subject);
+        }
     }
 
     private void obstacle(List<SqlTable> tables, String reason) {
@@ -250,6 +253,19 @@ final class SchemaReader {
 
     private void create(SqlTokens sql) {
         sql.accept("or replace");
+        if (sql.accept("domain")) {
+            String name = sql.qualifiedName().name();
+            sql.accept("as");
+            schema.domains.put(name, schema.baseOf(DeclaredType.read(item, sql)));
+            return;
+        }
+        if (sql.accept("statistics")) {
+            sql.accept("if not exists");
+            String name = sql.peek().matches("on|\\(") ? item.text : sql.qualifiedName().name();
+            sql.skipPast("from");
+            schema.mention(sql.qualifiedName(), path).statistics.putIfAbsent(name, item);
+            return;
+        }
         if (sql.acceptAny(OTHER_OBJECTS)) {
             return;
         }
@@ -351,18 +367,26 @@ final class SchemaReader {
         String name = sql.name();
         List<String> header = sql.rest();
         sql.skipPast(rule ? "to" : "on");
-        List<String> events = header.subList(0, header.size() - sql.rest().size()).stream()
+        header = header.subList(0, header.size() - sql.rest().size());
+        List<String> events = header.stream()
                 .filter(List.of("insert", "update", "delete")::contains)
                 .toList();
         SqlTable table = existing(sql.qualifiedName());
-        String function = "";
+        SqlTrigger trigger = new SqlTrigger(name, events, "");
         if (!rule) {
-            sql.skipPast("execute");
+            header.stream()
+                    .dropWhile(each -> !each.equals("of"))
+                    .map(SqlTokens::identifier)
+                    .filter(table.columns::contains)
+                    .forEach(trigger.columns::add);
+            trigger.isBeforeRow = header.contains("before") && sql.containsAny(List.of("each row", "for row"));
+            SqlTokens clauses = sql.until("execute");
+            trigger.condition = clauses.skipPast("when") ? clauses : trigger.condition;
             sql.next();
-            function = sql.qualifiedName().name();
+            trigger.function = sql.qualifiedName().name();
         }
         table.triggers.removeIf(each -> each.name.equals(name) && each.function.isEmpty() == rule);
-        table.triggers.add(new SqlTrigger(name, events, function));
+        table.triggers.add(trigger);
         item.irrelevant("each statement that fires it is checked");
     }
 

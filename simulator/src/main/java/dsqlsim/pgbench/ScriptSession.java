@@ -17,6 +17,9 @@ final class ScriptSession {
     /** The tables into which the open transaction has inserted. */
     final Set<SqlTable> inserted = new LinkedHashSet<>();
 
+    /** The number of nested triggers that are being translated. */
+    int triggerDepth;
+
     private final List<EarlyName> earlyNames = new ArrayList<>();
     /** The path that SET chose; null if there was no SET. */
     private SearchPath sessionPath;

@@ -24,6 +24,12 @@ final class SourceItem {
     /** True if it finds its rows by other columns than a key, so that their number is unknown. */
     boolean findsUnknownRows;
 
+    /** The tables that a statement of the schema defines or changes. */
+    final Set<SqlTable> tables = new LinkedHashSet<>();
+
+    /** A sentence for each trigger that the statement fires and whose writes are omitted. */
+    final Set<String> omittedTriggers = new LinkedHashSet<>();
+
     private ImportFate fate = ImportFate.IRRELEVANT;
     private final Set<String> reasons = new LinkedHashSet<>();
 
@@ -67,6 +73,15 @@ final class SourceItem {
     void approximatedWithFewerConflicts(String assumption) {
         approximated(assumption);
         omitsConflicts = true;
+    }
+
+    /** Takes over the findings about a statement that a trigger of this one runs. */
+    void include(SourceItem inner) {
+        inner.reasons.forEach(reason -> mark(inner.fate, reason));
+        omittedTriggers.addAll(inner.omittedTriggers);
+        omitsConflicts |= inner.omitsConflicts;
+        mayMatchNoRow |= inner.mayMatchNoRow;
+        findsUnknownRows |= inner.findsUnknownRows;
     }
 
     void unsupported(String reason) {

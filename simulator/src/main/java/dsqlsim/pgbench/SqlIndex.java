@@ -28,6 +28,12 @@ final class SqlIndex {
     /** The names of its elements when it was created, from which PostgreSQL generates the name of the index and of its copies. */
     final List<String> nameParts = new ArrayList<>();
 
+    /** The types of the keys that are expressions. */
+    final List<DeclaredType> expressions = new ArrayList<>();
+
+    /** False if its method is not a B-tree. */
+    boolean isOrdered = true;
+
     IndexKind kind;
     /** The name, which is unique in the table's schema; null until one is generated. */
     String name;
@@ -69,6 +75,8 @@ final class SqlIndex {
         copy.otherColumns.addAll(otherColumns);
         copy.nameParts.addAll(nameParts);
         copy.computed = computed;
+        copy.expressions.addAll(expressions);
+        copy.isOrdered = isOrdered;
         return copy;
     }
 }

@@ -19,6 +19,9 @@ final class SqlSchema {
     final Set<String> namespaces = new LinkedHashSet<>(List.of(QualifiedName.PUBLIC));
     /** The functions and procedures by their unqualified names. */
     final Map<String, RoutineBody> routines = new LinkedHashMap<>();
+    /** The base type of each domain, by the domain's unqualified name. */
+    final Map<String, DeclaredType> domains = new LinkedHashMap<>();
+
     /** The search path of a new session. */
     SearchPath defaultPath = SearchPath.DEFAULT;
 
@@ -27,6 +30,12 @@ final class SqlSchema {
     /** Returns a snapshot of all entries, including views and tables that were only mentioned. */
     List<SqlTable> tables() {
         return List.copyOf(tables.values());
+    }
+
+    /** Returns the base type of a domain, and any other type itself. A column of a domain declares no length. */
+    DeclaredType baseOf(DeclaredType type) {
+        DeclaredType base = domains.get(type.name());
+        return base == null ? type : new DeclaredType(type.item(), base.name(), 0, type.isArray() || base.isArray());
     }
 
     /** Returns the table or view that a name stands for, or null. */

@@ -62,6 +62,13 @@ final class SqlTable {
         String name;
         String function;
         boolean enabled = true;
+        boolean isBeforeRow;
+
+        /** The columns of UPDATE OF. */
+        final List<String> columns = new ArrayList<>();
+
+        /** The condition of WHEN. */
+        SqlTokens condition = SqlTokens.of("true");
 
         SqlTrigger(String name, List<String> events, String function) {
             this.name = name;
@@ -71,8 +78,13 @@ final class SqlTable {
     }
 
     final List<String> columns = new ArrayList<>();
-    /** The name of each column's type, without its schema. */
-    final Map<String, String> types = new LinkedHashMap<>();
+    final Map<String, DeclaredType> types = new LinkedHashMap<>();
+
+    /** The statements that have made an existing column an identity, each with the type of that column. */
+    final Map<SourceItem, DeclaredType> identities = new LinkedHashMap<>();
+
+    /** The statements of its extended statistics, by name. */
+    final Map<String, SourceItem> statistics = new LinkedHashMap<>();
     /** The default of each column whose default is an integer or a string, as SQL. */
     final Map<String, String> constantDefaults = new LinkedHashMap<>();
 
@@ -161,6 +173,10 @@ final class SqlTable {
         }
     }
 
+    boolean hasType(String column, String type) {
+        return types.containsKey(column) && types.get(column).name().equals(type);
+    }
+
     boolean isKeyColumn(String column) {
         return indexes.stream().anyMatch(each -> each.isKey() && each.columns.contains(column));
     }
@@ -177,15 +193,19 @@ final class SqlTable {
     /** Renames a column in this table's own definition. */
     void renameColumn(String from, String to) {
         Collections.replaceAll(columns, from, to);
-        for (Map<String, String> each : List.of(types, constantDefaults)) {
-            if (each.containsKey(from)) {
-                each.put(to, each.remove(from));
-            }
-        }
+        renameKey(types, from, to);
+        renameKey(constantDefaults, from, to);
+        triggers.forEach(each -> Collections.replaceAll(each.columns, from, to));
         for (SqlIndex index : indexes) {
             Collections.replaceAll(index.columns, from, to);
             Collections.replaceAll(index.otherColumns, from, to);
         }
         foreignKeys.forEach(each -> Collections.replaceAll(each.columns, from, to));
+    }
+
+    private static <T> void renameKey(Map<String, T> map, String from, String to) {
+        if (map.containsKey(from)) {
+            map.put(to, map.remove(from));
+        }
     }
 }

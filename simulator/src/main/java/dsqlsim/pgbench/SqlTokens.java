@@ -142,6 +142,12 @@ final class SqlTokens {
         return false;
     }
 
+    /** Consumes all tokens up to and including a word outside parentheses, and returns those before it. */
+    SqlTokens until(String word) {
+        int from = at;
+        return new SqlTokens(tokens.subList(from, skipPast(word) ? at - 1 : at));
+    }
+
     /** Returns true if a phrase occurs in the remaining tokens. */
     boolean contains(String phrase) {
         return Collections.indexOfSubList(rest(), List.of(phrase.split(" ", -1))) >= 0;

@@ -13,6 +13,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The logged statements that differ only in their values. It is translated once, and then finds the keys of each execution. */
@@ -66,6 +67,12 @@ final class StatementTemplate {
             return key;
         }
 
+        /** Returns true if the first elements all have one known key. */
+        boolean repeats(long[] codes, int stride, int elements) {
+            return LoggedValues.isKnown(key(codes, 0))
+                    && IntStream.range(1, elements).allMatch(each -> key(codes, each * stride) == key(codes, 0));
+        }
+
         long width(long[] codes, int base) {
             return codes[base + offset + columns.size()];
         }
@@ -116,7 +123,7 @@ final class StatementTemplate {
                     .map(StatementTemplate::index)
                     .toList();
             keyVariables.addAll(used);
-            if ("citext".equals(table.types.get(column))) {
+            if (table.hasType(column, "citext")) {
                 caselessVariables.addAll(used);
             }
         });

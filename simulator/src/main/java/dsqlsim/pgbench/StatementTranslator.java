@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.sf.jsqlparser.expression.Expression;
 import net.sf.jsqlparser.expression.Function;
+import net.sf.jsqlparser.expression.operators.conditional.AndExpression;
 import net.sf.jsqlparser.expression.operators.relational.EqualsTo;
+import net.sf.jsqlparser.expression.operators.relational.ExpressionList;
+import net.sf.jsqlparser.expression.operators.relational.InExpression;
 import net.sf.jsqlparser.schema.Column;
 import net.sf.jsqlparser.schema.Table;
 import net.sf.jsqlparser.statement.Statement;
@@ -86,6 +89,7 @@ final class StatementTranslator {
         if (tokens.lastIndexOf("select") > 0) {
             item.approximated("the rows that a subquery reads are omitted");
         }
+        writes.accesses.addAll(writes.triggers.accesses);
         return writes.accesses;
     }
 
@@ -232,6 +236,7 @@ final class StatementTranslator {
                         update.getTable(),
                         new JoinConditions(List.of(update.getFromItem()), update.getJoins(), update.getWhere()));
         writes.addReferences(table, assigned, access.values());
+        writes.triggers.updated(table, equalities(update.getTable(), update.getWhere()), assigned);
     }
 
     private void delete(Delete delete) {
@@ -240,7 +245,7 @@ final class StatementTranslator {
         if (joins && !session.tables.omitsSideEffects) {
             throw new UnsupportedSql("DELETE with USING is not supported", "delete each row by its key");
         }
-        writes.written(delete.getTable(), "delete");
+        SqlTable table = writes.written(delete.getTable(), "delete");
         if (joins && delete.getUsingFromItemList() != null) {
             byJoin(
                     RowAccess.DELETE,
@@ -249,6 +254,23 @@ final class StatementTranslator {
         } else {
             byKey(RowAccess.DELETE, delete.getTable(), listOf(delete.getWhere()));
         }
+        writes.triggers.deleted(table, equalities(delete.getTable(), delete.getWhere()));
+    }
+
+    /** Returns the value that a condition requires of each column. */
+    private Map<String, Expression> equalities(Table written, Expression where) {
+        Map<String, Expression> values = new LinkedHashMap<>();
+        Expression condition = SqlValues.bare(where);
+        if (condition instanceof AndExpression and) {
+            values.putAll(equalities(written, and.getLeftExpression()));
+            values.putAll(equalities(written, and.getRightExpression()));
+        } else if (condition instanceof EqualsTo equals) {
+            values.put(columnOf(equals.getLeftExpression(), written), equals.getRightExpression());
+        } else if (condition instanceof InExpression in && !in.isNot() && in.getRightExpression() instanceof ExpressionList<?> list && list.size() == 1) {
+            values.put(columnOf(in.getLeftExpression(), written), list.get(0));
+        }
+        values.remove(null);
+        return values;
     }
 
     private static List<Expression> listOf(Expression where) {

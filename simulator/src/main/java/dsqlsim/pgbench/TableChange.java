@@ -128,7 +128,9 @@ final class TableChange {
         if (sql.acceptAny(List.of("set default", "drop default"))) {
             TableDefinition.setDefault(table, column, sql);
         } else if (sql.acceptAny(List.of("type", "set data type"))) {
-            TableDefinition.setType(table, column, sql);
+            TableDefinition.setType(table, column, DeclaredType.read(item, sql));
+        } else if (sql.accept("add generated") && table.types.containsKey(column)) {
+            table.identities.put(item, table.types.get(column));
         }
     }
 

@@ -109,7 +109,7 @@ final class TableDefinition {
             }
         }
         if (!table.types.containsKey(column) && !table.hasUnknownColumns) {
-            setType(table, column, sql);
+            setType(table, column, DeclaredType.read(item, sql));
         }
         String name = null;
         while (!sql.atEnd()) {
@@ -134,8 +134,7 @@ final class TableDefinition {
         }
     }
 
-    static void setType(SqlTable table, String column, SqlTokens sql) {
-        String type = sql.qualifiedName().name();
+    static void setType(SqlTable table, String column, DeclaredType type) {
         table.withDescendants().forEach(each -> each.types.put(column, type));
     }
 
@@ -210,7 +209,7 @@ final class TableDefinition {
     SqlIndex index(IndexKind kind, String name, SqlTokens sql) {
         SqlIndex index = new SqlIndex(item, kind, name);
         if (sql.accept("using")) {
-            sql.next();
+            index.isOrdered = sql.name().startsWith("btree");
         }
         for (SqlTokens part : sql.group()) {
             SqlTokens whole = part.copy();
@@ -227,6 +226,7 @@ final class TableDefinition {
                 addNamePart(index, first);
             } else {
                 dependsOn(index, whole);
+                index.expressions.add(DeclaredType.ofExpression(item, whole));
                 if (call) {
                     inner.skip();
                 }

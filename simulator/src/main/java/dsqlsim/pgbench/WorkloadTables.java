@@ -2,7 +2,6 @@ package dsqlsim.pgbench;
 
 import dsqlsim.pgbench.SqlIndex.IndexKind;
 import dsqlsim.pgbench.SqlTable.ForeignKey;
-import dsqlsim.pgbench.SqlTable.SqlTrigger;
 import dsqlsim.pgbench.SqlTable.TableState;
 import dsqlsim.pgbench.SqlTable.UniqueKey;
 import java.util.ArrayList;
@@ -14,10 +13,6 @@ import java.util.Set;
 
 /** The use that a workload makes of a schema. Using a table decides the fate of the schema statements that concern it. */
 final class WorkloadTables {
-    /** Trigger functions of PostgreSQL and its extensions that only compute a column. */
-    private static final List<String> HARMLESS_TRIGGERS =
-            List.of("tsvector_update_trigger", "tsvector_update_trigger_column", "moddatetime");
-
     final SqlSchema schema;
     /** True if a statement's side effects are omitted with a caveat. A script can be changed to avoid them, but a log cannot. */
     boolean omitsSideEffects;
@@ -83,7 +78,7 @@ final class WorkloadTables {
     }
 
     /** Returns a table with its descendants and the tables that it is a partition of. */
-    private static List<SqlTable> family(SqlTable table) {
+    static List<SqlTable> family(SqlTable table) {
         List<SqlTable> family = new ArrayList<>(table.withDescendants());
         for (SqlTable each = table.partitionOf; each != null; each = each.partitionOf) {
             family.add(each);
@@ -91,17 +86,9 @@ final class WorkloadTables {
         return family;
     }
 
-    /** Checks what else happens when a statement writes to a table. {@code event} is insert, update or delete. */
+    /** Checks the cascades and constraints of a written table. {@code event} is insert, update or delete. */
     void write(SqlTable table, String event) {
         for (SqlTable each : family(table)) {
-            for (SqlTrigger trigger : each.triggers) {
-                if (trigger.enabled && trigger.events.contains(event) && !isHarmless(trigger, each)) {
-                    String kind = trigger.function.isEmpty() ? "rule" : "trigger";
-                    throw new UnsupportedSql(
-                            "the statement fires the " + kind + " " + trigger.name + " on " + each.name,
-                            "write the statement and the " + kind + "'s writes as steps by hand");
-                }
-            }
             if (event.equals("delete") && schema.referencesTo(each).stream().anyMatch(key -> key.cascades)) {
                 throw new UnsupportedSql(
                         "deleting from " + table.name + " cascades through a foreign key",
@@ -111,11 +98,6 @@ final class WorkloadTables {
         if (!event.equals("delete")) {
             table.withDescendants().forEach(each -> checkConstraints(table, each));
         }
-    }
-
-    private boolean isHarmless(SqlTrigger trigger, SqlTable table) {
-        RoutineBody body = schema.routines.get(trigger.function);
-        return body == null ? HARMLESS_TRIGGERS.contains(trigger.function) : body.onlySetsValuesOf(table);
     }
 
     /** Marks the constraints of a written table, or of one of its partitions, that the model omits. */

@@ -109,7 +109,7 @@ class ImportLogCommandTest {
                 "SET statement_timeout = 0;\nCREATE TABLE t (id serial PRIMARY KEY);\nCREATE INDEX ON t (id);");
         assertThat(run("import", "log", "--schema", schema)).isZero();
         assertThat(printed.toString())
-                .contains("serial: ", "schema.sql:2", "CREATE INDEX ASYNC")
+                .contains("serial (1), synchronous-index (1)")
                 .doesNotContain("statement_timeout");
         assertThat(run("import", "log", "--schema", schema, "--save", folder.resolve("out.yaml")))
                 .isEqualTo(2);
@@ -202,5 +202,34 @@ class ImportLogCommandTest {
         assertThat(run("import", "log", log, "--schema", SCHEMA, "--out", log, "--force", "--partial"))
                 .isEqualTo(2);
         assertThat(log).hasContent(slow.repeat(30));
+    }
+
+    @Test
+    void migrationsShowChangesOfDesignFirstWithTheirTables() throws IOException {
+        Path first = write("1_init.sql", """
+                -- +goose Up
+                create table run (shard serial, id bytea, rate numeric, tags jsonb, primary key (shard, id));
+                create table task (id bytea primary key);
+                -- +goose Down
+                drop table run;
+                """);
+        Path second = write("2_search.sql", "create index on run using btree (rate); create index on run using gin (tags)");
+        assertThat(run("import", "log", "--schema", first, second)).isZero();
+        String byGlob = printed.toString();
+        assertThat(run("import", "log", "--schema", folder)).isZero();
+        assertThat(printed.toString())
+                .isEqualTo(byGlob)
+                .containsSubsequence("key-types", "2 tables: run, task", "index-methods", "search service", "Mechanical")
+                .contains("synchronous-index (2), serial (1), index-methods (1)", "numeric(18,6)", "run.rate")
+                .containsPattern("release notes up to 20\\d\\d-")
+                .doesNotContain("Remove USING");
+    }
+
+    @Test
+    void theWorstWritingTransactionLeadsWhatUsersSee() {
+        assertThat(run("import", "log", LOG, "--schema", SCHEMA, "--no-simulation", "--save", folder.resolve("a.yaml"))).isZero();
+        assertThat(printed.toString())
+                .containsPattern("What users will see\\s+The worst writing transaction is update-product-purchase: [1-9]")
+                .contains("1 read-only type");
     }
 }

@@ -1,6 +1,8 @@
 package dsqlsim.serve;
 
 import dsqlsim.fault.Fault;
+import dsqlsim.pgbench.internal.InitFile;
+import dsqlsim.pgbench.internal.MigrationFolder;
 import dsqlsim.report.FileOutput;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;

@@ -153,6 +153,7 @@ class RuleSpellingsTest {
                         .forEach(word -> words.add(word.group()));
             }
         }
+        words.remove("ctid"); // No column can have the name of a system column.
         assertThat(words).hasSizeGreaterThan(150);
         Set<String> reserved = keywords("catcode in ('R', 'T')");
         List<String> refused = new ArrayList<>();

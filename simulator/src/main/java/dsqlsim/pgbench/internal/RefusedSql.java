@@ -29,6 +29,7 @@ public final class RefusedSql {
     public static final class RuleUse {
         private final SqlRefusal refusal;
         private final LogPosition first;
+        private final Set<String> tables = new LinkedHashSet<>();
         private long statements;
         private long transactions;
 
@@ -64,7 +65,8 @@ public final class RefusedSql {
         return count(refusals, position);
     }
 
-    private List<SqlRefusal> refusals(String sql) {
+    /** Checks one statement without counting it. */
+    public List<SqlRefusal> refusals(String sql) {
         return rules.refusals(sql.substring(0, Math.min(sql.length(), LENGTH_MAX)));
     }
 
@@ -86,13 +88,18 @@ public final class RefusedSql {
         return count(rules.refusalsOfTransaction(statements, writesRows), position);
     }
 
+    /** Counts the refusals of one statement about some tables. */
+    public void count(List<SqlRefusal> refusals, LogPosition position, List<String> tables) {
+        count(refusals, position).forEach(each -> each.tables.addAll(tables));
+    }
+
     private Set<RuleUse> count(List<SqlRefusal> refusals, LogPosition position) {
         if (refusals.isEmpty()) {
             return Set.of();
         }
         Set<RuleUse> found = new LinkedHashSet<>();
         for (SqlRefusal refusal : refusals) {
-            List<String> key = List.of(refusal.rule().id, refusal.message());
+            List<String> key = List.of(refusal.rule().id, refusal.message(), refusal.instead());
             if (uses.size() >= MESSAGES_MAX && !uses.containsKey(key)) {
                 key = List.of(refusal.rule().id);
             }
@@ -126,7 +133,9 @@ public final class RefusedSql {
                         each.first.line(),
                         each.statements,
                         each.transactions / (double) Math.max(1, total),
-                        each.refusal.instead()))
+                        each.refusal.instead(),
+                        List.copyOf(each.tables),
+                        rules.isMechanical(each.refusal.rule())))
                 .toList();
     }
 }

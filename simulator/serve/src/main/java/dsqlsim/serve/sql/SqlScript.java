@@ -1,7 +1,7 @@
 package dsqlsim.serve.sql;
 
-import dsqlsim.serve.sql.internal.ScriptReader;
-import dsqlsim.serve.sql.internal.ScriptReader.ScriptPiece;
+import dsqlsim.sql.internal.ScriptReader;
+import dsqlsim.sql.internal.ScriptReader.ScriptPiece;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.serve.sql.SqlStatement;
 import dsqlsim.serve.sql.internal.DumpStatement;
-import dsqlsim.serve.sql.internal.ScriptReader.ScriptPiece;
+import dsqlsim.sql.internal.ScriptReader.ScriptPiece;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

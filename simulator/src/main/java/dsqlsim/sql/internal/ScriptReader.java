@@ -1,11 +1,8 @@
-package dsqlsim.serve.sql.internal;
+package dsqlsim.sql.internal;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
-import dsqlsim.sql.internal.SqlLexer;
-import dsqlsim.sql.internal.SqlSplitter;
-import dsqlsim.sql.internal.SqlToken;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dsqlsim.serve;
+package dsqlsim.pgbench.internal;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Comparators;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the up migrations of a folder, in the order in which their tool applies them to an empty database. */
-final class MigrationFolder {
+public final class MigrationFolder {
     private static final int DEPTH_MAX = 8;
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final Pattern FLYWAY =
@@ -34,17 +34,17 @@ final class MigrationFolder {
     private final Path folder;
     private final Consumer<String> warnings;
 
-    MigrationFolder(Path folder, Consumer<String> warnings) {
+    public MigrationFolder(Path folder, Consumer<String> warnings) {
         this.folder = folder;
         this.warnings = warnings;
     }
 
-    List<Path> files() throws InvalidScenario {
+    public List<Path> files() throws InvalidScenario {
         if (Files.exists(folder.resolve("toc.dat"))) {
             throw InitFile.refusal(folder, InitFile.CONVERT);
         }
         if (Files.exists(folder.resolve("sqitch.plan"))) {
-            throw InitFile.refusal(folder, "cannot order a Sqitch project. Give each deploy script its own --init");
+            throw InitFile.refusal(folder, "cannot order a Sqitch project. Name each deploy script in an option of its own");
         }
         List<Path> all = list();
         leaveOut(

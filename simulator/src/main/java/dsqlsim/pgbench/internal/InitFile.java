@@ -1,10 +1,10 @@
-package dsqlsim.serve;
+package dsqlsim.pgbench.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.collect.RangeSet;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.serve.sql.internal.ScriptReader;
+import dsqlsim.sql.internal.ScriptReader;
 import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.TextInput;
 import java.io.BufferedInputStream;
@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** Reads one file of {@code --init}: a script, a migration without its down section, or a plain dump that may be compressed. */
-final class InitFile {
+/** Reads one file of {@code --init} or {@code --schema}: a script, a migration without its down section, or a plain dump that may be compressed. */
+public final class InitFile {
     static final String CONVERT = "this is an archive of pg_dump, not SQL. Convert it with pg_restore -f FILE.sql";
 
     private static final int HEAD_BYTES = 8192;
@@ -56,11 +56,9 @@ final class InitFile {
     private InitFile() {}
 
     /** Returns the SQL to run. Its lines have the same numbers as in the file. */
-    static String read(Path file) throws InvalidScenario {
+    public static String read(Path file) throws InvalidScenario {
         try {
-            String decoded = decode(file, bytes(file));
-            String text = decoded.contains("\n") ? decoded : decoded.replace('\r', '\n');
-            return DUMP_HEADER.matcher(text).lookingAt() ? text : withSemicolons(upSections(text));
+            return statementsOf(decode(file, bytes(file)));
         } catch (TextInput.UnreadableText e) {
             throw new InvalidScenario(List.of(e.problem()));
         } catch (NoSuchFileException e) {
@@ -68,6 +66,12 @@ final class InitFile {
         } catch (IOException e) {
             throw refusal(file, "cannot read the file: " + e.getMessage());
         }
+    }
+
+    /** Returns the SQL to run, given the text of a file. */
+    public static String statementsOf(String decoded) {
+        String text = decoded.contains("\n") ? decoded : decoded.replace('\r', '\n');
+        return DUMP_HEADER.matcher(text).lookingAt() ? text : withSemicolons(upSections(text));
     }
 
     static InvalidScenario refusal(Path file, String message) {
