@@ -19,7 +19,7 @@ final class TriggerBody {
     private static final Pattern OPERATION = Pattern.compile("tg_op (=|in|(< >|! =|not in)) ((?:[(), ]|'[A-Z]+')++)");
     private static final Pattern COLUMN_CHANGED = Pattern.compile("(?:new|old) \\. (\\S+) (?:is distinct from|< >|! =) (?:new|old) \\. \\1");
 
-    /** Whether a condition holds or a statement runs. */
+    /** The degrees of certainty that a condition holds or a statement runs. */
     private enum Certainty {
         NEVER,
         MAYBE,

@@ -268,4 +268,14 @@ class RealClientsTest {
             }
         }
     }
+
+    @Test
+    void aStatementOutlivesARefusedCancelRequest() throws Exception {
+        try (Connection connection = connect("&sslNegotiation=direct&sslmode=verify-full&sslrootcert=" + server.certificate);
+                Statement statement = connection.createStatement()) {
+            statement.execute("select dsqlsim.enforce('cancel-requests', 'session')");
+            statement.setQueryTimeout(1);
+            assertThat(statement.execute("select pg_sleep(2)")).isTrue();
+        }
+    }
 }
