@@ -98,6 +98,9 @@ final class KeyTemplate {
         if (arguments == null || !(name.equals("concat") || DISTINGUISHING.contains(name))) {
             return false;
         }
+        if (name.equals("to_char") && function.toString().matches("(?s).*, '[^'09]*'\\)")) {
+            return false; // The format of a date gives many times the same text.
+        }
         if (name.equals("concat")) {
             return arguments.stream().allMatch(this::add);
         }

@@ -23,6 +23,15 @@ final class ObjectChanges {
         if (List.of("database", "role", "user").contains(kind) && sql.skipPast("set search_path")) {
             schema.defaultPath = sql.accept("from current") ? path : SearchPath.parse(sql, SearchPath.DEFAULT);
             item.approximated("the workload is assumed to connect with the search path of this " + kind);
+        } else if (ROUTINES.contains(kind)) {
+            SqlRoutine routine = routine(schema, sql, path);
+            if (sql.accept("rename to")) {
+                routine.name = new QualifiedName(routine.name.schema(), sql.name());
+            } else if (sql.accept("set schema")) {
+                routine.name = new QualifiedName(sql.name(), routine.name.name());
+            } else {
+                routine.body = routine.body.with(sql);
+            }
         } else if (sql.contains("rename to")) {
             String from = sql.qualifiedName().name();
             sql.skipPast("rename to");
@@ -30,45 +39,47 @@ final class ObjectChanges {
         }
     }
 
+    private static SqlRoutine routine(SqlSchema schema, SqlTokens sql, SearchPath path) {
+        return schema.routine(sql.qualifiedName(), sql.peek().equals("(") ? sql.group().size() : -1, path);
+    }
+
     private static void rename(SqlSchema schema, String kind, String from, String to) {
         if (kind.equals("schema")) {
             schema.namespaces.remove(from);
             schema.namespaces.add(to);
-        } else if (ROUTINES.contains(kind) && schema.routines.containsKey(from)) {
-            schema.routines.put(to, schema.routines.remove(from));
+            schema.routines.stream()
+                    .filter(each -> each.name.schema().equals(from))
+                    .forEach(each -> each.name = new QualifiedName(to, each.name.name()));
         } else if (TYPES.contains(kind) && schema.domains.containsKey(from)) {
             schema.domains.put(to, schema.domains.remove(from));
         }
         for (SqlTable table : schema.tables()) {
             if (kind.equals("schema") && table.name.schema().equals(from)) {
                 schema.rename(table, new QualifiedName(to, table.name.name()));
-            } else if (ROUTINES.contains(kind)) {
-                table.triggers.stream()
-                        .filter(each -> each.function.equals(from))
-                        .forEach(each -> each.function = to);
             } else if (TYPES.contains(kind)) {
                 table.types.replaceAll((column, type) -> type.renamed(from, to));
             }
         }
     }
 
-    /** Applies what follows DROP. With CASCADE, a function takes its triggers with it, and a type its columns. */
-    static void drop(SqlSchema schema, SqlTokens sql) {
+    /** Applies what follows DROP. A function takes its triggers with it, and a type its columns. */
+    static void drop(SqlSchema schema, SqlTokens sql, SearchPath path) {
         String kind = sql.peek();
         if (!sql.acceptAny(ROUTINES) && !sql.acceptAny(OTHER_OBJECTS)) {
             throw new UnsupportedSql("DROP " + kind + " is not supported", TableDefinition.KEYS_BY_HAND);
         }
         if (kind.equals("statistics")) {
             SchemaReader.names(sql.copy()).forEach(each -> schema.tables().forEach(table -> table.statistics.remove(each.name())));
-        }
-        if (!sql.contains("cascade") || !(ROUTINES.contains(kind) || TYPES.contains(kind))) {
-            return;
-        }
-        for (QualifiedName dropped : SchemaReader.names(sql)) {
-            for (SqlTable table : schema.tables()) {
-                if (ROUTINES.contains(kind)) {
-                    table.triggers.removeIf(each -> each.function.equals(dropped.name()));
-                } else {
+        } else if (ROUTINES.contains(kind)) {
+            sql.accept("if exists");
+            for (SqlTokens signature : sql.elements()) {
+                SqlRoutine dropped = routine(schema, signature, path);
+                schema.routines.remove(dropped);
+                schema.tables().forEach(table -> table.triggers.removeIf(each -> dropped.equals(each.function)));
+            }
+        } else if (TYPES.contains(kind) && sql.contains("cascade")) {
+            for (QualifiedName dropped : SchemaReader.names(sql)) {
+                for (SqlTable table : schema.tables()) {
                     List.copyOf(table.columns).stream()
                             .filter(each -> table.hasType(each, dropped.name()))
                             .forEach(each -> schema.dropColumn(table, each));

@@ -32,28 +32,46 @@ final class RoutineBody {
             "drop rule");
     private static final List<String> DDL = List.of("create", "alter", "drop", "comment", "grant", "revoke");
 
+    static final RoutineBody UNKNOWN = new RoutineBody("", "", null);
+
+    /** Its own search path; null if it uses that of its caller. */
+    final SearchPath path;
+
     private final String code;
     private final String language;
 
-    private RoutineBody(String code, String language) {
+    private RoutineBody(String code, String language, SearchPath path) {
         this.code = code;
         this.language = language;
+        this.path = path;
     }
 
     /** Reads the rest of a CREATE FUNCTION or CREATE PROCEDURE after its name, or the rest of a DO. */
     static RoutineBody of(SqlTokens sql) {
-        String code = "";
-        String language = "plpgsql";
+        return new RoutineBody("", "plpgsql", null).with(sql);
+    }
+
+    /** Applies the clauses of a CREATE or ALTER. */
+    RoutineBody with(SqlTokens sql) {
+        String code = this.code;
+        String language = this.language;
+        SearchPath path = this.path;
         while (!sql.atEnd()) {
             if (sql.accept("language")) {
                 language = sql.next().replaceAll("['\"]", "");
+            } else if (sql.acceptAny(List.of("set search_path to", "set search_path ="))) {
+                List<String> schemas = new ArrayList<>();
+                do {
+                    schemas.add(sql.next());
+                } while (sql.accept(","));
+                path = SearchPath.parse(SqlTokens.of(String.join(",", schemas)), null);
             } else if (sql.accept("as") || (code.isEmpty() && SqlTokens.isString(sql.peek()))) {
                 code = SqlTokens.isString(sql.peek()) ? SqlTokens.content(sql.next()) : code;
             } else {
                 sql.skip();
             }
         }
-        return new RoutineBody(code, language);
+        return new RoutineBody(code, language, path);
     }
 
     /** Returns true if, as a trigger on a table, it can only set columns of the new row that belong to no key or foreign key. */
@@ -127,7 +145,12 @@ final class RoutineBody {
 
     /** Returns true if it can change a key, a foreign key or a trigger. */
     boolean changesKeys() {
-        return withStrings(SqlTokens.of(code)).containsAny(KEY_CHANGES);
+        return words().containsAny(KEY_CHANGES);
+    }
+
+    /** Returns its tokens, with each string replaced by the words in it. */
+    SqlTokens words() {
+        return withStrings(SqlTokens.of(code));
     }
 
     /** Returns the names in those statements that can change keys. With dynamic SQL, that is every name. */

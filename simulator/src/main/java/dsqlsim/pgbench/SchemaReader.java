@@ -7,6 +7,7 @@ import static dsqlsim.pgbench.TableDefinition.KEYS_BY_HAND;
 import dsqlsim.pgbench.SqlIndex.IndexKind;
 import dsqlsim.pgbench.SqlTable.SqlTrigger;
 import dsqlsim.pgbench.SqlTable.TableState;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class SchemaReader {
             "grant, revoke, aws iam, comment on, security label, set, reset, show, analyze, analyse, vacuum, checkpoint, cluster, reindex, refresh, lock, savepoint, release, notify, discard, reassign, load, explain");
     private static final List<String> LOADS =
             phrases("insert into, copy, truncate, update, delete from, merge into, with");
+    private static final List<String> EVENTS = phrases("insert, update, delete");
     private static final List<String> RELATIONS = phrases("table, view, materialized view, foreign table");
     private static final List<String> HARMLESS_CALLS = phrases("setval, nextval, set_config, wait_for_job");
     private static final String PSQL_COMMANDS =
@@ -189,27 +191,29 @@ final class SchemaReader {
             }
             return;
         }
-        List<String> tokens = sql.rest();
-        for (int i = 1; i < tokens.size(); i++) {
-            RoutineBody body =
-                    tokens.get(i).equals("(") ? schema.routines.get(SqlTokens.identifier(tokens.get(i - 1))) : null;
-            if (body != null) {
-                run(body, RoutineBody.names(sql));
-                return;
-            }
-        }
-        String unknown = SqlParser.unknownCall(tokens);
-        if (unknown != null && !HARMLESS_CALLS.contains(unknown)) {
+        String unknown = SqlParser.unknownCall(sql.rest());
+        if (!runCalls(sql) && unknown != null && !HARMLESS_CALLS.contains(unknown)) {
             tablesNamed(RoutineBody.names(sql))
                     .forEach(each -> each.assumptions.put(
                             item, unknown + "() is assumed to change no key or trigger of " + each.name));
         }
     }
 
+    /** Records what the routines that some code calls can change. Returns false if it calls none of the schema's. */
+    private boolean runCalls(SqlTokens sql) {
+        List<String> words = sql.rest().stream().map(SqlTokens::identifier).toList();
+        List<SqlRoutine> called = schema.routines.stream()
+                .filter(each -> Collections.indexOfSubList(words, List.of(each.name.name(), "(")) >= 0)
+                .toList();
+        called.forEach(each -> run(each.body, RoutineBody.names(sql)));
+        return !called.isEmpty();
+    }
+
     private void block(RoutineBody body) {
         List<SqlTokens> statements = body.plainStatements();
         if (statements.isEmpty()) {
             run(body, Set.of());
+            runCalls(body.plpgsql());
         } else if (!body.handlesErrors()
                 || !addsExistingObject(statements.get(0).copy())) {
             statements.forEach(this::apply);
@@ -248,6 +252,24 @@ final class SchemaReader {
                 "this code can change keys or triggers, and is not run; pass the output of pg_dump --schema-only");
         if (tables.isEmpty() && body.isDynamic()) {
             item.approximated("this dynamic SQL is assumed to change no key or trigger that the workload uses");
+        }
+        if (body.words().containsAny(List.of("create trigger", "replace trigger", "constraint trigger"))) {
+            // Dynamic SQL can name a table to leave it out, so only the arguments narrow its choice.
+            List<SqlTable> targets = body.isDynamic() ? tablesNamed(arguments) : tables;
+            (targets.isEmpty() ? schema.tables() : targets).forEach(each -> addUncertainTriggers(each, names));
+        }
+    }
+
+    /** Adds the triggers that code with some words may create. */
+    private void addUncertainTriggers(SqlTable table, Set<String> words) {
+        List<String> events = EVENTS.stream().filter(words::contains).toList();
+        List<SqlRoutine> named = schema.routines.stream()
+                .filter(each -> each.parameters == 0 && words.contains(each.name.name()))
+                .toList();
+        for (SqlRoutine function : named.isEmpty() ? List.of(new SqlRoutine(table.name, 0)) : named) {
+            SqlTrigger trigger = new SqlTrigger("of " + item.location(), events.isEmpty() ? EVENTS : events, function);
+            trigger.isUncertain = true;
+            table.triggers.add(trigger);
         }
     }
 
@@ -294,7 +316,8 @@ final class SchemaReader {
         } else if (sql.accept("rule")) {
             createTrigger(sql, true);
         } else if (sql.acceptAny(ROUTINES)) {
-            schema.routines.put(sql.qualifiedName().name(), RoutineBody.of(sql));
+            QualifiedName name = schema.nameToCreate(sql.qualifiedName(), path);
+            schema.routine(name, sql.group().size(), path).body = RoutineBody.of(sql);
         } else {
             sql.expect("schema");
             sql.accept("if not exists");
@@ -365,27 +388,22 @@ final class SchemaReader {
 
     private void createTrigger(SqlTokens sql, boolean rule) {
         String name = sql.name();
-        List<String> header = sql.rest();
-        sql.skipPast(rule ? "to" : "on");
-        header = header.subList(0, header.size() - sql.rest().size());
-        List<String> events = header.stream()
-                .filter(List.of("insert", "update", "delete")::contains)
-                .toList();
+        List<String> header = sql.until(rule ? "to" : "on").rest();
         SqlTable table = existing(sql.qualifiedName());
-        SqlTrigger trigger = new SqlTrigger(name, events, "");
+        SqlTokens clauses = sql.until("execute");
+        sql.acceptAny(ROUTINES);
+        SqlRoutine function = rule ? null : schema.routine(sql.qualifiedName(), 0, path);
+        SqlTrigger trigger = new SqlTrigger(name, header.stream().filter(EVENTS::contains).toList(), function);
         if (!rule) {
             header.stream()
                     .dropWhile(each -> !each.equals("of"))
                     .map(SqlTokens::identifier)
                     .filter(table.columns::contains)
                     .forEach(trigger.columns::add);
-            trigger.isBeforeRow = header.contains("before") && sql.containsAny(List.of("each row", "for row"));
-            SqlTokens clauses = sql.until("execute");
+            trigger.isBeforeRow = header.contains("before") && clauses.containsAny(List.of("each row", "for row"));
             trigger.condition = clauses.skipPast("when") ? clauses : trigger.condition;
-            sql.next();
-            trigger.function = sql.qualifiedName().name();
         }
-        table.triggers.removeIf(each -> each.name.equals(name) && each.function.isEmpty() == rule);
+        table.triggers.removeIf(each -> each.name.equals(name) && each.isRule() == rule);
         table.triggers.add(trigger);
         item.irrelevant("each statement that fires it is checked");
     }
@@ -458,9 +476,9 @@ final class SchemaReader {
             sql.expect("on");
             schema.mention(sql.qualifiedName(), path)
                     .triggers
-                    .removeIf(each -> each.name.equals(name) && each.function.isEmpty() == rule);
+                    .removeIf(each -> each.name.equals(name) && each.isRule() == rule);
         } else {
-            ObjectChanges.drop(schema, sql);
+            ObjectChanges.drop(schema, sql, path);
         }
     }
 

@@ -41,6 +41,19 @@ final class ScriptSession {
         sessionPath = path;
     }
 
+    /** Translates a statement of a routine. {@code path} is null if the routine has no path of its own. */
+    List<RowAccess> translateWithin(SearchPath path, StatementTranslator statement) {
+        SearchPath outer = localPath;
+        localPath = path == null ? outer : path;
+        triggerDepth++;
+        try {
+            return statement.translate();
+        } finally {
+            triggerDepth--;
+            localPath = outer;
+        }
+    }
+
     void endTransaction() {
         localPath = null;
         inserted.clear();

@@ -17,8 +17,7 @@ import java.util.function.Predicate;
 /** The catalog that DDL builds. Its changes follow PostgreSQL's rules for names, dependent objects and partitions. */
 final class SqlSchema {
     final Set<String> namespaces = new LinkedHashSet<>(List.of(QualifiedName.PUBLIC));
-    /** The functions and procedures by their unqualified names. */
-    final Map<String, RoutineBody> routines = new LinkedHashMap<>();
+    final List<SqlRoutine> routines = new ArrayList<>();
     /** The base type of each domain, by the domain's unqualified name. */
     final Map<String, DeclaredType> domains = new LinkedHashMap<>();
 
@@ -57,6 +56,24 @@ final class SqlSchema {
 
     /** Returns the entry that a CREATE of this name defines. It may exist already. */
     SqlTable entryToCreate(QualifiedName name, SearchPath path) {
+        return tables.computeIfAbsent(nameToCreate(name, path), SqlTable::new);
+    }
+
+    /** Returns the routine that a name stands for, and adds an entry if there is none. {@code parameters} is -1 for any number. */
+    SqlRoutine routine(QualifiedName name, int parameters, SearchPath path) {
+        for (QualifiedName candidate : path.candidates(name)) {
+            for (SqlRoutine each : routines) {
+                if (each.name.equals(candidate) && (parameters < 0 || each.parameters == parameters)) {
+                    return each;
+                }
+            }
+        }
+        SqlRoutine added = new SqlRoutine(nameToCreate(name, path), parameters);
+        routines.add(added);
+        return added;
+    }
+
+    QualifiedName nameToCreate(QualifiedName name, SearchPath path) {
         String namespace = name.schema() != null
                 ? name.schema()
                 : path.schemas().stream()
@@ -66,7 +83,7 @@ final class SqlSchema {
                                 path.schemas().isEmpty()
                                         ? QualifiedName.PUBLIC
                                         : path.schemas().get(0));
-        return tables.computeIfAbsent(new QualifiedName(namespace, name.name()), SqlTable::new);
+        return new QualifiedName(namespace, name.name());
     }
 
     /** Returns the table of the index that a name stands for, or null. */

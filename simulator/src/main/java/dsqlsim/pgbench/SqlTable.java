@@ -54,15 +54,18 @@ final class SqlTable {
         }
     }
 
-    /** A trigger or a rule. {@code function} is empty for a rule. */
+    /** A trigger or a rule. {@code function} is null for a rule. */
     static final class SqlTrigger {
         /** The kinds of statement that fire it: insert, update or delete. */
         final List<String> events;
 
         String name;
-        String function;
+        final SqlRoutine function;
         boolean enabled = true;
         boolean isBeforeRow;
+
+        /** True if code that the import does not run may have created it. */
+        boolean isUncertain;
 
         /** The columns of UPDATE OF. */
         final List<String> columns = new ArrayList<>();
@@ -70,14 +73,23 @@ final class SqlTable {
         /** The condition of WHEN. */
         SqlTokens condition = SqlTokens.of("true");
 
-        SqlTrigger(String name, List<String> events, String function) {
+        SqlTrigger(String name, List<String> events, SqlRoutine function) {
             this.name = name;
             this.events = events;
             this.function = function;
         }
+
+        boolean isRule() {
+            return function == null;
+        }
+
+        RoutineBody body() {
+            return isRule() ? RoutineBody.UNKNOWN : function.body;
+        }
     }
 
     final List<String> columns = new ArrayList<>();
+    final List<String> generatedColumns = new ArrayList<>();
     final Map<String, DeclaredType> types = new LinkedHashMap<>();
 
     /** The statements that have made an existing column an identity, each with the type of that column. */
@@ -193,6 +205,7 @@ final class SqlTable {
     /** Renames a column in this table's own definition. */
     void renameColumn(String from, String to) {
         Collections.replaceAll(columns, from, to);
+        Collections.replaceAll(generatedColumns, from, to);
         renameKey(types, from, to);
         renameKey(constantDefaults, from, to);
         triggers.forEach(each -> Collections.replaceAll(each.columns, from, to));

@@ -188,7 +188,7 @@ final class TableChange {
         boolean all = !rule && sql.acceptAny(List.of("all", "user"));
         String name = all ? "" : sql.name();
         for (SqlTrigger each : table.triggers) {
-            if (each.function.isEmpty() == rule && (all || each.name.equals(name))) {
+            if (each.isRule() == rule && (all || each.name.equals(name))) {
                 each.enabled = enabled;
             }
         }

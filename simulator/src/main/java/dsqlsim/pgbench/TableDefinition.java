@@ -127,6 +127,8 @@ final class TableDefinition {
                 table.otherConstraints.add(name);
             } else if (sql.accept("default")) {
                 setDefault(table, column, sql);
+            } else if (sql.accept("stored")) {
+                table.generatedColumns.add(column);
             } else {
                 sql.skip();
             }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import net.sf.jsqlparser.expression.Expression;
 
 /** Translates the triggers that one statement fires. The statement's values take the place of NEW and OLD in their bodies. */
@@ -21,10 +22,16 @@ final class TriggerWrites {
     /** The translator takes this call for a key that the transaction has generated. */
     private static final String GENERATED_KEY = "lastval()";
 
+    private static final Pattern EITHER_ROW = Pattern.compile("\\( (new|old) \\. (\\S+) , (?!\\1)(new|old) \\. \\2 \\)");
     private static final int DEPTH_MAX = 4;
 
     /** A written row. Each version has its known values as SQL. {@code assigned} holds the columns that an update sets. */
-    private record RowEvent(String verb, Map<String, String> before, Map<String, String> after, Set<String> assigned) {}
+    private record RowEvent(String verb, Map<String, String> before, Map<String, String> after, Set<String> assigned) {
+        /** Returns a field of NEW or OLD. An unknown value stays a column, which the translator refuses as a key. */
+        String field(String row, String column) {
+            return (row.equals("new") ? after : before).getOrDefault(column, '"' + row + "." + column.replace("\"", "") + '"');
+        }
+    }
 
     final List<RowAccess> accesses = new ArrayList<>();
 
@@ -54,7 +61,9 @@ final class TriggerWrites {
     void updated(SqlTable table, Map<String, Expression> found, Map<String, Expression> assigned) {
         Map<String, Expression> after = new LinkedHashMap<>(found);
         after.putAll(assigned);
-        fire(table, new RowEvent("update", known(found), known(after), assigned.keySet()));
+        Set<String> changed = new LinkedHashSet<>(assigned.keySet());
+        changed.addAll(table.generatedColumns);
+        fire(table, new RowEvent("update", known(found), known(after), changed));
     }
 
     void deleted(SqlTable table, Map<String, Expression> found) {
@@ -84,9 +93,9 @@ final class TriggerWrites {
         return known;
     }
 
-    private boolean matters(SqlTrigger trigger, SqlTable table) {
-        RoutineBody body = schema.routines.get(trigger.function);
-        return trigger.enabled && !(body == null ? HARMLESS.contains(trigger.function) : body.onlySetsValuesOf(table));
+    private static boolean matters(SqlTrigger trigger, SqlTable table) {
+        boolean builtIn = !trigger.isRule() && trigger.body().plpgsql().atEnd() && HARMLESS.contains(trigger.function.name.name());
+        return trigger.enabled && !builtIn && !trigger.body().onlySetsValuesOf(table);
     }
 
     private void fire(SqlTable written, RowEvent event) {
@@ -97,27 +106,22 @@ final class TriggerWrites {
                     .sorted(Comparator.comparing(each -> each.name))
                     .toList();
             Set<String> computed = new LinkedHashSet<>();
-            fired.stream()
-                    .filter(each -> schema.routines.containsKey(each.function))
-                    .forEach(each -> computed.addAll(schema.routines.get(each.function).assignedColumns(table)));
+            fired.forEach(each -> computed.addAll(each.body().assignedColumns(table)));
             event.after.keySet().removeAll(computed);
             for (SqlTrigger trigger : fired) {
-                session.triggerDepth++;
                 try {
                     if (matters(trigger, table)) {
                         translate(trigger, table, event, computed);
                     }
                 } catch (UnsupportedSql e) {
                     omit(trigger, table, e.reason);
-                } finally {
-                    session.triggerDepth--;
                 }
             }
         }
     }
 
     private void omit(SqlTrigger trigger, SqlTable table, String reason) {
-        String subject = (trigger.function.isEmpty() ? "the rule " : "the trigger ") + trigger.name + " on " + table.name;
+        String subject = (trigger.isRule() ? "the rule " : "the trigger ") + trigger.name + " on " + table.name;
         if (!session.tables.omitsSideEffects) {
             throw TriggerBody.unsupported("the statement fires " + subject + ", and " + reason);
         }
@@ -127,21 +131,24 @@ final class TriggerWrites {
 
     /** {@code computed} holds the columns that the table's triggers set. */
     private void translate(SqlTrigger trigger, SqlTable table, RowEvent event, Set<String> computed) {
-        RoutineBody routine = schema.routines.get(trigger.function);
-        if (routine == null || routine.plpgsql().atEnd()) {
+        RoutineBody routine = trigger.body();
+        if (trigger.isUncertain) {
+            throw TriggerBody.unsupported("only the output of pg_dump --schema-only shows whether it exists");
+        }
+        if (routine.plpgsql().atEnd()) {
             throw TriggerBody.unsupported("the schema has no PL/pgSQL for it");
         }
-        if (routine.setsKeyOf(table) || session.triggerDepth > DEPTH_MAX) {
+        if (routine.setsKeyOf(table) || session.triggerDepth >= DEPTH_MAX) {
             throw TriggerBody.unsupported(routine.setsKeyOf(table) ? "it sets a key of the row" : "triggers are nested too deeply");
         }
-        Predicate<String> mayChange = column -> event.assigned.isEmpty() || event.assigned.contains(column) || computed.contains(column);
+        Predicate<String> mayChange = column -> event.assigned.isEmpty() || event.assigned.contains(column) || computed.contains(column) || !table.columns.contains(column);
         TriggerBody body = new TriggerBody(trigger, routine.plpgsql(), event.verb, mayChange);
         for (SqlTokens statement : body.statements) {
             if (statement.contains("do nothing")) {
                 throw TriggerBody.unsupported("it inserts a row only if that is missing");
             }
-            SourceItem inner = new SourceItem(item.file, item.line, item.text, withValues(statement.copy(), event));
-            List<RowAccess> found = new StatementTranslator(session, variables, inner).translate();
+            SourceItem inner = new SourceItem(item.file, item.line, item.text, withValues(statement.copy(), table, event));
+            List<RowAccess> found = session.translateWithin(routine.path, new StatementTranslator(session, variables, inner));
             // The translator takes a key from the clock for a new one, but a counter for each day repeats it.
             if (statement.contains("on conflict") && found.get(0).verb().equals(RowAccess.INSERT)) {
                 throw TriggerBody.unsupported("the key of its upsert is not known");
@@ -156,8 +163,9 @@ final class TriggerWrites {
         item.approximated("the trigger " + trigger.name + " runs once for each listed row, and its reads are omitted");
     }
 
-    /** Returns a statement as plain SQL. An unknown value stays a column, which the translator refuses as a key. */
-    private static String withValues(SqlTokens sql, RowEvent event) {
+    /** Returns a statement as plain SQL. */
+    private static String withValues(SqlTokens sql, SqlTable table, RowEvent event) {
+        boolean selectsOneRow = sql.peek().equals("insert") && sql.contains("select") && !sql.containsAny(List.of("values", "from", "where"));
         StringBuilder text = new StringBuilder();
         String previous = "";
         while (!sql.atEnd()) {
@@ -169,10 +177,18 @@ final class TriggerWrites {
                 } while (sql.accept(","));
                 continue;
             }
-            if (token.matches("new|old")) {
-                String column = sql.accept(".") ? sql.name() : "*";
-                token = (token.equals("new") ? event.after : event.before)
-                        .getOrDefault(column, '"' + token + "." + column.replace("\"", "") + '"');
+            if (token.matches("new|old") && sql.accept(". *")) {
+                String row = token;
+                token = String.join(", ", table.columns.stream().map(each -> event.field(row, each)).toList());
+            } else if (token.matches("new|old")) {
+                token = event.field(token, sql.accept(".") ? sql.name() : "*");
+            } else if (token.equals("coalesce") && EITHER_ROW.matcher(String.join(" ", sql.rest())).lookingAt()) {
+                QualifiedName first = sql.group().get(0).qualifiedName();
+                token = event.field(Map.of("insert", "new", "delete", "old").getOrDefault(event.verb, first.schema()), first.name());
+            } else if (token.equals("select") && selectsOneRow) {
+                token = "values (";
+            } else if (token.equals("tg_table_name")) {
+                token = "'" + table.name.name().replace("'", "''") + "'";
             } else if (token.equals("tg_op")) {
                 token = "'" + event.verb.toUpperCase(Locale.ROOT) + "'";
             }
@@ -180,6 +196,6 @@ final class TriggerWrites {
             text.append(joined || text.isEmpty() ? "" : " ").append(token);
             previous = token;
         }
-        return text.toString();
+        return text + (selectsOneRow ? ")" : "");
     }
 }

@@ -177,6 +177,15 @@ rules:
     message: setting configuration parameter "role" not supported
     match: '^set (session )?role (?!(to |= )?(none|default) |\. )'
     source: guide
+  # github.com/slsdotdev/dsqlbase saw this in November 2026. Floci saw the statement succeed in October.
+  - id: custom-settings
+    sqlstate: "0A000"
+    message: setting a custom configuration parameter is not supported
+    text: own
+    strict: true
+    part: names
+    match: '^set (local |session )?(?!dsql(_audit|sim)? )\S+ \. '
+    source: ports
   - id: set-config
     sqlstate: "0A000"
     message: setting configuration parameter "{name}" not supported
@@ -215,6 +224,14 @@ rules:
     text: own
     match: '^select .*pg_notify \( '
     needs: [pg_notify]
+    source: recordings
+  # A routine fails when it notifies, which a log does not show.
+  - id: listen-notify
+    sqlstate: "0A000"
+    message: notifications from a routine are not supported
+    text: own
+    part: body
+    offline: ' pg_notify \( |(;|\b(begin|then|else|loop)) notify \S+ [,;] '
     source: recordings
   - id: advisory-locks
     sqlstate: "0A000"
@@ -1052,6 +1069,7 @@ instead:
   reserved-settings: Use another prefix than dsql.
   prepare: Use the driver's prepared statements.
   discard: Use RESET ALL and DEALLOCATE ALL.
+  custom-settings: Pass the value as a parameter of each statement.
   listen-notify: Poll a table, or use a message queue.
   advisory-locks: Update a row that represents the lock, and retry on 40001.
   lock-table: Use SELECT FOR UPDATE on the rows, and retry on 40001.
