@@ -121,7 +121,7 @@ grant select on information_schema.dsqlsim_job to public;
 create or replace view sys.jobs as
   select job_id, status, case when status = 'failed' then failure end as details, job_type, class_id, object_id, object_name,
     start_time, update_time
-  from information_schema.dsqlsim_job;
+  from information_schema.dsqlsim_job where status not in ('completed', 'failed') or update_time > now() - interval '30 minutes';
 grant select on sys.jobs to public;
 
 create or replace function dsqlsim.run_job(ddl text) returns table (job_id text) language plpgsql as $$

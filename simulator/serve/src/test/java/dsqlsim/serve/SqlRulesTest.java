@@ -296,6 +296,18 @@ class SqlRulesTest {
     }
 
     @Test
+    void aFinishedJobIsListedForHalfAnHour() {
+        try (VirtualCluster own = new VirtualCluster("create table t (n int)")) {
+            VirtualClient waiting = own.connect(0);
+            waiting.run("create index async on t (n)");
+            for (int minutes = 4; minutes <= 32; minutes += 4) {
+                waiting.run("select pg_sleep(240)");
+                assertThat(waiting.sql("select count(*) from sys.jobs")).isEqualTo(minutes < 30 ? "1" : "0");
+            }
+        }
+    }
+
+    @Test
     void aJobIdCannotComeFromASubquery() {
         assertThat(client.sql("call sys.wait_for_job((select job_id from sys.jobs limit 1))")).isEqualTo("0A000");
     }
@@ -317,9 +329,10 @@ class SqlRulesTest {
     void rulesWithOneSourceRefuseOnlyIfTheyAreEnforced() {
         VirtualClient strict = served.connect(0);
         assertThat(strict.session.cancelRefusal()).isEmpty();
-        strict.run("select dsqlsim.enforce('relation-size, return-types, cancel-requests', 'session')");
+        strict.run("select dsqlsim.enforce('relation-size, return-types, custom-settings, cancel-requests', 'session')");
         assertThat(strict.session.cancelRefusal().orElseThrow().state()).isEqualTo("0A000");
         for (String sql : List.of(
+                "set local \"App\".tenant = 7",
                 "select pg_catalog.pg_total_relation_size('t')",
                 "create function span() returns int4range language sql as 'select int4range(1, 2)'",
                 "create function cost(n int) returns setof money language sql as 'select n::money'")) {

@@ -51,6 +51,7 @@ final class Committer {
         }
         link.requireYoung();
         if (!transaction.events.isEmpty() && !cluster.schema.blocks(transaction)) {
+            keys.checkDeferred(); // PostgreSQL checks the keys of a row before its triggers can repair them.
             triggers.accept(() -> commit(then));
             return;
         }
