@@ -299,7 +299,7 @@ final class StatementRunner {
             }
             result.replies.stream().filter(reply -> reply.type() == 'N' || reply.type() == 'S').forEach(replies::add);
             if (result.error != null) {
-                throw new SqlError(result.error);
+                throw new SqlError(TriggerEvent.withoutEngineCalls(result.error));
             }
             transaction.events.subList(0, earlier).removeIf(isDue);
             carryOutRequests(call, result, () -> fireTriggers(isDue, then));

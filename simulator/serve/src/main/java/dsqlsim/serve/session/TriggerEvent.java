@@ -2,6 +2,7 @@ package dsqlsim.serve.session;
 
 import dsqlsim.serve.engine.Evaluation;
 import dsqlsim.serve.engine.Evaluation.FunctionRequest;
+import dsqlsim.serve.protocol.PgMessage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,12 @@ import java.util.List;
  * @param call the statement that runs the trigger's function
  */
 record TriggerEvent(long constraint, String call) {
+    /** Ends the context of an error at the trigger's function. */
+    static PgMessage withoutEngineCalls(PgMessage error) {
+        String context = error.field('W').replaceFirst("dsqlsim\\.deferred_.*text\\[]\\)(.*)(?s).*", "of a deferred trigger,$1");
+        return context.isEmpty() ? error : error.withField('W', context);
+    }
+
     /** Removes the reports of events from a statement's result, and returns the events that no subtransaction has undone. */
     static List<TriggerEvent> takeFrom(Evaluation result) {
         List<TriggerEvent> events = new ArrayList<>();
