@@ -17,6 +17,9 @@ final class ScriptSession {
     /** The tables into which the open transaction has inserted. */
     final Set<SqlTable> inserted = new LinkedHashSet<>();
 
+    /** The number of nested triggers that are being translated. */
+    int triggerDepth;
+
     private final List<EarlyName> earlyNames = new ArrayList<>();
     /** The path that SET chose; null if there was no SET. */
     private SearchPath sessionPath;
@@ -36,6 +39,19 @@ final class ScriptSession {
 
     void usePath(SearchPath path) {
         sessionPath = path;
+    }
+
+    /** Translates a statement of a routine. {@code path} is null if the routine has no path of its own. */
+    List<RowAccess> translateWithin(SearchPath path, StatementTranslator statement) {
+        SearchPath outer = localPath;
+        localPath = path == null ? outer : path;
+        triggerDepth++;
+        try {
+            return statement.translate();
+        } finally {
+            triggerDepth--;
+            localPath = outer;
+        }
     }
 
     void endTransaction() {

@@ -54,25 +54,49 @@ final class SqlTable {
         }
     }
 
-    /** A trigger or a rule. {@code function} is empty for a rule. */
+    /** A trigger or a rule. {@code function} is null for a rule. */
     static final class SqlTrigger {
         /** The kinds of statement that fire it: insert, update or delete. */
         final List<String> events;
 
         String name;
-        String function;
+        final SqlRoutine function;
         boolean enabled = true;
+        boolean isBeforeRow;
 
-        SqlTrigger(String name, List<String> events, String function) {
+        /** True if code that the import does not run may have created it. */
+        boolean isUncertain;
+
+        /** The columns of UPDATE OF. */
+        final List<String> columns = new ArrayList<>();
+
+        /** The condition of WHEN. */
+        SqlTokens condition = SqlTokens.of("true");
+
+        SqlTrigger(String name, List<String> events, SqlRoutine function) {
             this.name = name;
             this.events = events;
             this.function = function;
         }
+
+        boolean isRule() {
+            return function == null;
+        }
+
+        RoutineBody body() {
+            return isRule() ? RoutineBody.UNKNOWN : function.body;
+        }
     }
 
     final List<String> columns = new ArrayList<>();
-    /** The name of each column's type, without its schema. */
-    final Map<String, String> types = new LinkedHashMap<>();
+    final List<String> generatedColumns = new ArrayList<>();
+    final Map<String, DeclaredType> types = new LinkedHashMap<>();
+
+    /** The statements that have made an existing column an identity, each with the type of that column. */
+    final Map<SourceItem, DeclaredType> identities = new LinkedHashMap<>();
+
+    /** The statements of its extended statistics, by name. */
+    final Map<String, SourceItem> statistics = new LinkedHashMap<>();
     /** The default of each column whose default is an integer or a string, as SQL. */
     final Map<String, String> constantDefaults = new LinkedHashMap<>();
 
@@ -161,6 +185,10 @@ final class SqlTable {
         }
     }
 
+    boolean hasType(String column, String type) {
+        return types.containsKey(column) && types.get(column).name().equals(type);
+    }
+
     boolean isKeyColumn(String column) {
         return indexes.stream().anyMatch(each -> each.isKey() && each.columns.contains(column));
     }
@@ -177,15 +205,20 @@ final class SqlTable {
     /** Renames a column in this table's own definition. */
     void renameColumn(String from, String to) {
         Collections.replaceAll(columns, from, to);
-        for (Map<String, String> each : List.of(types, constantDefaults)) {
-            if (each.containsKey(from)) {
-                each.put(to, each.remove(from));
-            }
-        }
+        Collections.replaceAll(generatedColumns, from, to);
+        renameKey(types, from, to);
+        renameKey(constantDefaults, from, to);
+        triggers.forEach(each -> Collections.replaceAll(each.columns, from, to));
         for (SqlIndex index : indexes) {
             Collections.replaceAll(index.columns, from, to);
             Collections.replaceAll(index.otherColumns, from, to);
         }
         foreignKeys.forEach(each -> Collections.replaceAll(each.columns, from, to));
+    }
+
+    private static <T> void renameKey(Map<String, T> map, String from, String to) {
+        if (map.containsKey(from)) {
+            map.put(to, map.remove(from));
+        }
     }
 }

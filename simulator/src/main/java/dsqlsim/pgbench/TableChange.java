@@ -128,7 +128,9 @@ final class TableChange {
         if (sql.acceptAny(List.of("set default", "drop default"))) {
             TableDefinition.setDefault(table, column, sql);
         } else if (sql.acceptAny(List.of("type", "set data type"))) {
-            TableDefinition.setType(table, column, sql);
+            TableDefinition.setType(table, column, DeclaredType.read(item, sql));
+        } else if (sql.accept("add generated") && table.types.containsKey(column)) {
+            table.identities.put(item, table.types.get(column));
         }
     }
 
@@ -186,7 +188,7 @@ final class TableChange {
         boolean all = !rule && sql.acceptAny(List.of("all", "user"));
         String name = all ? "" : sql.name();
         for (SqlTrigger each : table.triggers) {
-            if (each.function.isEmpty() == rule && (all || each.name.equals(name))) {
+            if (each.isRule() == rule && (all || each.name.equals(name))) {
                 each.enabled = enabled;
             }
         }

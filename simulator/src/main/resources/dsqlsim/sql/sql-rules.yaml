@@ -15,11 +15,14 @@
 #            DROP, GRANT, REVOKE, COMMENT and DDL on roles or routines are not inspected.
 # offenders: the same, but the query returns a name for each object.
 # offline:   matches a part that certainly breaks a catalog rule. It stands in for the query where there is no PostgreSQL.
+# instead:   the replacement for this entry alone. Such an entry is a change of design, even if its rule is mechanical.
 # lifted:    DSQL has accepted such statements since this date, so the rule is not in force.
 # strict:    the rule is off by default. --strict turns it on, and --strict-login too if the value is "login".
 # all:       false if the name "all" does not include the rule.
 # The session enforces the rules that have no match or query. The SQLSTATE 00000 marks a rule that changes a result.
 # Rules with the source dsqlsim are limits of dsqlsim, not of DSQL. They come last and cannot be turned off.
+# The date of the newest release note of DSQL that the rules include.
+as-of: "2026-12-18"
 sources:
   guide:
     name: the Aurora DSQL User Guide of November 2026, docs.aws.amazon.com/aurora-dsql/latest/userguide
@@ -42,6 +45,15 @@ sources:
   savepoints:
     name: docs.aws.amazon.com/aurora-dsql/latest/userguide/savepoint-syntax-support.html
     checked: "2026-12-25"
+  domains:
+    name: github.com/slsdotdev/dsqlbase, measured in October 2026, and the User Guide's list of statements (the SQLSTATE is assumed)
+    checked: "2026-12-28"
+  ports:
+    name: the notes of one project that ported its SQL to DSQL in 2026 (second hand)
+    checked: "2026-12-28"
+  triggers:
+    name: the features that docs.aws.amazon.com/aurora-dsql/latest/userguide/working-with-triggers.html lists (the SQLSTATE is assumed)
+    checked: "2026-12-28"
   dsqlsim:
     name: a limit of dsqlsim, not of DSQL
     checked: "2026-12-25"
@@ -165,6 +177,15 @@ rules:
     message: setting configuration parameter "role" not supported
     match: '^set (session )?role (?!(to |= )?(none|default) |\. )'
     source: guide
+  # github.com/slsdotdev/dsqlbase saw this in November 2026. Floci saw the statement succeed in October.
+  - id: custom-settings
+    sqlstate: "0A000"
+    message: setting a custom configuration parameter is not supported
+    text: own
+    strict: true
+    part: names
+    match: '^set (local |session )?(?!dsql(_audit|sim)? )\S+ \. '
+    source: ports
   - id: set-config
     sqlstate: "0A000"
     message: setting configuration parameter "{name}" not supported
@@ -203,6 +224,14 @@ rules:
     text: own
     match: '^select .*pg_notify \( '
     needs: [pg_notify]
+    source: recordings
+  # A routine fails when it notifies, which a log does not show.
+  - id: listen-notify
+    sqlstate: "0A000"
+    message: notifications from a routine are not supported
+    text: own
+    part: body
+    offline: ' pg_notify \( |(;|\b(begin|then|else|loop)) notify \S+ [,;] '
     source: recordings
   - id: advisory-locks
     sqlstate: "0A000"
@@ -250,6 +279,13 @@ rules:
     text: own
     match: '^create (or replace )?(function|procedure) .* refcursor (?=[,)=\[]|(as|default|language|stable|volatile|immutable|strict|security) )'
     source: guide
+  # github.com/iw/temporal-dsql, docs/dsql/connection-pool.md
+  - id: cancel-requests
+    sqlstate: "0A000"
+    message: cancel requests are not supported
+    text: own
+    strict: true
+    source: ports
   - id: message-size
     sqlstate: "08P01"
     message: invalid message length
@@ -333,6 +369,35 @@ rules:
     match: '^(select|values|insert|update|delete|with).* sys \. wait_for_job \('
     needs: [wait_for_job]
     source: recordings
+  - id: call-subquery
+    sqlstate: "0A000"
+    message: cannot use subquery in CALL argument
+    match: '^call sys \. wait_for_job \( (.* )?\( (select|with|table|values(?= \()) '
+    source: recordings
+  # Bref's Laravel driver and github.com/yoshuacas/pgrest-lambda work around this. The SQLSTATE is assumed.
+  - id: ctid
+    sqlstate: "42703"
+    message: column "ctid" does not exist
+    text: own
+    match: '^(?!.* as ctid )(select|insert|update|delete|create (or replace )?view) (.* )?(?<!from |join |into |update |view )ctid (?![.(])'
+    needs: [' ctid ']
+    source: reports
+  - id: ctid
+    sqlstate: "42703"
+    message: column "ctid" does not exist
+    text: own
+    part: body
+    match: '(\b(select|where|and|by)|\.) ctid '
+    source: reports
+  # github.com/multi-api/laravel-aurora-dsql
+  - id: relation-size
+    sqlstate: "0A000"
+    message: function pg_total_relation_size not supported
+    text: own
+    strict: true
+    match: ' pg_total_relation_size \('
+    needs: [pg_total_relation_size]
+    source: ports
   # ---- PL/pgSQL
   - id: plpgsql
     sqlstate: "0A000"
@@ -369,23 +434,19 @@ rules:
       (?<name>xx00[012]|58030|internal_error|data_corrupted|index_corrupted|io_error)'? (;|,|using )"
     source: guide
   # ---- objects
+  # DSQL has had triggers on INSERT, UPDATE and DELETE since 2026-12-18. This rule covers the remaining kinds.
   - id: triggers
     sqlstate: "0A000"
-    message: CREATE TRIGGER not supported
-    match: '^create( or replace)?( constraint| event)? trigger '
-    source: recordings
-  - id: triggers
-    sqlstate: "0A000"
-    message: triggers are not supported
+    message: only triggers on INSERT, UPDATE and DELETE are supported
     text: own
-    match: '^(alter trigger|drop trigger(?! if exists \S+ on )) '
-    source: lint
+    match: '^((create|alter|drop) event trigger|create( or replace)? trigger \S+ (before|after) (((?!on )\S+ )*?or )?truncate) '
+    source: triggers
   - id: triggers
     sqlstate: "0A000"
-    message: unsupported ALTER TABLE {NAME} TRIGGER statement
+    message: unsupported ALTER TABLE ENABLE {NAME} TRIGGER statement
     text: own
     part: action
-    match: '^(?<name>enable|disable)( always| replica)? trigger (?!(all|user) )'
+    match: '^enable (?<name>always|replica) trigger '
     source: lint
   - id: temporary-tables
     sqlstate: "0A000"
@@ -453,6 +514,26 @@ rules:
     message: unsupported object in DROP statement
     match: '^drop type '
     source: recordings
+  - id: domain-changes
+    sqlstate: "0A000"
+    message: unsupported ALTER DOMAIN {NAME} statement
+    text: own
+    match: '^alter domain \S+ (\. \S+ )*(?<name>set not null|add) '
+    source: domains
+  - id: domain-changes
+    sqlstate: "0A000"
+    message: DROP DOMAIN with CASCADE unsupported
+    match: '^drop domain (if exists )?+.*[^,.] cascade $'
+    source: domains
+  # github.com/yoshuacas/pgrest-lambda
+  - id: return-types
+    sqlstate: "0A000"
+    message: datatype {name} not supported
+    text: own
+    strict: true
+    part: outline
+    match: '^create (or replace )?function [^(]*\( \) returns (setof )?(pg_catalog \. )?(?<name>money|(int[48]|num|ts|tstz|date)range) (?![.\[])'
+    source: ports
   - id: materialized-views
     sqlstate: "0A000"
     message: 'unsupported statement: CreateTableAs'
@@ -516,12 +597,11 @@ rules:
     text: own
     match: "^(?<name>(create( or replace)?|alter|drop|comment on) (access method|aggregate|cast|collation|(default )?conversion\
       |database|foreign data wrapper|function|index|language|large object|operator|owned|procedure|routine|rule|server\
-      |text search|transform|trigger|type|user mapping(?= (for|if) ))) "
+      |text search|transform|type|user mapping(?= (for|if) ))) "
     allow:
       - '(create( or replace)?|drop|comment on) (function|procedure|routine|index) '
       - 'alter (function|procedure|routine) .* (owner to|rename to|set schema|depends on) '
       - 'alter index .* rename to '
-      - 'drop trigger if exists '
     source: guide
   - id: statements
     sqlstate: "0A000"
@@ -601,6 +681,14 @@ rules:
       |money|xml|bit|varbit|tsvector|tsquery|point|box|circle|line|lseg|path|polygon|oid|jsonpath|pg_lsn\
       |(int[48]|num|ts|tstz|date)(multi)?range) (?!\\. )"
     source: guide
+  # The recordings and github.com/slsdotdev/dsqlbase predate the guide that column-types follows.
+  - id: network-types
+    sqlstate: "0A000"
+    message: datatype {name} not supported
+    strict: true
+    part: column
+    match: '^(?<name>inet|cidr|macaddr8?) (?![.\[])'
+    source: recordings
   - id: declared-size
     sqlstate: "54000"
     message: Datatype limit greater than {name}
@@ -636,7 +724,7 @@ rules:
     text: own
     catalog: >-
       select count(*) from pg_index where indexrelid >= 16384 and not indimmediate
-    offline: '^(create|alter) table .* (unique|primary key) (\( [^()]*\) )?(deferrable|initially deferred) '
+    offline: '^(create|alter) table .* (unique|primary key) (nulls (not )?distinct )?((include )?\( [^()]*\) )*(deferrable|initially deferred) '
     source: guide
   # ---- indexes
   - id: synchronous-index
@@ -653,7 +741,14 @@ rules:
     sqlstate: "0A000"
     message: USING not supported for CREATE INDEX
     part: outline
-    match: '^create( unique)? index [^(]* using (?!btree_index )'
+    match: '^create( unique)? index [^(]* using (btree|hash) '
+    source: reports
+  - id: index-methods
+    sqlstate: "0A000"
+    message: USING not supported for CREATE INDEX
+    part: outline
+    match: '^create( unique)? index [^(]* using (?!(btree_index|btree|hash) )'
+    instead: DSQL has only ordered indexes. Index the searched values as columns or in a child table, or use a search service.
     source: reports
   - id: index-order
     sqlstate: "0A000"
@@ -766,7 +861,7 @@ rules:
       - 'alter constraint '
       - 'alter (column )?\S+ (set (default|storage|generated)|drop|add generated|restart) '
       - 'alter (column )?\S+ set (cache|cycle|increment|maxvalue|minvalue|no|start) '
-      - '(enable|disable) trigger (all|user) '
+      - '(enable|disable) trigger '
       - 'set schema '
     source: guide
   # ---- sizes and quotas
@@ -782,13 +877,14 @@ rules:
     sqlstate: "54000"
     message: key size too large
     source: limits
+  # Columns of a fixed width count too, as github.com/iw/temporal-dsql measured.
   - id: declared-key-size
     sqlstate: "54000"
     message: key size greater than 2000 bytes not supported
     catalog: >-
       select count(*) from (select from pg_index join pg_attribute on attrelid = indexrelid
-      where indexrelid >= 16384 and attnum <= indnkeyatts and atttypid in ('varchar'::regtype, 'bpchar'::regtype)
-      and atttypmod > 0 group by indexrelid having sum(atttypmod - 4) > 2000) t
+      where indexrelid >= 16384 and attnum <= indnkeyatts group by indexrelid having sum(greatest(0,
+      case when atttypid in ('varchar'::regtype, 'bpchar'::regtype) then atttypmod - 4 else attlen end)) > 2000) t
     source: limits
   - id: transaction-overhead
     sqlstate: "00000"
@@ -963,6 +1059,10 @@ rules:
     sqlstate: "0A000"
     message: dsqlsim cannot follow a dynamic SET whose name is computed; use set_config
     source: dsqlsim
+# The rules that another spelling of the schema satisfies, without a change to the data or the application.
+mechanical: [serial, sequence-cache, sequence-cache-size, sequence-type, identity-type, unlogged-tables, table-options, column-options,
+  synchronous-index, index-methods, index-order, index-options, add-column-constraint, alter-column-type, set-not-null, add-key,
+  add-validated-constraint, synchronous-validation, statistics-target, domain-changes, select-wait-for-job, call-subquery, vacuum, maintenance]
 # The usual replacement for what each rule refuses.
 instead:
   role-passwords: Map the role to an IAM identity with AWS IAM GRANT.
@@ -977,6 +1077,7 @@ instead:
   reserved-settings: Use another prefix than dsql.
   prepare: Use the driver's prepared statements.
   discard: Use RESET ALL and DEALLOCATE ALL.
+  custom-settings: Pass the value as a parameter of each statement.
   listen-notify: Poll a table, or use a message queue.
   advisory-locks: Update a row that represents the lock, and retry on 40001.
   lock-table: Use SELECT FOR UPDATE on the rows, and retry on 40001.
@@ -992,7 +1093,7 @@ instead:
   select-wait-for-job: Use CALL sys.wait_for_job.
   plpgsql-exceptions: Handle the error in the application, or avoid it with ON CONFLICT.
   plpgsql-raise: Use RAISE NOTICE, or another error code.
-  triggers: Move the trigger's work into the application's transaction.
+  triggers: Use an ordinary trigger on INSERT, UPDATE or DELETE, or move the work into the application.
   temporary-tables: Use a WITH query, or an ordinary table with a session key.
   unlogged-tables: Use an ordinary table.
   partitions: Use one ordinary table. DSQL partitions it by its primary key.
@@ -1017,7 +1118,7 @@ instead:
   index-methods: Remove USING. DSQL has only ordered indexes.
   index-order: Remove ASC and DESC.
   index-options: Remove the option.
-  key-types: Index a text or uuid column that is derived from the value.
+  key-types: Change the column to uuid or text, or index such a column that is derived from the value.
   key-columns: Use at most 8 key columns, and INCLUDE the others.
   add-column-constraint: Add the bare column, then set its default and fill it in batches.
   alter-column-type: Add a new column, copy the values in batches, and drop the old one.
@@ -1027,3 +1128,16 @@ instead:
   synchronous-validation: Use ALTER TABLE ASYNC.
   alter-actions: Remove the action, or create the table again.
   statistics-target: Use a target of at most 100.
+  call-subquery: Read the job id first, and pass it as a value.
+  ctid: Find the rows by their primary key.
+  relation-size: Estimate the size from pg_class.reltuples.
+  domain-changes: Declare constraints in CREATE DOMAIN, and drop dependent columns before their domain.
+  return-types: Return numeric, text or the bounds of the range.
+  network-types: Use text, unless a test on DSQL shows that it now stores this type.
+  declared-size: Use text.
+  declared-key-size: Shorten the key columns, or index a hash of them.
+  index-count: Drop indexes, or move the indexed columns into another table.
+  column-count: Split the table, or combine columns as jsonb.
+  schema-count: Merge schemas, or use several clusters.
+  relation-count: Merge these objects, or use several clusters.
+  statistics-count: Drop some of the statistics.
