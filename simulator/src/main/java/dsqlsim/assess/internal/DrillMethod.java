@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.fault.Roles;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.Fault;
@@ -38,6 +39,9 @@ record DrillMethod(String advice, List<FisStep> steps) {
         if (fault.action() instanceof Load surge) {
             return manual("Raise the load to " + Figures.digits(surge.factor()) + " times its usual rate"
                     + (fault.lasts() ? "" : " for " + length(fault)) + ", with a load generator beside the drill.");
+        }
+        if (fault.action().targets().stream().anyMatch(each -> Roles.APPLICATION.equals(each.role()))) {
+            return manual("Stop the application in that region, and time a probe of its public address. 'drill' measures only the database.");
         }
         if (fault.action() instanceof SchemaChange) {
             return manual(

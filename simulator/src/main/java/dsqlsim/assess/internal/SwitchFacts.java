@@ -41,7 +41,8 @@ final class SwitchFacts {
             facts.add(ofSetting(system, "DNS TTL", TTL));
         }
         if (!standbys.isEmpty()) {
-            facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
+            facts.add(ofSetting(system, "users' keep-alive", "application.keep-alive"));
+facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
             facts.add(ofKey(standbys, "standby capacity", "capacity", "100%", "50%"));
         }
         return facts;
