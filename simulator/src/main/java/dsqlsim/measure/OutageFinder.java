@@ -238,7 +238,7 @@ final class OutageFinder {
         List<ServiceOutage> found = new ArrayList<>();
         for (Cells each : search(grid.index(windows.next(0)), grid.size() - 1, limit, excluded)) {
             Sample sample = grid.sample(each.first(), each.last());
-            if (sample.share() > limit && sample.worseThan(normal) && (isLasting(each) || isHang(each))) {
+            if (sample.share() > limit && sample.worseThan(normal) && (isLasting(each) || isHang(each) || isTail(each, sample))) {
                 found.add(extended(each, sample, excluded));
             }
         }
@@ -334,6 +334,14 @@ final class OutageFinder {
         }
         return nanos(cells) >= RULES.lastingNanos()
                 && Math.min(thirds[0], Math.min(thirds[1], thirds[2])) >= CELLS_PER_THIRD;
+    }
+
+    /** True for the last failures of a gradual recovery, such as a DNS switch. The windows are already good while a tenth still fails. */
+    private boolean isTail(Cells cells, Sample sample) {
+        long from = grid.firstUnserved(cells.first());
+        return sample.unserved() >= CELLS_PER_THIRD
+                && lapses.stream().anyMatch(each -> each.to() <= from && isPause(each.to(), from) && each.nanos() >= RULES.lastingNanos()
+ && grid.sample(new Period(each.to() - RULES.lastingNanos(), each.to())).share() < RULES.overloadShare());
     }
 
     /** True for a lapse of a closed loop. Its waiting clients send nothing, so the windows do not show them. */

@@ -681,14 +681,6 @@ rules:
       |money|xml|bit|varbit|tsvector|tsquery|point|box|circle|line|lseg|path|polygon|oid|jsonpath|pg_lsn\
       |(int[48]|num|ts|tstz|date)(multi)?range) (?!\\. )"
     source: guide
-  # The recordings and github.com/slsdotdev/dsqlbase predate the guide that column-types follows.
-  - id: network-types
-    sqlstate: "0A000"
-    message: datatype {name} not supported
-    strict: true
-    part: column
-    match: '^(?<name>inet|cidr|macaddr8?) (?![.\[])'
-    source: recordings
   - id: declared-size
     sqlstate: "54000"
     message: Datatype limit greater than {name}
@@ -1133,7 +1125,6 @@ instead:
   relation-size: Estimate the size from pg_class.reltuples.
   domain-changes: Declare constraints in CREATE DOMAIN, and drop dependent columns before their domain.
   return-types: Return numeric, text or the bounds of the range.
-  network-types: Use text, unless a test on DSQL shows that it now stores this type.
   declared-size: Use text.
   declared-key-size: Shorten the key columns, or index a hash of them.
   index-count: Drop indexes, or move the indexed columns into another table.

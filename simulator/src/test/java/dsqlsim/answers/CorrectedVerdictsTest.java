@@ -54,6 +54,15 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    void aDnsSwitchLastsUntilItsLastUsersHaveMoved() throws InvalidScenario {
+        for (int seed = 1; seed <= 5; seed++) {
+            assertThat(status(TWO_WRITERS + "operations: [{at: 25s, take-out: us-east-1}]\n", "crash: {role: application, region: us-east-1}",
+                    "seed=" + seed, "workload.0.arrivals=40/s", "workload.0.application.switch=operator", "objectives.region.rto=60s"))
+                    .as("seed %d", seed).isEqualTo(PassStatus.FAIL);
+        }
+    }
+
+    @Test
     void regionsDivergeOnlyIfBothTakeWrites() throws InvalidScenario {
         assertThat(status(TWO_WRITERS, "partition: {isolate: [us-east-1]}")).isEqualTo(PassStatus.PASS);
         assertThat(status(TWO_WRITERS, "partition: {between: [[us-east-1], [us-east-2]], clients: true}")).isEqualTo(PassStatus.FAIL);

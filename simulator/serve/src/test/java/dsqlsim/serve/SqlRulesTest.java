@@ -335,11 +335,11 @@ class SqlRulesTest {
     void rulesWithOneSourceRefuseOnlyIfTheyAreEnforced() {
         VirtualClient strict = served.connect(0);
         assertThat(strict.session.cancelRefusal()).isEmpty();
-        strict.run("select dsqlsim.enforce('relation-size, return-types, network-types, custom-settings, cancel-requests', 'session')");
+        strict.run("select dsqlsim.enforce('relation-size, return-types, custom-settings, cancel-requests', 'session')");
         assertThat(strict.session.cancelRefusal().orElseThrow().state()).isEqualTo("0A000");
         for (String sql : List.of(
                 "set local \"App\".tenant = 7",
-                "alter table t add address inet",
+                
                 "select pg_catalog.pg_total_relation_size('t')",
                 "create function span() returns int4range language sql as 'select int4range(1, 2)'",
                 "create function cost(n int) returns setof money language sql as 'select n::money'")) {
