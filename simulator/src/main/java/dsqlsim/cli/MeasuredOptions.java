@@ -41,7 +41,12 @@ final class MeasuredOptions {
     private static final String SHARED_TAG = "\"dsqlsim-drill\"";
 
     /** A measured row. {@code argument} is the value of its option, and empty if an older release stored the row. */
-    record KeptMeasurement(String argument, CellDrill drill) {}
+    record KeptMeasurement(String argument, CellDrill drill) {
+        /** Returns the target that the option names; empty if it names none. */
+        String target() {
+            return argument.replaceFirst("(?s)[^:=]*:?([^=]*).*", "$1").strip();
+        }
+    }
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -152,6 +157,11 @@ final class MeasuredOptions {
 
     /** Only a drill that decides its row replaces a measured miss. */
     private KeptMeasurement replaced(KeptMeasurement stored, KeptMeasurement latest) {
+        if (stored.drill.missed() && !stored.target().isEmpty() && !stored.target().equals(latest.target())) {
+            warn("--measured " + latest.argument + " is not stored: the folder keeps its measured miss until a drill of '"
+                    + stored.drill.failure() + ":" + stored.target() + "' passes.");
+            return stored;
+        }
         if (!stored.drill.missed() || latest.drill.missed()) {
             return latest;
         }

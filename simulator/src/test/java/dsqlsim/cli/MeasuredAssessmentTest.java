@@ -134,6 +134,14 @@ class MeasuredAssessmentTest {
         assertThat(printed).contains("keeps its measured miss");
         assertThat(assess(zone(40, 0))).isZero();
         assertThat(printed).contains("replaces a drill that missed");
+        String target = ResultJson.readAssessment(document).column("aurora-multi-az").stream()
+                .filter(each -> each.failure().equals("zone"))
+                .findFirst()
+                .orElseThrow()
+                .target();
+        assertThat(assess(zone(80, 0).replace("zone=", "zone:" + target + "="))).as(printed).isOne();
+        assertThat(assess(zone(40, 0))).isOne();
+        assertThat(assess(zone(40, 0).replace("zone=", "zone:" + target + "="))).isZero();
         Files.writeString(folder.resolve("o/drills/measurements.json"), "[{}]");
         assertThat(assess()).isEqualTo(2);
     }
