@@ -114,7 +114,7 @@ final class DrillCommand implements Callable<Integer> {
 
     @Option(
             names = "--trust-inject",
-            description = "Count a command that no client noticed as a fault that the system survived. Default: it"
+            description = "Judge a command that no client noticed, or that outlasts the load. Default: it"
                     + " verifies nothing.")
     private boolean trustInject;
 

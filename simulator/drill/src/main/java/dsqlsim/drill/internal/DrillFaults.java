@@ -26,6 +26,7 @@ final class DrillFaults {
     private static final String INJECTION = "injection";
     private static final String UNNOTICED =
             "no client noticed the command: if you know that it caused the fault, pass --trust-inject";
+    private static final String STRAY = "the drill saw only isolated errors, which can occur without a fault";
     private static final String OWN_STALL = "the drill saw no outage that its own stall does not explain";
     /** An outage that began less long before a command may consist of requests that the command itself interrupted. */
     private static final long IN_FLIGHT_NANOS = 1_000_000_000L;
@@ -65,7 +66,7 @@ final class DrillFaults {
                 all(),
                 request.scenario().workloads().size(),
                 stalled ? live.schedule().rtoErrorSeconds() : 0,
-                now -> !stalled && commands.ranAt(now, ERROR_NANOS));
+                now -> !stalled && (request.injections().isEmpty() || commands.ranAt(now, ERROR_NANOS)));
     }
 
     /** The time from which the live pass looks for outages. */
@@ -117,6 +118,12 @@ final class DrillFaults {
                         last().id,
                         "the drill ended too soon after " + InjectedCommands.name(i) + " to show its effect");
             }
+            if (commands.outlastedLoad(i) && !request.trustsCommands()) {
+                failures.putIfAbsent(
+                        last().id,
+                        "the load ended while " + InjectedCommands.name(i)
+                                + " was running: raise --duration, or pass --trust-inject if it causes no later outage");
+            }
         }
         for (int i = commands.started(); i < request.injections().size(); i++) {
             warnings.add(InjectedCommands.name(i) + " did not run, because the drill ended early.");
@@ -152,7 +159,7 @@ final class DrillFaults {
                 .or(evidence::missingBaseline)
                 .or(() -> evidence.hiddenStall(fault))
                 .or(() -> unnoticed && stalled ? Optional.of(OWN_STALL) : Optional.empty())
-                .or(() -> unnoticed && fault.kind().equals(INJECTION) ? Optional.of(UNNOTICED) : Optional.empty());
+                .or(() -> unnoticed ? Optional.of(fault.kind().equals(INJECTION) ? UNNOTICED : STRAY) : Optional.empty());
     }
 
     List<String> warnings(List<FaultResult> all) {

@@ -86,7 +86,7 @@ final class DrillPlan {
                 .sum();
     }
 
-    /** The most sessions on one server: the pools, the emulated health checks, and one for the drill's own work. */
+    /** The most sessions on one address: the pools, the emulated health checks, and one for the drill's own work. */
     long sessions() {
         boolean checksHealth = routesByDns() || scenario.workloads().stream().anyMatch(WorkloadSpec::hosted);
         return connections() + (checksHealth ? HEALTH_CHECK_SESSIONS : 0) + 1;
@@ -131,7 +131,10 @@ final class DrillPlan {
             lines.add("  load      " + each.name() + ": " + load(each.arrivals()) + ", with a pool of "
                     + Figures.count(each.connections().pool()));
         }
-        lines.add("  sessions  up to " + Figures.counted(sessions(), "connection") + " to each server");
+        // Several hosts can be proxies of one server.
+        long hosts = endpoints.all().stream().flatMap(each -> each.hosts().stream()).distinct().count();
+        lines.add("  sessions  up to " + Figures.counted(hosts * sessions(), "connection")
+                + (hosts == 1 ? " to each server" : ": " + Figures.count(sessions()) + " to each of " + hosts + " hosts"));
         lines.add("  DNS       addresses are cached for " + Figures.duration((double) dnsSeconds()));
         long rows = keyspace.tables().stream()
                 .mapToLong(each -> Math.min(each.rows(), request.loadedRows()))

@@ -3,6 +3,7 @@ package dsqlsim.drill.internal;
 import dsqlsim.cli.internal.Driller.DrillException;
 import dsqlsim.txn.Verb;
 import dsqlsim.workload.Keyspace;
+import java.util.Optional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -31,6 +32,8 @@ final class DrillSchema {
     private final List<RealEndpoint> endpoints;
     /** True from the time at which the schema may exist. */
     private boolean created;
+    /** True if CREATE SCHEMA got no answer. It can still commit after the drop, as when it waits for a standby. */
+    private boolean unanswered;
 
     DrillSchema(DrillSql sql, List<RealEndpoint> endpoints, boolean exists) {
         this.exists = exists;
@@ -55,6 +58,18 @@ final class DrillSchema {
             if (!sql.onDsql && !SqlErrors.isMissingTable(e) && !SqlErrors.state(e).equals("0A000")) {
                 throw endpoint.problem("cannot check for publications: " + SqlErrors.describe(e) + "; " + WITHOUT_DDL);
             }
+        }
+    }
+
+    /** Returns a warning if the user's tables are published. The drill cannot see whether the subscribers have them. */
+    Optional<String> publicationWarning(Connection connection) {
+        String query = "SELECT pubname FROM pg_publication_tables WHERE schemaname = '" + sql.schema + "'";
+        try {
+            return !exists || names(connection, query).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("The tables in " + sql.schema + " are published. A subscriber that lacks them stops replicating.");
+        } catch (SQLException e) {
+            return Optional.empty(); // DSQL has no publications.
         }
     }
 
@@ -136,6 +151,7 @@ final class DrillSchema {
                 return each;
             } catch (SQLException e) {
                 created &= SqlErrors.ofRequest(e, false) == WireAnswer.LOST;
+                unanswered = created;
                 readOnly = each.problem(refusal(e));
                 if (!SqlErrors.state(e).equals(SqlErrors.READ_ONLY)) {
                     break;
@@ -174,7 +190,7 @@ final class DrillSchema {
         }
     }
 
-    /** Drops the schema on every endpoint that accepts writes. Returns false if none did. */
+    /** Drops the schema on every endpoint that accepts writes. Returns false if it may remain. */
     boolean drop(List<RealEndpoint> reachable) throws InterruptedException {
         boolean dropped = !created;
         for (RealEndpoint each : created ? reachable : List.<RealEndpoint>of()) {
@@ -187,7 +203,7 @@ final class DrillSchema {
                 // Another endpoint may be the writer.
             }
         }
-        return dropped;
+        return dropped && !unanswered;
     }
 
     /** Without CASCADE, which Aurora DSQL lacks and which could reach other objects. */

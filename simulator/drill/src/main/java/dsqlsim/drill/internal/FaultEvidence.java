@@ -32,6 +32,8 @@ final class FaultEvidence implements Observer {
         long errors;
         /** The longest time for which a transaction waited while no other of its workload and operation committed. */
         long stallNanos;
+        /** True if a request waited, or two in a row failed. At a low rate, an isolated error alone looks like a long outage. */
+        boolean disrupted;
     }
 
     /** The commits of one workload and operation, and their latest gap that exceeded the margin. */
@@ -39,6 +41,7 @@ final class FaultEvidence implements Observer {
         private long lastNanos;
         private long gapFromNanos;
         private long gapToNanos;
+        private boolean lastFailed;
 
         /** Returns the part of that gap for which a transaction waited. The first to commit after a gap need not be the oldest. */
         long add(long waitsFromNanos, long nowNanos) {
@@ -96,15 +99,19 @@ final class FaultEvidence implements Observer {
     @Override
     public void ended(Attempt attempt) {
         FaultTally tally = at(attempt.endedAt);
+        CommitGaps series = commits[attempt.plan.workload][attempt.plan.readOnly() ? 0 : 1];
+        boolean failed = attempt.outcome != Outcome.COMMITTED && !attempt.outcome.aborted();
+        long waitedNanos = attempt.endedAt - attempt.startedAt - attempt.plan.workNanos;
+        tally.disrupted |= (failed && series.lastFailed) || waitedNanos > STRAY_SECONDS * 1e9;
+        series.lastFailed = failed;
         if (attempt.outcome == Outcome.COMMITTED) {
-            CommitGaps series = commits[attempt.plan.workload][attempt.plan.readOnly() ? 0 : 1];
             long stall = series.add(attempt.startedAt + attempt.plan.workNanos, attempt.endedAt);
             tally.stallNanos = Math.max(tally.stallNanos, stall);
             tally.commits++;
             if (!attempt.plan.readOnly()) {
                 tally.writes++;
             }
-        } else if (!attempt.outcome.aborted()) {
+        } else if (failed) {
             countError(attempt.endedAt);
         }
     }
@@ -139,7 +146,8 @@ final class FaultEvidence implements Observer {
 
     /** Returns true if a fault caused an outage, a loss or several errors of a load that had none. */
     boolean wasNoticed(FaultResult fault) {
-        return rto(fault) > Math.max(STRAY_SECONDS, ownSeconds) || fault.rpo().lost() > 0 || (after(fault).errors > 1 && tallies.get(0).errors == 0);
+        boolean outage = Double.isInfinite(rto(fault)) || (after(fault).disrupted && rto(fault) > Math.max(STRAY_SECONDS, ownSeconds));
+        return outage || fault.rpo().lost() > 0 || (after(fault).errors > 1 && tallies.get(0).errors == 0);
     }
 
     private FaultTally after(FaultResult fault) {

@@ -147,6 +147,10 @@ final class InjectedCommands {
         return loadEndedAtNanos - endedAtNanos.getOrDefault(index, loadEndedAtNanos) >= EFFECT_NANOS;
     }
 
+    boolean outlastedLoad(int index) {
+        return endedAtNanos.getOrDefault(index, loadEndedAtNanos) - loadEndedAtNanos >= 0;
+    }
+
     boolean isRunning(int index) {
         return !statuses.get(index).isDone();
     }

@@ -57,26 +57,27 @@ public final class JdbcDriller implements Driller {
         String fresh = DrillSchema.PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
         DrillSql sql = new DrillSql(exists ? request.schema() : fresh, request.scenario());
         DrillSchema schema = new DrillSchema(sql, endpoints.all(), exists);
-        Set<String> leftovers = new TreeSet<>();
+        Set<String> warnings = new TreeSet<>();
         for (RealEndpoint each : endpoints.all()) {
             try (Connection connection = each.connect()) {
                 plan.checkConnectionLimit(connection);
                 schema.requireUnpublished(each, connection);
-                leftovers.addAll(schema.leftovers(connection));
+                warnings.addAll(schema.leftovers(connection));
+                schema.publicationWarning(connection).ifPresent(warnings::add);
             } catch (SQLException e) {
                 throw each.problem("connect", e);
             }
         }
-        return new JdbcDrill(request, plan, endpoints, sql, schema, leftovers);
+        return new JdbcDrill(request, plan, endpoints, sql, schema, warnings);
     }
 
     private record JdbcDrill(
-            DrillRequest request, DrillPlan load, RealEndpoints endpoints, DrillSql sql, DrillSchema schema, Set<String> leftovers)
+            DrillRequest request, DrillPlan load, RealEndpoints endpoints, DrillSql sql, DrillSchema schema, Set<String> warnings)
             implements PreparedDrill {
         @Override
         public List<String> plan() {
             List<String> lines = new ArrayList<>(load.lines(endpoints, sql));
-            leftovers.forEach(each -> lines.add("  warning   " + each));
+            warnings.forEach(each -> lines.add("  warning   " + each));
             return lines;
         }
 
@@ -97,7 +98,7 @@ public final class JdbcDriller implements Driller {
                 throws DrillException, InterruptedException {
             MarkAudit audit = new MarkAudit(sql, recording);
             List<String> notes = new ArrayList<>(load.caveats());
-            notes.addAll(leftovers);
+            notes.addAll(warnings);
             LiveResult live;
             try {
                 schema.create(load.keyspace, request.loadedRows(), load.verbs, interrupted);

@@ -116,8 +116,8 @@ final class MarkAudit {
     /** Throws unless the endpoint accepts writes. Returns false if the failover has lost even the drill's tables. */
     private boolean isWriterWithTable(Connection connection) throws SQLException {
         try {
+            beginWithLockTimeout(connection);
             sql.batch()
-                    .begin()
                     .mark(Randomness.key(System.nanoTime(), ++probes))
                     .add("ROLLBACK")
                     .execute(connection);
@@ -134,6 +134,18 @@ final class MarkAudit {
                 }
             }
             return false;
+        }
+    }
+
+    /** Without a lock timeout, each attempt behind a proxy would leave one more waiting session on the server. */
+    private void beginWithLockTimeout(Connection connection) throws SQLException {
+        sql.batch().begin().execute(connection);
+        try {
+            if (!sql.onDsql) {
+                sql.batch().add("SET LOCAL lock_timeout = '500ms'").execute(connection);
+            }
+        } catch (SQLException e) {
+            sql.batch().add("ROLLBACK").begin().execute(connection); // The server lacks this setting.
         }
     }
 

@@ -248,6 +248,10 @@ final class RealEndpoint {
         throw failure;
     }
 
+    List<String> hosts() {
+        return Splitter.on(',').splitToList(hosts);
+    }
+
     private record HostChoice(String host, String serverType) {}
 
     /** Puts the hosts last that were silent a short time ago. Roles are not cached, because a failover changes them. */
@@ -255,7 +259,7 @@ final class RealEndpoint {
         long expired = System.nanoTime() - TimeUnit.SECONDS.toNanos(seconds("hostRecheckSeconds", 0));
         Map<String, Long> silent = new TreeMap<>();
         silentAtNanos.forEach((host, at) -> silent.put(host, Math.max(0, at - expired)));
-        List<String> listed = new ArrayList<>(Splitter.on(',').splitToList(hosts));
+        List<String> listed = new ArrayList<>(hosts());
         if (Boolean.parseBoolean(properties.getProperty("loadBalanceHosts"))) {
             Collections.shuffle(listed);
         }

@@ -14,6 +14,7 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.FullOnly;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +115,36 @@ class DrillSafetyTest {
         }
     }
 
+    @Test
+    @FullOnly
+    void theBoundHoldsBehindTwoProxiesAndWhileTheAuditWaits() throws Exception {
+        try (Relay first = new Relay(port);
+                Relay second = new Relay(port);
+                RunningDrill drill = new RunningDrill(Sandbox.url(first.port()).replace("@", "@127.0.0.1:" + second.port() + ","))) {
+            assertThat(drill.plan).contains("up to " + 2 * SESSIONS + " connections");
+            assertThat(drill.throughLockQueue(port, () -> {})).isBetween(1, 2 * SESSIONS);
+        }
+        try (Relay relay = new Relay(port);
+                RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()));
+                Connection holder = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
+                Statement statement = holder.createStatement()) {
+            statement.execute("BEGIN; LOCK " + drill.schema() + ".mark");
+            drill.await(3, ONLY_ERRORS);
+            drill.end();
+            assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN + " AND wait_event_type = 'Lock'"))).isBetween(1, SESSIONS);
+        }
+    }
+
+    @Test
+    @FullOnly
+    void aSchemaWhoseCreationWaitsForAStandbyIsNamed() throws Exception {
+        restartWith("synchronous_standby_names = 'absent'");
+        List<String> lines = new ArrayList<>();
+        var drill = new JdbcDriller().prepare(Drills.request(Drills.scenario(APP), List.of(Sandbox.url(port))));
+        assertThatThrownBy(() -> drill.run(lines::add, () -> false)).isInstanceOf(DrillException.class);
+        assertThat(lines).anyMatch(each -> each.contains("DROP SCHEMA"));
+    }
+
     private static void createTables(int onPort) throws SQLException {
         Sandbox.query(onPort, "CREATE USER drill_role PASSWORD 'secret'");
         Sandbox.query(onPort, String.join("\n", new JdbcDriller().setupSql("dsqlsim_drill")).replace("-- GRANT", "GRANT"));
@@ -134,6 +165,7 @@ class DrillSafetyTest {
         long acknowledged = 0;
         for (int i = 0; i < 2; i++) {
             RunResult result = withoutDdl().end();
+            assertThat(result.warnings()).anyMatch(each -> each.contains("are published"));
             acknowledged += result.run().measured().audit().acknowledged();
             assertThat(result.warnings())
                     .noneMatch(each -> each.contains("failed:"))

@@ -123,6 +123,37 @@ class DrillSetupsTest {
 
     @Test
     @FullOnly
+    void aCommandThatOutlastsTheLoadVerifiesNothingAlthoughServiceReturned() throws Exception {
+        var command = new FaultCommand(3 * SECOND, "while [ -d " + sandbox.folder + " ]; do sleep 1; done");
+        try (RunningDrill drill = new RunningDrill(Drills.request(Drills.scenario(APP), List.of(Sandbox.url(port)), command))) {
+            drill.await(4, COMMITS);
+            drill.throughLockQueue(port, () -> {});
+            drill.await(4, COMMITS);
+            assertThat(drill.end().faults().get(0).objective().verdict()).isEqualTo(Verdict.UNKNOWN);
+        }
+    }
+
+    @Test
+    @FullOnly
+    void aStallBehindABusyPoolNeverPasses() throws Exception {
+        Scenario scenario = Drills.scenario(
+                APP.replace("10m", "2s"),
+                "workload=[{name: app, clients: {count: 400, think: 10s}, transactions: {writes: 1, work: 150ms}, connections: {pool: 10}}]");
+        try (RunningDrill drill = new RunningDrill(Drills.request(scenario, List.of(Sandbox.url(port)), new FaultCommand(12 * SECOND, "true")))) {
+            drill.await(13, COMMITS);
+            Sandbox.query(port, "BEGIN; LOCK " + drill.schema() + ".mark; SELECT pg_sleep(9); COMMIT");
+            drill.await(20, COMMITS);
+            RunResult result = drill.end();
+            assertThat(result.faults().get(0).objective().rtoVerdict()).isNotEqualTo(Verdict.MET);
+            if (Drills.isComparable(result)) {
+                assertThat(Drills.writeRto(result.faults().get(0))).isGreaterThan(8);
+                assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
+            }
+        }
+    }
+
+    @Test
+    @FullOnly
     void aRegionDrillWithoutWritesPassesNeitherTheApplicationNorTheRpo() throws Exception {
         Scenario scenario = Drills.scenario(
                 APP.replace("infrastructure", "region").replace("writes: 1}", "writes: 0}, application: {standby: none}"),
