@@ -69,13 +69,14 @@ final class OutageFinder {
     /** Adds the stalls that the outages do not already cover, apart from the latency margin. */
     void include(List<Period> stalls) {
         List<ServiceOutage> all = new ArrayList<>(outages);
-        for (Period stall : stalls) {
+        for (Period whole : stalls) {
+            Period stall = new Period(whole.from(), Math.min(whole.to(), runEnd));
             long covered = outages.stream()
                     .mapToLong(each -> Math.max(0, Math.min(each.to(), stall.to()) - Math.max(each.from(), stall.from())))
                     .sum();
             if (stall.nanos() - covered > withinNanos) {
                 grid.stalled(stall);
-                ServiceOutage outage = new ServiceOutage(stall.from(), stall.to(), stall.to(), grid.sample(stall));
+                ServiceOutage outage = new ServiceOutage(stall.from(), whole.to(), stall.to(), grid.sample(stall));
                 all.add(outage);
                 lapses.add(outage);
             }

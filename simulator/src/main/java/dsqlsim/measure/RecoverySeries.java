@@ -143,12 +143,12 @@ final class RecoverySeries {
         }
     }
 
-    /** An attempt of one of the series' transactions has ended. {@code marginNanos} is the smallest latency margin of the run. */
-    void ended(Attempt attempt, long marginNanos) {
+    /** Returns the finder that receives the attempts of the series. {@code marginNanos} is the smallest latency margin of the run. */
+    StallFinder stalls(long marginNanos) {
         if (stalls == null) {
             stalls = new StallFinder(marginNanos);
         }
-        stalls.ended(attempt);
+        return stalls;
     }
 
     /** The request that started at a time spent most of its time in a backlog for a connection. */

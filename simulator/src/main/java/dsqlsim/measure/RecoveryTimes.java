@@ -19,6 +19,7 @@ import dsqlsim.txn.Plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
@@ -48,6 +49,7 @@ final class RecoveryTimes {
 
     private final WaitRecorder waits;
     private final long marginNanos;
+    private final List<WorkloadProgress> progress;
     /** By workload, the first of its kinds of transaction. The connections of all workloads come before them. */
     private final int[] firstKind;
     /** The time of the last successful transaction, by client region and by endpoint. */
@@ -88,6 +90,7 @@ final class RecoveryTimes {
             all.get(id).id = id;
         }
         this.marginNanos = plan.faults().stream().mapToLong(FaultEntry::withinNanos).min().orElse(0);
+        this.progress = plan.workloads().stream().map(each -> new WorkloadProgress(marginNanos)).toList();
         this.waits = new WaitRecorder(marginNanos);
         this.results = new FaultRecovery[plan.faults().size()];
         this.lastSuccessFrom = new long[plan.regions().size()];
@@ -231,6 +234,9 @@ final class RecoveryTimes {
     // ---- what the database does
 
     void started(Attempt attempt) {
+        if (!idle()) {
+            progress.get(attempt.plan.workload).started(attempt);
+        }
         if (!idle() && attempt.endpoint >= 0) {
             RecoverySeries series = endpoints[index(attempt.endpoint, attempt.plan)];
             long number = series.begin(kind(attempt.plan), attempt.startedAt, measured(attempt.startedAt));
@@ -246,10 +252,9 @@ final class RecoveryTimes {
             waits.ended(attempt);
         }
         if (!idle()) {
-            origins[index(attempt.region, attempt.plan)].ended(attempt, marginNanos);
-            for (RecoverySeries[] pair : subsets.pairsOf(attempt.plan)) {
-                pair[attempt.plan.readOnly() ? READ : WRITE].ended(attempt, marginNanos);
-            }
+            WorkloadProgress workload = progress.get(attempt.plan.workload);
+            workload.ended(attempt);
+            withStallFinders(attempt, each -> each.ended(attempt, workload));
         }
         long known = idle() ? LongMap.ABSENT : attempts.remove(attempt.id);
         if (known != LongMap.ABSENT) {
@@ -263,6 +268,13 @@ final class RecoveryTimes {
                     attempt.startedAt,
                     attempt.endedAt,
                     answered && attempt.endpoint == endpoint);
+        }
+    }
+
+    private void withStallFinders(Attempt attempt, Consumer<StallFinder> action) {
+        action.accept(origins[index(attempt.region, attempt.plan)].stalls(marginNanos));
+        for (RecoverySeries[] pair : subsets.pairsOf(attempt.plan)) {
+            action.accept(pair[attempt.plan.readOnly() ? READ : WRITE].stalls(marginNanos));
         }
     }
 
@@ -306,6 +318,11 @@ final class RecoveryTimes {
 
     void finish(long end) {
         runEnd = end;
+        for (WorkloadProgress workload : progress) {
+            for (Attempt overdue : workload.overdue(end)) {
+                withStallFinders(overdue, each -> each.unfinished(workload.due(overdue), end));
+            }
+        }
         for (int i = 0; i < origins.length; i++) {
             boolean connect = i % SERIES == CONNECT;
             origins[i].finish(end, connect ? lastSuccessFrom[i / SERIES] : -1);

@@ -3,7 +3,6 @@ package dsqlsim.measure;
 import java.util.ArrayList;
 import dsqlsim.txn.Attempt;
 import java.util.List;
-import dsqlsim.txn.Outcome;
 import static dsqlsim.measure.OutageRules.RULES;
 
 /**
@@ -45,41 +44,56 @@ final class StallFinder {
     private SuccessGap current = new SuccessGap();
 private long successes;
 
+    /** True if the run ended while an attempt was overdue. */
+    private boolean unfinished;
+
     /** {@code marginNanos} is the smallest latency margin of any objective. */
     StallFinder(long marginNanos) {
         this.marginNanos = marginNanos;
     }
 
-    /** Records an attempt. An abort is neither a success nor a failure, because conflicts also occur in normal operation. */
-    void ended(Attempt attempt) {
-        if (attempt.outcome.aborted()) {
+    /** Records an attempt. A conflict is neither a success nor a failure, because it also occurs in normal operation. */
+    void ended(Attempt attempt, WorkloadProgress workload) {
+        if (attempt.outcome.aborted() && !attempt.abortInjected) {
             return;
         }
         long now = attempt.endedAt;
-        long workNanos = attempt.plan.workNanos;
-        for (int statement = 0; statement < attempt.plan.statements; statement++) {
-            workNanos += attempt.plan.pauseBefore(statement);
-        }
-        long due = Math.min(now, attempt.startedAt + workNanos);
-        boolean succeeded = attempt.outcome == Outcome.COMMITTED && !attempt.wrongData;
+        long workNanos = WorkloadProgress.workNanos(attempt.plan);
         long began = Math.max(attempt.startedAt, attempt.beganAt);
-        if (!succeeded || now - due > marginNanos) {
-            // An attempt that hangs while others succeed says nothing about the later gaps.
-            long overdue = began + workNanos + marginNanos;
-            for (int i = gaps.size(); i >= 0 && gap(i).endNanos > due; i--) {
-                if (gap(i).startNanos <= overdue) {
-                    gap(i).include(due, now);
-                }
-            }
+        if (!WorkloadProgress.succeeded(attempt)) {
+            waited(Math.min(now, attempt.startedAt + workNanos), now, began + workNanos);
+            return;
         }
-        if (succeeded) {
-            long serviceNanos = now - began - workNanos;
-            // A prompt transaction shows that the database has served since it began.
-            close(serviceNanos <= marginNanos ? began : now);
-            current.startNanos = now;
- successes++;
-current.rate = successes * 1e9 / Math.max(1, now);
-            current.serviceNanos = serviceNanos;
+        long serviceNanos = now - began - workNanos;
+        // If the commit was prompt, any wait came before the client's final work.
+        long finalWorkNanos = now - attempt.commitSentAt <= marginNanos ? attempt.plan.workNanos : 0;
+        if (now - attempt.startedAt - workNanos > marginNanos) {
+            Period stop = workload.lastStop();
+            waited(Math.max(attempt.startedAt, stop.from()), Math.min(began, stop.to()), began);
+        }
+        if (serviceNanos > marginNanos) {
+            waited(began + workNanos - finalWorkNanos, now - finalWorkNanos, began + workNanos);
+        }
+        // A prompt transaction shows that the database has served since it began.
+        close(serviceNanos <= marginNanos ? began : now - finalWorkNanos);
+        current.startNanos = now;
+        successes++;
+        current.rate = successes * 1e9 / Math.max(1, now);
+        current.serviceNanos = serviceNanos;
+    }
+
+    /** Records an attempt that has been waiting since {@code due} when the run ends. */
+    void unfinished(long due, long runEnd) {
+        waited(due, runEnd, due);
+        unfinished = current.to == runEnd;
+    }
+
+    /** An attempt that hangs beyond {@code due} while others succeed says nothing about the later gaps. */
+    private void waited(long from, long to, long due) {
+        for (int i = gaps.size(); from <= to && i >= 0 && gap(i).endNanos > from; i--) {
+            if (gap(i).startNanos <= Math.min(to, due + marginNanos)) {
+                gap(i).include(from, to);
+            }
         }
     }
 
@@ -99,11 +113,12 @@ private void close(long endNanos) {
         current.from = FaultWindows.NEVER;
     }
 
-    /** Returns the stalls after the first fault that ended, and that exceed those of normal operation by more than a margin. */
+    /** Returns the stalls after the first fault that exceed those of normal operation by more than a margin. */
     List<Period> stalls(FaultWindows windows, long withinNanos, SlowPeriods slow) {
         long normalNanos = 0;
         List<Period> stalls = new ArrayList<>();
-        for (SuccessGap gap : gaps) {
+        for (int i = 0; i < gaps.size() + (unfinished ? 1 : 0); i++) {
+            SuccessGap gap = gap(i);
             long to = Math.min(gap.to, gap.endNanos);
             if (to <= windows.next(0)) {
                 // The first gap includes the opening of the pool.
@@ -111,7 +126,7 @@ private void close(long endNanos) {
             } else if (gap.nanos() > withinNanos + Math.min(withinNanos, gap.serviceNanos) + 2 * normalNanos && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 long injected = windows.last(gap.from);
                 boolean sinceFault = injected >= gap.startNanos - withinNanos && gap.from - injected < RULES.lastingNanos();
-                stalls.add(new Period(sinceFault ? injected : gap.from, to));
+                stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() ? FaultWindows.NEVER : to));
             }
         }
         return stalls;

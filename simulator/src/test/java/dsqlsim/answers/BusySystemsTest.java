@@ -1,0 +1,54 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.PassStatus;
+import dsqlsim.testing.Campaign;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A stop of known length bounds the RTO under loads that take seconds per request. A {@link UserSystem} is too lightly loaded for that. */
+@Tag("slow")
+class BusySystemsTest {
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
+        for (long seed = first; seed < first + Campaign.size(16, 100, 1000); seed++) {
+            Campaign.running("seed " + seed);
+            FeatureChoices choices = new FeatureChoices(seed, Map.of());
+            String system = """
+                    dsqlsim: 1
+                    duration: 90s
+                    seed: %d
+                    topology: {architecture: self-managed, regions: [eu-west-1]}
+                    workload: [{%s}]
+                    """.formatted(seed, seed % 2 == 0 ? saturatedPool(choices) : longWork(choices)) + UserSystem.objectives("rto: 2s");
+            int stop = choices.between(5, 9);
+
+            String harmless = system + "faults: [{at: 30s, slow: {role: database, factor: x2}}]";
+            assertThat(rto(harmless)).as(harmless).isZero();
+
+            String paused = system + "faults: [{at: 30s, for: " + stop + "s, pause: {role: database}}]";
+            assertThat(rto(paused)).as(paused).isBetween(stop - 1.5, stop + 1.5);
+
+            String unfinished = system + "faults: [{at: " + (90 - stop) + "s, pause: {role: database}}]";
+            assertThat(PassStatus.of(new LoggedRun(unfinished).result)).as(unfinished).isNotEqualTo(PassStatus.PASS);
+        }
+    }
+
+    private static double rto(String scenario) throws Exception {
+        return LoggedRun.rto(new LoggedRun(scenario).result.faults().get(0).rto());
+    }
+
+    /** The rare transaction type waits for the pool while only the frequent type succeeds. */
+    private static String saturatedPool(FeatureChoices choices) {
+        return "clients: {count: " + choices.between(80, 110) + "}, connections: {pool: 3}, transactions: [{name: order, weight: "
+                + choices.between(20, 130) + ", writes: 1, work: 200ms}, {name: refund, writes: 2}]";
+    }
+
+    private static String longWork(FeatureChoices choices) {
+        return "arrivals: 8/s, connections: {pool: 300, fill: full}, transactions: {writes: 1, work: " + choices.between(5, 9) + "s}";
+    }
+}
