@@ -67,15 +67,15 @@ private long successes;
         long serviceNanos = now - began - workNanos;
         // If the commit was prompt, any wait came before the client's final work.
         long finalWorkNanos = now - attempt.commitSentAt <= marginNanos ? attempt.plan.workNanos : 0;
-        if (now - attempt.startedAt - workNanos > marginNanos) {
+        if (began - attempt.startedAt > marginNanos) {
             Period stop = workload.lastStop();
             waited(Math.max(attempt.startedAt, stop.from()), Math.min(began, stop.to()), began);
         }
         if (serviceNanos > marginNanos) {
             waited(began + workNanos - finalWorkNanos, now - finalWorkNanos, began + workNanos);
         }
-        // A prompt transaction shows that the database has served since it began.
-        close(serviceNanos <= marginNanos ? began : now - finalWorkNanos);
+        // A prompt transaction shows that the database has served it, but says nothing about the time of the client's work.
+        close(serviceNanos <= marginNanos ? now - serviceNanos : now);
         current.startNanos = now;
         successes++;
         current.rate = successes * 1e9 / Math.max(1, now);
@@ -113,7 +113,7 @@ private void close(long endNanos) {
         current.from = FaultWindows.NEVER;
     }
 
-    /** Returns the stalls after the first fault that exceed those of normal operation by more than a margin. */
+    /** Returns the stalls after the first fault that exceed those of normal operation, and the preceding service time, by more than a margin. */
     List<Period> stalls(FaultWindows windows, long withinNanos, SlowPeriods slow) {
         long normalNanos = 0;
         List<Period> stalls = new ArrayList<>();
@@ -123,7 +123,7 @@ private void close(long endNanos) {
             if (to <= windows.next(0)) {
                 // The first gap includes the opening of the pool.
                 normalNanos = gap.startNanos == 0 ? 0 : Math.max(normalNanos, gap.nanos());
-            } else if (gap.nanos() > withinNanos + Math.min(withinNanos, gap.serviceNanos) + 2 * normalNanos && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
+            } else if (gap.nanos() > withinNanos + gap.serviceNanos + 2 * normalNanos && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 long injected = windows.last(gap.from);
                 boolean sinceFault = injected >= gap.startNanos - withinNanos && gap.from - injected < RULES.lastingNanos();
                 stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() ? FaultWindows.NEVER : to));

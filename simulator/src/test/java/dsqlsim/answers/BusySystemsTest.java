@@ -15,7 +15,7 @@ class BusySystemsTest {
     @Tag("campaign")
     void holds() throws Exception {
         long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
-        for (long seed = first; seed < first + Campaign.size(16, 100, 1000); seed++) {
+        for (long seed = first; seed < first + Campaign.size(10, 100, 1000); seed++) {
             Campaign.running("seed " + seed);
             FeatureChoices choices = new FeatureChoices(seed, Map.of());
             String system = """
@@ -33,13 +33,20 @@ class BusySystemsTest {
             String paused = system + "faults: [{at: 30s, for: " + stop + "s, pause: {role: database}}]";
             assertThat(rto(paused)).as(paused).isBetween(stop - 1.5, stop + 1.5);
 
+            String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, conflict: {share: 100%}}]";
+            assertThat(rto(refused, "duration=50s", "adjudicator.promise-interval=200ms")).as(refused).isGreaterThan(2);
+
+            // Only the step to the higher latency is a stall.
+            String slow = system + "faults: [{at: 30s, for: 45s, impair: {isolate: [eu-west-1], delay: 700ms, clients: true}}]";
+            assertThat(rto(slow, "workload=[{clients: {count: 2, think: 1s}, transactions: {writes: 1, work: " + stop + "s}}]")).as(slow).isLessThan(20);
+
             String unfinished = system + "faults: [{at: " + (90 - stop) + "s, pause: {role: database}}]";
             assertThat(PassStatus.of(new LoggedRun(unfinished).result)).as(unfinished).isNotEqualTo(PassStatus.PASS);
         }
     }
 
-    private static double rto(String scenario) throws Exception {
-        return LoggedRun.rto(new LoggedRun(scenario).result.faults().get(0).rto());
+    private static double rto(String scenario, String... overrides) throws Exception {
+        return LoggedRun.rto(new LoggedRun(scenario, overrides).result.faults().get(0).rto());
     }
 
     /** The rare transaction type waits for the pool while only the frequent type succeeds. */

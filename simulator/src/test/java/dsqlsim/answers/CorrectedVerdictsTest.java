@@ -62,5 +62,7 @@ class CorrectedVerdictsTest {
     void assessNamesTheErrorOfASystemThatCannotServe() {
         Dsqlsim broken = Dsqlsim.yaml(AURORA).set("workload.0.transactions.work", "3s");
         assertThatThrownBy(broken::assess).isInstanceOf(IllegalArgumentException.class).hasMessageContainingAll("'web'", "without a fault", "writes failed", "'timeout'");
+        Dsqlsim oneType = Dsqlsim.yaml(AURORA).set("workload.0.transactions", "[{name: order, weight: 3, writes: 1}, {name: refund, writes: 1, work: 3s}]");
+        assertThatThrownBy(oneType::assess).hasMessageContainingAll("'refund' transactions failed", "'timeout'");
     }
 }

@@ -62,7 +62,7 @@ class StatedFactsTest implements AnswerProperty {
                 assertThat(hasPointInTime(run) || !hasPointInTime(scenario)).as("point-in-time recovery on %s", name).isTrue();
             }
             if (own != scenario.topology().design().selfOperated()) {
-                assertThat(String.join(" ", fit.changes())).contains(gigabytes + "GB", hours + "h", "repoint");
+                assertThat(String.join(" ", fit.changes())).contains(gigabytes + "GB", hours + "h", "repoint", "restore-bandwidth");
             }
         }
 
@@ -88,6 +88,7 @@ class StatedFactsTest implements AnswerProperty {
                 .forEach(settings::remove);
         settings.put(own ? choices.any("self-managed.data-size", "backup.data-size") : "backup.data-size", gigabytes + "GB");
         settings.put(own ? choices.any("self-managed.backup-every", "backup.every") : "backup.every", hours + "h");
+        settings.put(own ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth", "400MB");
         if (own && choices.between(0, 1) == 0) {
             settings.put("self-managed.detect", "10s").put("self-managed.decide", (seconds - 10) + "s");
         } else {

@@ -4,6 +4,7 @@ import dsqlsim.txn.Attempt;
 import java.util.Comparator;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.run.Experiment;
+import java.util.List;
 import java.util.Optional;
 import dsqlsim.run.Options;
 import dsqlsim.failure.internal.RunFidelity;
@@ -18,20 +19,26 @@ final class ServiceCheck implements Observer {
     /** Fewer failures may be chance. */
     private static final int FEWEST_FAILURES = 5;
 
+    private static final List<String> OPERATIONS = List.of("reads", "writes");
+
     private final Scenario scenario;
 
-    /** By workload, its reads and its writes. */
+    /** By workload: its reads, its writes, and then each of its transaction types. */
     private final long[][] failed;
 
     private final long[][] answered;
 
     private ServiceCheck(Scenario scenario) {
         this.scenario = scenario;
-        failed = new long[scenario.workloads().size()][2];
-        answered = new long[failed.length][2];
+        failed = newCounts(scenario);
+        answered = newCounts(scenario);
     }
 
-    /** Returns the error if most reads or most writes of a workload fail. Conflicts do not count, because the assessment has remedies for them. */
+    private static long[][] newCounts(Scenario scenario) {
+        return scenario.workloads().stream().map(each -> new long[OPERATIONS.size() + each.transactions().size()]).toArray(long[][]::new);
+    }
+
+    /** Returns the error if most reads, most writes or most transactions of one type fail. Conflicts do not count, because the assessment has remedies for them. */
     static Optional<String> error(SystemFile system) {
         Scenario real = CellScenario.baseline(system).read();
         return new ServiceCheck(system.model().apply(real, system.model().effective(RunFidelity.SCALED))).run().flatMap(unconfirmed -> new ServiceCheck(real).run());
@@ -43,11 +50,11 @@ final class ServiceCheck implements Observer {
                 Options.STANDARD.withoutChecks().observing(this));
         for (int workload = 0; workload < failed.length; workload++) {
             WorkloadResult own = result.workloads().get(workload);
-            for (int operation = 0; operation < 2; operation++) {
+            for (int operation = 0; operation < failed[workload].length; operation++) {
                 long failures = failed[workload][operation];
                 long all = failures + answered[workload][operation];
                 if (failures >= FEWEST_FAILURES && 2 * failures > all) {
-                    return Optional.of(message(own, failures + " of " + all + (operation == 0 ? " reads" : " writes") + " failed"));
+                    return Optional.of(message(own, failures + " of " + all + " " + subject(workload, operation) + " failed"));
                 }
             }
             if (own.transactions().offered() > 0 && answered[workload][0] + answered[workload][1] == 0 && own.outageWithoutFault() != null) {
@@ -55,6 +62,11 @@ final class ServiceCheck implements Observer {
             }
         }
         return Optional.empty();
+    }
+
+    private String subject(int workload, int operation) {
+        int type = operation - OPERATIONS.size();
+        return type < 0 ? OPERATIONS.get(operation) : "'" + scenario.workloads().get(workload).transactions().get(type).name() + "' transactions";
     }
 
     private static String message(WorkloadResult workload, String finding) {
@@ -79,6 +91,9 @@ final class ServiceCheck implements Observer {
     private void count(long[][] counts, Plan plan, long offeredAt) {
         if (offeredAt >= scenario.warmupNanos() && plan.workload < counts.length) {
             counts[plan.workload][plan.readOnly() ? 0 : 1]++;
+            if (OPERATIONS.size() + plan.kind < counts[plan.workload].length) {
+                counts[plan.workload][OPERATIONS.size() + plan.kind]++;
+            }
         }
     }
 }

@@ -41,6 +41,8 @@ final class CarriedFacts {
             operator();
             // These pairs differ in meaning. For example, a self-managed database also repoints its clients after a failover.
             leave("backup.repoint", "self-managed.repoint");
+            leave("backup.restore-bandwidth", "self-managed.restore-bandwidth");
+            leave("backup.duration", "self-managed.backup-duration");
             leave("backup.retention", "self-managed.backups-kept");
             leave("backup.copy-to", "self-managed.backup-place");
         }
