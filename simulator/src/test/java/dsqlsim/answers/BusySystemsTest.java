@@ -36,9 +36,9 @@ class BusySystemsTest {
             String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, conflict: {share: 100%}}]";
             assertThat(rto(refused, "duration=50s", "adjudicator.promise-interval=200ms")).as(refused).isGreaterThan(2);
 
-            // Only the step to the higher latency is a stall.
+            // Only the step to the higher latency is a stall. It can span two transactions, each 5 s longer than its work.
             String slow = system + "faults: [{at: 30s, for: 45s, impair: {isolate: [eu-west-1], delay: 700ms, clients: true}}]";
-            assertThat(rto(slow, "workload=[{clients: {count: 2, think: 1s}, transactions: {writes: 1, work: " + stop + "s}}]")).as(slow).isLessThan(20);
+            assertThat(rto(slow, "workload=[{clients: {count: 2, think: 1s}, transactions: {writes: 1, work: " + stop + "s}}]")).as(slow).isLessThan(2 * (stop + 5));
 
             String unfinished = system + "faults: [{at: " + (90 - stop) + "s, pause: {role: database}}]";
             assertThat(PassStatus.of(new LoggedRun(unfinished).result)).as(unfinished).isNotEqualTo(PassStatus.PASS);
