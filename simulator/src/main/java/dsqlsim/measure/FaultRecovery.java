@@ -228,7 +228,7 @@ final class FaultRecovery {
     }
 
     private void addDegraded(RecoverySeries series) {
-        SeriesCharges found = new SeriesCharges(series, charges.of(series, series.tolerated(entry), false));
+        SeriesCharges found = new SeriesCharges(all, series, charges.of(series, series.tolerated(entry), false));
         if (!found.charges().isEmpty()) {
             degraded.add(details.time(found, name(series), details.service(found, List.of())));
         }
@@ -241,7 +241,7 @@ final class FaultRecovery {
         if (entry.isMistake() && series.carriesTransactions()) {
             injections.forEach(each -> spanMistake(series, own, each));
         }
-        SeriesCharges found = new SeriesCharges(series, own);
+        SeriesCharges found = new SeriesCharges(all, series, own);
         boolean requests = ofClients && series.carriesTransactions();
         Double failing = requests && series.transaction == null ? series.failingBefore(entry) : null;
         if (failing != null) {
@@ -254,7 +254,7 @@ final class FaultRecovery {
             writesDown |= requests && series.transaction == null && series.operation.equals("write");
             long observed = observedNanos(last);
             List<List<Charge>> occurrences = found.occurrences();
-            long earlier = new SeriesCharges(series, own.subList(0, own.size() - occurrences.get(occurrences.size() - 1).size())).nanos();
+            long earlier = new SeriesCharges(all, series, own.subList(0, own.size() - occurrences.get(occurrences.size() - 1).size())).nanos();
             boolean brief = observed < Math.min(RULES.lastingNanos(), entry.rtoNanos());
             boolean likeEarlier = own.size() > 1 && injections.size() > 1 && observed <= earlier;
             if (brief || likeEarlier) {
@@ -291,7 +291,7 @@ final class FaultRecovery {
         if (started.isEmpty()) {
             return;
         }
-        Charge longest = new SeriesCharges(series, started).longest();
+        Charge longest = new SeriesCharges(all, series, started).longest();
         long to = Math.max(
                 mistake.healed(), started.get(started.size() - 1).outage().to());
         Sample sample =

@@ -447,6 +447,16 @@ final class RecoveryTimes {
                 .toList();
     }
 
+    /** Returns a number that identifies the occurrence of an injection. One rolling restart has an injection for each node. */
+    long occurrence(Injection injection) {
+        int fault = injection.fault();
+        if (!plan.faults().get(fault).kind().equals("rolling-restart")) {
+            return injection.at();
+        }
+        long period = fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
+        return period <= 0 ? 0 : (injection.at() - injectionsOf(fault).get(0).at()) / period;
+    }
+
     /** True if the first injection of a fault was an operation that was rejected at once. */
     boolean wasRejected(int fault) {
         long at = injectionsOf(fault).get(0).at();

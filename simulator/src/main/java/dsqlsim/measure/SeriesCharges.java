@@ -6,12 +6,12 @@ import java.util.List;
 import dsqlsim.measure.Attribution.Charge;
 
 /** The outages of one series that are charged to a fault, in the order of time. The outages of one occurrence of the fault add up. */
-record SeriesCharges(RecoverySeries series, List<Charge> charges) {
+record SeriesCharges(RecoveryTimes run, RecoverySeries series, List<Charge> charges) {
     /** Returns the outages of each occurrence.  */
     List<List<Charge>> occurrences() {
         List<List<Charge>> all = new ArrayList<>();
         for (int i = 0; i < charges.size(); i++) {
-            if (i == 0 ||  !charges.get(i).causes().get(0).equals(charges.get(i - 1).causes().get(0))) {
+            if (i == 0 ||  occurrence(i) != occurrence(i - 1)) {
                 all.add(new ArrayList<>());
             }
             all.get(all.size() - 1).add(charges.get(i));
@@ -19,7 +19,11 @@ record SeriesCharges(RecoverySeries series, List<Charge> charges) {
         return all;
     }
 
-    /** Returns the outages of the occurrence with the most downtime. */
+    private long occurrence(int charge) {
+return run.occurrence(charges.get(charge).causes().get(0));
+}
+
+/** Returns the outages of the occurrence with the most downtime. */
     List<Charge> worst() {
         return occurrences().stream().max(Comparator.comparingLong(SeriesCharges::nanos)).orElse(List.of());
     }

@@ -145,7 +145,8 @@ final class ScenarioFacts {
                 clients,
                 scenario.faults().stream().map(this::onlyRegion).toList(),
                 keyspace::label,
-                !architecture.span().several());
+                !architecture.span().several(),
+scenario.faults().stream().map(Fault::everyNanos).toList());
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -72,7 +72,7 @@ class CorrectedVerdictsTest {
     void anOperationRespondsToFailingReads() throws InvalidScenario {
         assertThat(status(TWO_WRITERS + "operations: [{at: 50s, take-out: us-east-1}]\n",
                 "disruption: region, connection-failure: {target: us-east-1, share: 100%, mode: drop}",
-                "workload.0.transactions={reads: 1}", "workload.0.retry=none", "workload.0.application.switch=operator", "duration=3m", "objectives.region.rto=2m"))
+                "workload.0.transactions={reads: 1}", "workload.0.retry=none", "application.keep-alive=0s", "workload.0.application.switch=operator", "duration=3m", "objectives.region.rto=2m"))
                 .isEqualTo(PassStatus.PASS);
     }
 

@@ -10,10 +10,11 @@ import java.util.function.IntFunction;
  * @param faultRegions by fault, the index of the only region that it affects, or -1
  * @param rowNames the name of a row, such as {@code promotion(1)}
  * @param singleRegion true if the architecture runs in one region, however many the scenario lists
+ * @param faultPeriods by fault, the nanoseconds between its occurrences, or 0 if it does not repeat
  */
 public record ScenarioTraits(
-        List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames, boolean singleRegion) {
-    public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false);
+        List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames, boolean singleRegion, List<Long> faultPeriods) {
+    public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false, List.of());
 
     /**
      * The behaviour of a workload's clients.
