@@ -65,21 +65,33 @@ private long successes;
             return;
         }
         long serviceNanos = now - began - workNanos;
-        // If the commit was prompt, any wait came before the client's final work.
-        long finalWorkNanos = now - attempt.commitSentAt <= marginNanos ? attempt.plan.workNanos : 0;
         if (began - attempt.startedAt > marginNanos) {
             Period stop = workload.lastStop();
             waited(Math.max(attempt.startedAt, stop.from()), Math.min(began, stop.to()), began);
         }
-        if (serviceNanos > marginNanos) {
-            waited(began + workNanos - finalWorkNanos, now - finalWorkNanos, began + workNanos);
+        if (serviceNanos > marginNanos && !waitedInEarlierStall(attempt)) {
+            waited(began + workNanos, now, began + workNanos);
         }
-        // A prompt transaction shows that the database has served it, but says nothing about the time of the client's work.
-        close(serviceNanos <= marginNanos ? now - serviceNanos : now);
+        // A prompt transaction shows that the database has served since it began, unless a stall fits into the client's work.
+        close(Math.max(serviceNanos, workNanos) <= marginNanos ? began : now);
         current.startNanos = now;
         successes++;
         current.rate = successes * 1e9 / Math.max(1, now);
         current.serviceNanos = serviceNanos;
+    }
+
+    /** A stall before the client's long work delays the success into a later gap. That gap must not count the stall again. */
+    private boolean waitedInEarlierStall(Attempt attempt) {
+        long resumed = attempt.endedAt - attempt.plan.workNanos;
+        if (attempt.plan.workNanos <= marginNanos || attempt.endedAt - attempt.commitSentAt > marginNanos) {
+            return false;
+        }
+        for (int i = gaps.size() - 1; i >= 0 && gap(i).endNanos + marginNanos > resumed; i--) {
+            if (gap(i).nanos() > marginNanos && gap(i).from <= attempt.beganAt + marginNanos) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Records an attempt that has been waiting since {@code due} when the run ends. */

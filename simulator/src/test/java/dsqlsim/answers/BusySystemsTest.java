@@ -33,7 +33,8 @@ class BusySystemsTest {
             String paused = system + "faults: [{at: 30s, for: " + stop + "s, pause: {role: database}}]";
             assertThat(rto(paused)).as(paused).isBetween(stop - 1.5, stop + 1.5);
 
-            String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, conflict: {share: 100%}}]";
+            // DSQL still commits while its storage is paused.
+            String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, " + choices.any("conflict: {share: 100%}", "pause: {role: storage}") + "}]";
             assertThat(rto(refused, "duration=50s", "adjudicator.promise-interval=200ms")).as(refused).isGreaterThan(2);
 
             // Only the step to the higher latency is a stall. It can span two transactions, each 5 s longer than its work.
@@ -52,10 +53,10 @@ class BusySystemsTest {
     /** The rare transaction type waits for the pool while only the frequent type succeeds. */
     private static String saturatedPool(FeatureChoices choices) {
         return "clients: {count: " + choices.between(80, 110) + "}, connections: {pool: 3}, transactions: [{name: order, weight: "
-                + choices.between(20, 130) + ", writes: 1, work: 200ms}, {name: refund, writes: 2}]";
+                + choices.between(20, 130) + ", reads: 1, writes: 1, work: 200ms}, {name: refund, writes: 2}]";
     }
 
     private static String longWork(FeatureChoices choices) {
-        return "arrivals: 8/s, connections: {pool: 300, fill: full}, transactions: {writes: 1, work: " + choices.between(5, 9) + "s}";
+        return "arrivals: 8/s, connections: {pool: 300, fill: full}, transactions: {reads: 1, writes: 1, work: " + choices.between(5, 9) + "s}";
     }
 }
