@@ -60,8 +60,10 @@ public record BaselineChanges(
             if (measured(earlier, was) == Verdict.MISSED
                     && is.verdict() != Verdict.MISSED
                     && measured(later, is) != Verdict.MET) {
-                better.add(0, "the earlier FAIL was measured in a drill, and no new drill that passes was given;"
-                        + " the simulation alone gives " + AssessmentWords.status(is));
+                better.add(
+                        0,
+                        "the earlier FAIL was measured in a drill, and no new drill that passes was given;"
+                                + " the simulation alone gives " + AssessmentWords.status(is));
             } else if (was.verdict() != is.verdict()) {
                 (losesVerdict(was, is) ? worse : better)
                         .add(0, AssessmentWords.status(is) + ", was " + AssessmentWords.status(was));

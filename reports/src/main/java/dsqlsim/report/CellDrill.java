@@ -57,7 +57,13 @@ public record CellDrill(
 
         /** Creates an outcome without notes. */
         public DrillOutcome(
-                Double rto, Double rpo, long lost, Verdict verdict, String unverified, boolean outside, Map<String, String> settings) {
+                Double rto,
+                Double rpo,
+                long lost,
+                Verdict verdict,
+                String unverified,
+                boolean outside,
+                Map<String, String> settings) {
             this(rto, rpo, lost, verdict, unverified, outside, settings, List.of());
         }
     }

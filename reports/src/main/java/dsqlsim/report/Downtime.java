@@ -57,7 +57,7 @@ public record Downtime(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> timers,
         @JsonInclude(JsonInclude.Include.NON_NULL) ServiceReturn service,
         @JsonInclude(JsonInclude.Include.NON_NULL) OutageEvidence evidence,
- @JsonInclude(JsonInclude.Include.NON_NULL) Double longest) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double longest) {
     /** An outage is partial if a smaller share of the requests is unserved. */
     private static final double NEARLY_ALL = 0.9;
 
@@ -67,9 +67,33 @@ public record Downtime(
     }
 
     /** The details of a recovery time that is a single outage. */
-    public Downtime(String transaction, int count, double total, double first, double unserved, double failed, int hungClients, int clients,
-            List<String> sharedWith, Map<String, String> timers, ServiceReturn service, OutageEvidence evidence) {
-        this(transaction, count, total, first, unserved, failed, hungClients, clients, sharedWith, timers, service, evidence, null);
+    public Downtime(
+            String transaction,
+            int count,
+            double total,
+            double first,
+            double unserved,
+            double failed,
+            int hungClients,
+            int clients,
+            List<String> sharedWith,
+            Map<String, String> timers,
+            ServiceReturn service,
+            OutageEvidence evidence) {
+        this(
+                transaction,
+                count,
+                total,
+                first,
+                unserved,
+                failed,
+                hungClients,
+                clients,
+                sharedWith,
+                timers,
+                service,
+                evidence,
+                null);
     }
 
     /** The details without the two figures and without evidence. */

@@ -39,7 +39,8 @@ public record DrillFacts(
     }
 
     /** Creates the facts without an error bound and commands. */
-    public DrillFacts(boolean onSchedule, double longestDelay, boolean interrupted, double loadScale, CommitAudit audit) {
+    public DrillFacts(
+            boolean onSchedule, double longestDelay, boolean interrupted, double loadScale, CommitAudit audit) {
         this(onSchedule, longestDelay, interrupted, loadScale, audit, null, List.of());
     }
 

@@ -118,8 +118,9 @@ final class DrillSections {
                         "Drill",
                         each -> each.method() + (each.template() == null ? "" : " Template: " + each.template() + "."))
                 .table("Drills");
-        String how = "Cause each failure while 'dsqlsim drill' runs this file with that --fault-type, and pass its result to"
-                + " 'assess --measured FAILURE=FILE'. --out writes the templates.";
+        String how =
+                "Cause each failure while 'dsqlsim drill' runs this file with that --fault-type, and pass its result to"
+                        + " 'assess --measured FAILURE=FILE'. --out writes the templates.";
         return new Section("drills", "Drills that confirm these results", List.of(new ReportText(how), table));
     }
 

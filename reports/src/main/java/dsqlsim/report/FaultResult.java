@@ -588,7 +588,10 @@ public record FaultResult(
             if (seeds == null || !restsOn.isEmpty()) {
                 return over + "plausible parameter values";
             }
-            return over + (varied.isEmpty() ? "; no parameter was varied" : "; no assumed parameter changes it much by itself");
+            return over
+                    + (varied.isEmpty()
+                            ? "; no parameter was varied"
+                            : "; no assumed parameter changes it much by itself");
         }
     }
 

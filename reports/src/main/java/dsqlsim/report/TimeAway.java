@@ -31,7 +31,8 @@ record TimeAway(double from, double to, String label) {
 
     private static TimeAway down(FaultResult fault, RecoveryTime time, double begun, double end) {
         if (time.downtime() != null && time.downtime().longest() != null) {
-            return new TimeAway(begun, begun + time.downtime().longest(), "RTO " + Figures.duration(time.seconds()) + " in total");
+            return new TimeAway(
+                    begun, begun + time.downtime().longest(), "RTO " + Figures.duration(time.seconds()) + " in total");
         }
         ServiceReturn service = ServiceReturn.of(time);
         Degradation degradation = service.degradation();

@@ -211,7 +211,8 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
             Downtime downtime = downtime();
             return effect() + " " + downtime.count() + " times, starting at "
                     + Figures.instant(Math.round(downtime.first() * 10) / 10.0) + ", for "
-                    + Figures.duration(downtime.total()) + " in total (longest: " + (isSum() ? Figures.duration(downtime.longest()) : value()) + ")";
+                    + Figures.duration(downtime.total()) + " in total (longest: "
+                    + (isSum() ? Figures.duration(downtime.longest()) : value()) + ")";
         }
         return effect() + " for " + value() + Story.later(result, fault, time);
     }

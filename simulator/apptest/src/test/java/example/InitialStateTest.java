@@ -62,7 +62,11 @@ class InitialStateTest {
                           'begin insert into seen select count(*) from entry; return null; end';
                         create constraint trigger note after insert on entry initially deferred for each row execute function note()
                         """);
-                app.actor("clerk", () -> Bank.sql(app.dataSource(), "insert into entry values (1); insert into entry values (2)")).run();
+                app.actor(
+                                "clerk",
+                                () -> Bank.sql(
+                                        app.dataSource(), "insert into entry values (1); insert into entry values (2)"))
+                        .run();
                 assertThat(app.query("select entries from seen")).containsExactly(List.of("2"), List.of("2"));
             }
         }

@@ -41,7 +41,8 @@ class SpringReplayTest {
     private static List<String> history(int loggers) {
         try (SimulatedApp app = new SimulatedApp(FaultPlan.parse(PLAN))) {
             app.schema("create table tick (id int primary key, at timestamptz)");
-            SpringService service = SpringService.add(app, "service", List.of(Ticker.class), "spring.main.web-application-type=none");
+            SpringService service =
+                    SpringService.add(app, "service", List.of(Ticker.class), "spring.main.web-application-type=none");
             IntStream.range(0, loggers).forEach(i -> service.property("logging.level.part" + i, "warn"));
             app.eventually("it ticks", "select count(*) > 0 from tick").run();
             return app.history();
@@ -54,7 +55,9 @@ class SpringReplayTest {
             List<String> searched = history(loggers);
             System.setProperty(REPLAY, PLAN);
             try {
-                assertThat(history(loggers)).anyMatch(line -> line.contains("insert")).isEqualTo(searched);
+                assertThat(history(loggers))
+                        .anyMatch(line -> line.contains("insert"))
+                        .isEqualTo(searched);
             } finally {
                 System.clearProperty(REPLAY);
             }

@@ -1,6 +1,5 @@
 package dsqlsim.cli;
 
-import java.nio.file.Files;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentFolder;
@@ -31,6 +30,7 @@ import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.Shape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -268,14 +268,16 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
         AssessmentResult result = measured.addDrills(files, folder);
         if (!measured.isEmpty()) {
-            result.cells().forEach(each -> printer.print(each, missedInDrill(result, each) ? "; missed in a drill" : ""));
+            result.cells()
+                    .forEach(each -> printer.print(each, missedInDrill(result, each) ? "; missed in a drill" : ""));
         }
         return result;
     }
 
     private static boolean missedInDrill(AssessmentResult result, MatrixCell cell) {
         return cell.architecture().equals(result.own().name())
-                && result.drills().stream().anyMatch(each -> each.missed() && each.failure().equals(cell.failure()));
+                && result.drills().stream()
+                        .anyMatch(each -> each.missed() && each.failure().equals(cell.failure()));
     }
 
     /** Prints each cell as it arrives, below the name of its architecture. */
@@ -316,7 +318,8 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
     }
 
-    private RiskResult risk(AssessmentRequest request, String model) throws IOException, InterruptedException, InvalidScenario {
+    private RiskResult risk(AssessmentRequest request, String model)
+            throws IOException, InterruptedException, InvalidScenario {
         Scenario scenario = request.scenario();
         List<Fit> fits =
                 new ArrayList<>(List.of(Fit.of(scenario, scenario.topology().design())));
@@ -328,7 +331,8 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 return finished.get();
             }
             if (!ModelId.current().equals(model)) {
-                refuse(Optional.of("holds an assessment of a different model, to which --risk cannot add. Use a new folder."));
+                refuse(Optional.of(
+                        "holds an assessment of a different model, to which --risk cannot add. Use a new folder."));
             }
             refuse(RiskFolder.refusal(folder.resolve("risk"), study.plan(fits)));
             study.storedIn(RiskFolder.open(folder.resolve("risk"), study.plan(fits)));

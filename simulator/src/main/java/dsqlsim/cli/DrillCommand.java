@@ -100,7 +100,8 @@ final class DrillCommand implements Callable<Integer> {
     @Option(
             names = "--cleanup",
             paramLabel = "COMMAND",
-            description = "Shell command that undoes the faults. It runs once at the end, also after Ctrl-C or an error.")
+            description =
+                    "Shell command that undoes the faults. It runs once at the end, also after Ctrl-C or an error.")
     private String cleanup = "";
 
     @Option(

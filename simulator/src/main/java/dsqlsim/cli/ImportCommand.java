@@ -68,7 +68,10 @@ final class ImportCommand implements Callable<Integer> {
     @Mixin
     private IgnoredPgbenchOptions ignored;
 
-    @Option(names = "--schema", paramLabel = "FILE", description = "SQL file or folder of migrations that defines the tables. Repeatable.")
+    @Option(
+            names = "--schema",
+            paramLabel = "FILE",
+            description = "SQL file or folder of migrations that defines the tables. Repeatable.")
     private List<String> schemas = List.of();
 
     @Option(

@@ -103,7 +103,11 @@ final class LogSummary {
     private static void addSchemaRules(List<String> lines, MigrationReport dsql) {
         lines.add(
                 dsql.schemaRefusals().isEmpty() ? "  In the schema: no statement breaks a rule." : "  In the schema:");
-        addRules(lines, dsql.schemaRefusals().stream().filter(each -> !each.mechanical()).toList());
+        addRules(
+                lines,
+                dsql.schemaRefusals().stream()
+                        .filter(each -> !each.mechanical())
+                        .toList());
         Map<String, Long> mechanical = dsql.schemaRefusals().stream()
                 .filter(RefusedRule::mechanical)
                 .collect(Collectors.toMap(RefusedRule::rule, RefusedRule::statements, Long::sum, LinkedHashMap::new));
@@ -180,14 +184,17 @@ final class LogSummary {
 
     /** The positions of the types that may write or lock rows. */
     private static Stream<Integer> writingTypes(LogReport log) {
-        return IntStream.range(0, log.types().size()).filter(i -> !log.dsql().aborts().get(i).readOnly()).boxed();
+        return IntStream.range(0, log.types().size())
+                .filter(i -> !log.dsql().aborts().get(i).readOnly())
+                .boxed();
     }
 
     /** Describes the writing type that fails most often. The share of a type that ran once is no rate. */
     private static Optional<String> worstWrite(LogReport log) {
         List<TypeAborts> aborts = log.dsql().aborts();
         return writingTypes(log)
-                .max(Comparator.<Integer, Boolean>comparing(i -> log.types().get(i).attempts() > 1)
+                .max(Comparator.<Integer, Boolean>comparing(
+                                i -> log.types().get(i).attempts() > 1)
                         .thenComparingDouble(i -> aborts.get(i).abortRateWithoutRetries()))
                 .map(aborts::get)
                 .map(worst -> "  The worst writing transaction is " + worst.transaction() + ": "
@@ -219,7 +226,8 @@ final class LogSummary {
         String bound = bound(
                 dsql.aborts().stream().anyMatch(TypeAborts::mayBeLower),
                 dsql.modelledShare() < 1 || dsql.aborts().stream().anyMatch(TypeAborts::mayBeHigher));
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("all transactions", "fail by conflict", "p50", "p99")));
+        List<List<String>> rows =
+                new ArrayList<>(List.of(List.of("all transactions", "fail by conflict", "p50", "p99")));
         if (dsql.logged() != null) {
             rows.add(outcome("in the log", "", dsql.logged()));
         }

@@ -100,7 +100,8 @@ final class MeasuredOptions {
             KeptMeasurement[] stored = AssessmentFolder.readJson(folder, KEPT, KeptMeasurement[].class)
                     .filter(all -> Stream.of(all).allMatch(MeasuredOptions::isComplete))
                     .orElseThrow(() -> InputFiles.problem(
-                            folder.resolve(KEPT).toString(), "this file is damaged; delete it, and repeat each --measured"));
+                            folder.resolve(KEPT).toString(),
+                            "this file is damaged; delete it, and repeat each --measured"));
             Stream.of(stored).forEach(each -> kept.put(each.drill.failure(), each));
         } else if (Files.exists(document)) {
             try {
@@ -115,7 +116,11 @@ final class MeasuredOptions {
     }
 
     private static boolean isComplete(KeptMeasurement row) {
-        return row != null && row.argument != null && row.drill != null && row.drill.failure() != null && row.drill.measured() != null;
+        return row != null
+                && row.argument != null
+                && row.drill != null
+                && row.drill.failure() != null
+                && row.drill.measured() != null;
     }
 
     boolean isEmpty() {
@@ -135,12 +140,21 @@ final class MeasuredOptions {
         added.result().drills().forEach(each -> rows.put(each.failure(), each));
         for (Map.Entry<String, String> each : given.entrySet()) {
             if (!rows.containsKey(each.getKey())) {
-                throw InputFiles.problem("--measured " + each.getValue(), "the stored assessment lacks this row; use a new folder");
+                throw InputFiles.problem(
+                        "--measured " + each.getValue(), "the stored assessment lacks this row; use a new folder");
             }
             kept.merge(each.getKey(), new KeptMeasurement(each.getValue(), rows.get(each.getKey())), this::replaced);
         }
-        kept.forEach((failure, each) -> rows.merge(failure, each.drill, (planned, stored) ->
-                new CellDrill(failure, planned.method(), planned.template(), stored.low(), stored.high(), stored.measured())));
+        kept.forEach((failure, each) -> rows.merge(
+                failure,
+                each.drill,
+                (planned, stored) -> new CellDrill(
+                        failure,
+                        planned.method(),
+                        planned.template(),
+                        stored.low(),
+                        stored.high(),
+                        stored.measured())));
         if (folder != null) {
             for (Map.Entry<String, String> each : added.scenarios().entrySet()) {
                 if (!Files.exists(folder.resolve(each.getKey()))) { // The user may have edited it.
@@ -151,30 +165,39 @@ final class MeasuredOptions {
                 write(folder.resolve(KEPT), ResultJson.text(kept.values()));
             }
         }
-        List<String> repeated = kept.values().stream().map(KeptMeasurement::argument).filter(each -> !each.isEmpty()).toList();
+        List<String> repeated = kept.values().stream()
+                .map(KeptMeasurement::argument)
+                .filter(each -> !each.isEmpty())
+                .toList();
         return files.result().withDrills(List.copyOf(rows.values()), Reproduction.repeated("--measured", repeated));
     }
 
     /** Only a drill that decides its row replaces a measured miss. */
     private KeptMeasurement replaced(KeptMeasurement stored, KeptMeasurement latest) {
-        if (stored.drill.missed() && !stored.target().isEmpty() && !stored.target().equals(latest.target())) {
-            warn("--measured " + latest.argument + " is not stored: the folder keeps its measured miss until a drill of '"
-                    + stored.drill.failure() + ":" + stored.target() + "' passes.");
+        if (stored.drill.missed()
+                && !stored.target().isEmpty()
+                && !stored.target().equals(latest.target())) {
+            warn("--measured " + latest.argument
+                    + " is not stored: the folder keeps its measured miss until a drill of '" + stored.drill.failure()
+                    + ":" + stored.target() + "' passes.");
             return stored;
         }
         if (!stored.drill.missed() || latest.drill.missed()) {
             return latest;
         }
         boolean passes = latest.drill.measured().verdict() == Verdict.MET;
-        warn("--measured " + latest.argument
-                + (passes
-                        ? " replaces a drill that missed the objective."
-                        : " does not verify the objective, so the folder keeps its measured miss. Use a new folder to drop it."));
+        warn(
+                "--measured " + latest.argument
+                        + (passes
+                                ? " replaces a drill that missed the objective."
+                                : " does not verify the objective, so the folder keeps its measured miss. Use a new folder to drop it."));
         return passes ? latest : stored;
     }
 
     private void warnOfSharedTags(Path folder) throws IOException {
-        File[] templates = folder.resolve("drills").toFile().listFiles(each -> each.getName().endsWith(".fis.json"));
+        File[] templates = folder.resolve("drills")
+                .toFile()
+                .listFiles(each -> each.getName().endsWith(".fis.json"));
         for (File each : new TreeSet<>(List.of(templates == null ? new File[0] : templates))) {
             if (Files.readString(each.toPath(), StandardCharsets.ISO_8859_1).contains(SHARED_TAG)) {
                 warn(each + " also selects the resources of other drills. Use a new folder for current templates.");

@@ -77,13 +77,16 @@ final class ReviewOptions {
     AssessmentResult addTo(AssessmentResult result) {
         AssessmentCover cover = new AssessmentCover(entry(owner), entry(date));
         String options = option("--baseline", file) + option("--owner", cover.owner()) + option("--date", cover.date());
-        return result.withDrills(result.drills(), options).forReview(
-                cover.owner() == null && cover.date() == null ? null : cover,
-                baseline == null ? null : BaselineChanges.between(baseline, result));
+        return result.withDrills(result.drills(), options)
+                .forReview(
+                        cover.owner() == null && cover.date() == null ? null : cover,
+                        baseline == null ? null : BaselineChanges.between(baseline, result));
     }
 
     /** A '<' is always within single quotes. An empty pair after it keeps HTML tags out of the document's source. */
     private static String option(String name, Object value) {
-        return value == null ? "" : Reproduction.repeated(name, List.of(value.toString())).replace("<", "<''");
+        return value == null
+                ? ""
+                : Reproduction.repeated(name, List.of(value.toString())).replace("<", "<''");
     }
 }

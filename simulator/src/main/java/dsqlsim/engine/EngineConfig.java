@@ -63,7 +63,8 @@ public final class EngineConfig {
         maxConnections = settings.number("engine.max-connections");
         deadlockTimeout = settings.nanos("engine.deadlock-timeout");
         // As in PostgreSQL, 0 turns the timeout off.
-        lockTimeout = settings.nanos("engine.lock-timeout") == 0 ? Long.MAX_VALUE : settings.nanos("engine.lock-timeout");
+        lockTimeout =
+                settings.nanos("engine.lock-timeout") == 0 ? Long.MAX_VALUE : settings.nanos("engine.lock-timeout");
         keepAlive = settings.nanos("engine.keepalive");
         retention = settings.nanos("engine.retention");
         bug = PlantedBug.of(settings.text("faults.planted-bug"));

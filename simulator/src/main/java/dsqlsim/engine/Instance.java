@@ -328,7 +328,9 @@ public abstract class Instance extends Node implements LockingDatabase {
         }
         long done = doneAt(processors, cpu);
         // In a scale model, a workload's connection stands for several. Probes have negative ids.
-        if (config.scale.loadsServers() && connection.id >= 0 && connection.workload < config.scale.workloads().size()) {
+        if (config.scale.loadsServers()
+                && connection.id >= 0
+                && connection.workload < config.scale.workloads().size()) {
             for (double left = config.scale.workloads().get(connection.workload).connections() - 1; left > 0; left--) {
                 doneAt(processors, (long) (Math.min(1, left) * cpu));
             }

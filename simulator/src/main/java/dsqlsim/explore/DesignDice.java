@@ -108,7 +108,8 @@ final class DesignDice {
         perhaps("aurora.reader-restart", "secondary-regions", "all");
         perhaps("aurora-global.db-rpo", "20s");
         perhaps("aurora-global.write-forwarding", "session", "global");
-        if (settings.containsKey("aurora-global.write-forwarding")) { // Otherwise a secondary's writes would rightly fail.
+        if (settings.containsKey(
+                "aurora-global.write-forwarding")) { // Otherwise a secondary's writes would rightly fail.
             perhaps("aurora-global.endpoint", "regional");
         }
     }

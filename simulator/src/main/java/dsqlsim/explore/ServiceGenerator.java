@@ -49,8 +49,16 @@ final class ServiceGenerator {
         if (dice.chance("fault", 0.4)) {
             String kind = dice.pick("kind", "crash", "pause", "partition");
             Map<String, Object> nodes = Draft.entries("role", "application", "region", dice.pick("region", regions));
-            draft.list("faults").add(Draft.entries("id", "app-outage", "at", dice.between("at", 1_000, 1_500) + "ms",
-                    "for", dice.spread("for", 100, 1_500) + "ms", kind, kind.equals("partition") ? Draft.entries("isolate", List.of(nodes)) : nodes));
+            draft.list("faults")
+                    .add(Draft.entries(
+                            "id",
+                            "app-outage",
+                            "at",
+                            dice.between("at", 1_000, 1_500) + "ms",
+                            "for",
+                            dice.spread("for", 100, 1_500) + "ms",
+                            kind,
+                            kind.equals("partition") ? Draft.entries("isolate", List.of(nodes)) : nodes));
         }
         Map<String, Object> settings = draft.block("settings");
         settings.put("application.health-check", dice.pick("zone check", "0ms", "uniform(100ms, 600ms)"));

@@ -42,7 +42,9 @@ final class FaultyLinks implements LinkRule {
         return new LinkRule() {
             @Override
             public boolean matches(Node from, Node to) {
-                return other == null ? isolatesEndpoint(from, to) : joinsClientAndServer(from, to) && FaultyLinks.this.matches(from, to);
+                return other == null
+                        ? isolatesEndpoint(from, to)
+                        : joinsClientAndServer(from, to) && FaultyLinks.this.matches(from, to);
             }
 
             @Override
@@ -71,7 +73,9 @@ final class FaultyLinks implements LinkRule {
     /** True for the link between an isolated server and any client, including an application instance in the same place. */
     private boolean isolatesEndpoint(Node from, Node to) {
         boolean inbound = from.role.equals(CLIENT);
-        return joinsClientAndServer(from, to) && within(inbound ? to : from) && direction != (inbound ? Direction.OUTBOUND : Direction.INBOUND);
+        return joinsClientAndServer(from, to)
+                && within(inbound ? to : from)
+                && direction != (inbound ? Direction.OUTBOUND : Direction.INBOUND);
     }
 
     private static boolean joinsClientAndServer(Node from, Node to) {

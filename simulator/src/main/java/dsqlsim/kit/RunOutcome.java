@@ -1,18 +1,17 @@
 package dsqlsim.kit;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import dsqlsim.report.Judge;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
+import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The outcome of a run, with assertions that can be chained. A failed assertion throws an {@link AssertionError} whose message includes the
@@ -79,7 +78,8 @@ public final class RunOutcome extends Outcome {
     public RunOutcome meetsObjectives() {
         requireNoMiss();
         if (Judge.objectives(result.faults(), result.workloads()) == null) {
-            throw failure("no objective applies to a fault of the scenario. Add 'objectives' for the type of each fault");
+            throw failure(
+                    "no objective applies to a fault of the scenario. Add 'objectives' for the type of each fault");
         }
         return this;
     }
@@ -87,13 +87,15 @@ public final class RunOutcome extends Outcome {
     private RunOutcome requireNoMiss() {
         Verdict objectives = Judge.objectives(result.faults(), result.workloads());
         // Only the stored verdict shows an uncovered outage of a later replication.
-        boolean missedLater = result.verdict() == RunVerdict.MISSED && result.expectations().stream().allMatch(each -> each.verdict() == Verdict.MET);
+        boolean missedLater = result.verdict() == RunVerdict.MISSED
+                && result.expectations().stream().allMatch(each -> each.verdict() == Verdict.MET);
         if (missedLater || objectives == Verdict.MISSED || objectives == Verdict.UNKNOWN) {
             List<String> reasons = new ArrayList<>();
             for (FaultResult each : result.faults()) {
                 if (each.objective() != null && each.objective().verdict() != Verdict.MET) {
                     reasons.add("objective not met for '" + each.id() + "': the limits are an RTO of "
-                            + Figures.duration(each.objective().rto()) + " and an RPO of " + Figures.duration(each.objective().rpo()) + ". " + Story.loss(each));
+                            + Figures.duration(each.objective().rto()) + " and an RPO of "
+                            + Figures.duration(each.objective().rpo()) + ". " + Story.loss(each));
                 }
             }
             reasons.addAll(Judge.of(result).reasons());

@@ -52,7 +52,8 @@ public final class SettingBounds {
                 "backup.point-in-time-window");
         add(atLeast(1, false), "connections.wait", "assess.restart-after", "assess.surge-for");
         add(
-                new ValidRange("a factor of at most x" + Shape.FACTOR_MAX, false, value -> (Double) value <= Shape.FACTOR_MAX),
+                new ValidRange(
+                        "a factor of at most x" + Shape.FACTOR_MAX, false, value -> (Double) value <= Shape.FACTOR_MAX),
                 "assess.slow-factor",
                 "assess.surge-factor");
         add(atLeast(60_000_000_000L, false), "monitoring.every");

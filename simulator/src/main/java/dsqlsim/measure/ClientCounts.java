@@ -129,7 +129,8 @@ final class ClientCounts implements Observer {
                 }
             }
         }
-        lastFailed[last.plan.workload][last.plan.readOnly() ? RecoveryTimes.READ : RecoveryTimes.WRITE] = !succeeded && !last.outcome.aborted();
+        lastFailed[last.plan.workload][last.plan.readOnly() ? RecoveryTimes.READ : RecoveryTimes.WRITE] =
+                !succeeded && !last.outcome.aborted();
         beforeFaults[last.plan.workload].finished(last.offeredAt, last.endedAt, succeeded || last.outcome.aborted());
         finish(transaction, last.plan, last.region, last.offeredAt, last.endedAt, succeeded, served);
         if (duplicates.finished(last, succeeded) > 0) {
@@ -204,7 +205,9 @@ final class ClientCounts implements Observer {
     /** True if the last read or write of a workload failed, or if a transaction has been open for more than a second. */
     boolean areFailing(long now) {
         for (int w = 0; w < lastFailed.length; w++) {
- if (lastFailed[w][RecoveryTimes.READ] || lastFailed[w][RecoveryTimes.WRITE] || open.oldest(w) < now - OVERDUE_NANOS) {
+            if (lastFailed[w][RecoveryTimes.READ]
+                    || lastFailed[w][RecoveryTimes.WRITE]
+                    || open.oldest(w) < now - OVERDUE_NANOS) {
                 return true;
             }
         }

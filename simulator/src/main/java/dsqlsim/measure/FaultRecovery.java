@@ -5,7 +5,6 @@ import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.measure.Attribution.Charge;
 import dsqlsim.measure.FaultWindows.Injection;
-
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ServiceReturn;
@@ -254,7 +253,16 @@ final class FaultRecovery {
             writesDown |= requests && series.transaction == null && series.operation.equals("write");
             long observed = observedNanos(last);
             List<List<Charge>> occurrences = found.occurrences();
-            long earlier = new SeriesCharges(all, series, own.subList(0, own.size() - occurrences.get(occurrences.size() - 1).size())).nanos();
+            long earlier = new SeriesCharges(
+                            all,
+                            series,
+                            own.subList(
+                                    0,
+                                    own.size()
+                                            - occurrences
+                                                    .get(occurrences.size() - 1)
+                                                    .size()))
+                    .nanos();
             boolean brief = observed < Math.min(RULES.lastingNanos(), entry.rtoNanos());
             boolean likeEarlier = own.size() > 1 && injections.size() > 1 && observed <= earlier;
             if (brief || likeEarlier) {
@@ -309,9 +317,12 @@ final class FaultRecovery {
         List<Charge> last = occurrences.get(occurrences.size() - 1);
         long pause = 0;
         for (int i = 1; i < last.size(); i++) {
-            pause = Math.max(pause, last.get(i).outage().from() - last.get(i - 1).outage().to());
+            pause = Math.max(
+                    pause,
+                    last.get(i).outage().from() - last.get(i - 1).outage().to());
         }
-        return last.size() > 2 && last.get(0).causes().get(0).healed() == NEVER
+        return last.size() > 2
+                && last.get(0).causes().get(0).healed() == NEVER
                 && runEnd - last.get(last.size() - 1).outage().to() <= pause + 2 * entry.withinNanos();
     }
 
@@ -324,7 +335,9 @@ final class FaultRecovery {
         for (Charge each : occurrence) {
             ServiceOutage outage = each.outage();
             outageCauses.add(each.causes());
-            long idle = outage.ended() && outage.to() - outage.lastEvidence() > RULES.lastingNanos() ? outage.to() - outage.lastEvidence() : 0;
+            long idle = outage.ended() && outage.to() - outage.lastEvidence() > RULES.lastingNanos()
+                    ? outage.to() - outage.lastEvidence()
+                    : 0;
             long own = outage.ended() ? outage.nanos() - idle : observedNanos(each);
             long alone = Math.max(0, Math.min(own, each.certainUntil() - outage.from()));
             if (alone < own) {

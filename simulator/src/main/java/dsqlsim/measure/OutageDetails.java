@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import java.util.LinkedHashMap;
 import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.event.EventTypes;
@@ -19,6 +18,7 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +58,8 @@ final class OutageDetails {
             timers.putAll(RecoveryTimers.of(phases.parts(), marks, plan.engine()));
             for (Charge each : found.worst()) {
                 OutageMarks events = run.marks(series, each.outage().period(), each.causes());
-                Map<String, Double> own = (each.equals(longest) ? phases : run.parts(series, each.outage(), events)).parts();
+                Map<String, Double> own =
+                        (each.equals(longest) ? phases : run.parts(series, each.outage(), events)).parts();
                 own.forEach((phase, seconds) -> parts.merge(phase, seconds, Double::sum));
                 RecoveryTimers.of(own, events, plan.engine()).forEach(timers::putIfAbsent);
             }
@@ -84,7 +85,7 @@ final class OutageDetails {
                         remedies(series, longest, phases.parts(), marks),
                         without,
                         outage.ended() ? null : phases.longest()),
- outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null);
+                outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null);
         Double seconds = outage.ended() ? (Double) (found.nanos() / 1e9) : null;
         return time(series, outage.from() / 1e9, seconds, parts, workload, downtime);
     }

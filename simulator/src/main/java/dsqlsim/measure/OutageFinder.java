@@ -72,7 +72,8 @@ final class OutageFinder {
         for (Period whole : stalls) {
             Period stall = new Period(whole.from(), Math.min(whole.to(), runEnd));
             long covered = outages.stream()
-                    .mapToLong(each -> Math.max(0, Math.min(each.to(), stall.to()) - Math.max(each.from(), stall.from())))
+                    .mapToLong(
+                            each -> Math.max(0, Math.min(each.to(), stall.to()) - Math.max(each.from(), stall.from())))
                     .sum();
             if (stall.nanos() - covered > withinNanos) {
                 grid.stalled(stall);
@@ -99,7 +100,9 @@ final class OutageFinder {
                     .reduce(outage.from(), Math::max);
             Period rest = new Period(back, outage.to());
             if (outage.to() - back <= withinNanos
-                    || transactions.stream().map(each -> each.grid.sample(rest)).allMatch(each -> each.unserved() >= each.requests())) {
+                    || transactions.stream()
+                            .map(each -> each.grid.sample(rest))
+                            .allMatch(each -> each.unserved() >= each.requests())) {
                 return outage;
             }
             boolean failing = grid.sample(rest).unserved() >= RULES.fewestUnserved();
@@ -239,7 +242,9 @@ final class OutageFinder {
         List<ServiceOutage> found = new ArrayList<>();
         for (Cells each : search(grid.index(windows.next(0)), grid.size() - 1, limit, excluded)) {
             Sample sample = grid.sample(each.first(), each.last());
-            if (sample.share() > limit && sample.worseThan(normal) && (isLasting(each) || isHang(each) || isTail(each, sample))) {
+            if (sample.share() > limit
+                    && sample.worseThan(normal)
+                    && (isLasting(each) || isHang(each) || isTail(each, sample))) {
                 found.add(extended(each, sample, excluded));
             }
         }
@@ -341,8 +346,13 @@ final class OutageFinder {
     private boolean isTail(Cells cells, Sample sample) {
         long from = grid.firstUnserved(cells.first());
         return sample.unserved() >= CELLS_PER_THIRD
-                && lapses.stream().anyMatch(each -> each.to() <= from && isPause(each.to(), from) && each.nanos() >= RULES.lastingNanos()
- && grid.sample(new Period(each.to() - RULES.lastingNanos(), each.to())).share() < RULES.overloadShare());
+                && lapses.stream()
+                        .anyMatch(each -> each.to() <= from
+                                && isPause(each.to(), from)
+                                && each.nanos() >= RULES.lastingNanos()
+                                && grid.sample(new Period(each.to() - RULES.lastingNanos(), each.to()))
+                                                .share()
+                                        < RULES.overloadShare());
     }
 
     /** True for a lapse of a closed loop. Its waiting clients send nothing, so the windows do not show them. */

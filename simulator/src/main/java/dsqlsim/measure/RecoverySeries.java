@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import dsqlsim.txn.Attempt;
 import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.kernel.LongMap;
@@ -237,7 +236,10 @@ final class RecoverySeries {
     /** See {@link OutageFinder#endWith}. All series must be finished. */
     void endWith(List<RecoverySeries> transactions) {
         for (Measurement each : measurements) {
-            each.result.endWith(transactions.stream().filter(RecoverySeries::known).map(series -> series.finder(each.rules)).toList());
+            each.result.endWith(transactions.stream()
+                    .filter(RecoverySeries::known)
+                    .map(series -> series.finder(each.rules))
+                    .toList());
         }
     }
 

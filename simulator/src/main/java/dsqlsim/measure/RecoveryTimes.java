@@ -89,8 +89,11 @@ final class RecoveryTimes {
         for (int id = 0; id < all.size(); id++) {
             all.get(id).id = id;
         }
-        this.marginNanos = plan.faults().stream().mapToLong(FaultEntry::withinNanos).min().orElse(0);
-        this.progress = plan.workloads().stream().map(each -> new WorkloadProgress(marginNanos)).toList();
+        this.marginNanos =
+                plan.faults().stream().mapToLong(FaultEntry::withinNanos).min().orElse(0);
+        this.progress = plan.workloads().stream()
+                .map(each -> new WorkloadProgress(marginNanos))
+                .toList();
         this.waits = new WaitRecorder(marginNanos);
         this.results = new FaultRecovery[plan.faults().size()];
         this.lastSuccessFrom = new long[plan.regions().size()];
@@ -453,7 +456,8 @@ final class RecoveryTimes {
         if (!plan.faults().get(fault).kind().equals("rolling-restart")) {
             return injection.at();
         }
-        long period = fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
+        long period =
+                fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
         return period <= 0 ? 0 : (injection.at() - injectionsOf(fault).get(0).at()) / period;
     }
 

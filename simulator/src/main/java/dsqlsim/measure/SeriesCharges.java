@@ -1,9 +1,9 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.Attribution.Charge;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import dsqlsim.measure.Attribution.Charge;
 
 /** The outages of one series that are charged to a fault, in the order of time. The outages of one occurrence of the fault add up. */
 record SeriesCharges(RecoveryTimes run, RecoverySeries series, List<Charge> charges) {
@@ -11,7 +11,7 @@ record SeriesCharges(RecoveryTimes run, RecoverySeries series, List<Charge> char
     List<List<Charge>> occurrences() {
         List<List<Charge>> all = new ArrayList<>();
         for (int i = 0; i < charges.size(); i++) {
-            if (i == 0 ||  occurrence(i) != occurrence(i - 1)) {
+            if (i == 0 || occurrence(i) != occurrence(i - 1)) {
                 all.add(new ArrayList<>());
             }
             all.get(all.size() - 1).add(charges.get(i));
@@ -20,17 +20,21 @@ record SeriesCharges(RecoveryTimes run, RecoverySeries series, List<Charge> char
     }
 
     private long occurrence(int charge) {
-return run.occurrence(charges.get(charge).causes().get(0));
-}
+        return run.occurrence(charges.get(charge).causes().get(0));
+    }
 
-/** Returns the outages of the occurrence with the most downtime. */
+    /** Returns the outages of the occurrence with the most downtime. */
     List<Charge> worst() {
-        return occurrences().stream().max(Comparator.comparingLong(SeriesCharges::nanos)).orElse(List.of());
+        return occurrences().stream()
+                .max(Comparator.comparingLong(SeriesCharges::nanos))
+                .orElse(List.of());
     }
 
     /** Returns the longest outage of the worst occurrence; null without an outage. */
     Charge longest() {
-        return worst().stream().max(Comparator.comparingLong(each -> each.outage().nanos())).orElse(null);
+        return worst().stream()
+                .max(Comparator.comparingLong(each -> each.outage().nanos()))
+                .orElse(null);
     }
 
     /** Returns the downtime of the worst occurrence; {@link FaultWindows#NEVER} if it did not end. */

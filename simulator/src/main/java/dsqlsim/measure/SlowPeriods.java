@@ -107,8 +107,10 @@ final class SlowPeriods {
         if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
             periods.removeIf(each -> each.to < log.start(log.first()));
             periods.add(new SlowPeriod(from, to, RULES.latencySpread() * lowest));
-            boolean continues = !history.isEmpty() && history.get(history.size() - 1).to() >= from;
-            history.add(new Period(continues ? history.remove(history.size() - 1).from() : from, to));
+            boolean continues =
+                    !history.isEmpty() && history.get(history.size() - 1).to() >= from;
+            history.add(
+                    new Period(continues ? history.remove(history.size() - 1).from() : from, to));
         }
     }
 

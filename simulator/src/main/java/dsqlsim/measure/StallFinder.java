@@ -1,9 +1,10 @@
 package dsqlsim.measure;
 
-import java.util.ArrayList;
-import dsqlsim.txn.Attempt;
-import java.util.List;
 import static dsqlsim.measure.OutageRules.RULES;
+
+import dsqlsim.txn.Attempt;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Finds the stalls of a series: times in which attempts waited or failed, and none succeeded. {@link RequestJudge} compares latencies with
@@ -19,9 +20,9 @@ final class StallFinder {
         long serviceNanos;
 
         /** The successes per second up to the gap. */
- double rate;
+        double rate;
 
-/** The span of the waits and failures in the gap. */
+        /** The span of the waits and failures in the gap. */
         long from = FaultWindows.NEVER;
 
         long to;
@@ -42,7 +43,7 @@ final class StallFinder {
     private final List<SuccessGap> gaps = new ArrayList<>();
 
     private SuccessGap current = new SuccessGap();
-private long successes;
+    private long successes;
 
     /** True if the run ended while an attempt was overdue. */
     private boolean unfinished;
@@ -72,7 +73,8 @@ private long successes;
         if (serviceNanos > marginNanos && !waitedInEarlierStall(attempt)) {
             waited(began + workNanos, now, began + workNanos);
         }
-        // A prompt transaction shows that the database has served since it began, unless a stall fits into the client's work.
+        // A prompt transaction shows that the database has served since it began, unless a stall fits into the client's
+        // work.
         close(Math.max(serviceNanos, workNanos) <= marginNanos ? began : now);
         current.startNanos = now;
         successes++;
@@ -110,10 +112,10 @@ private long successes;
     }
 
     private SuccessGap gap(int index) {
-return index == gaps.size() ? current : gaps.get(index);
-}
+        return index == gaps.size() ? current : gaps.get(index);
+    }
 
-private void close(long endNanos) {
+    private void close(long endNanos) {
         if (endNanos - current.startNanos > marginNanos) {
             if (!gaps.isEmpty() && gaps.get(gaps.size() - 1).nanos() <= marginNanos) {
                 gaps.remove(gaps.size() - 1);
@@ -135,9 +137,11 @@ private void close(long endNanos) {
             if (to <= windows.next(0)) {
                 // The first gap includes the opening of the pool.
                 normalNanos = gap.startNanos == 0 ? 0 : Math.max(normalNanos, gap.nanos());
-            } else if (gap.nanos() > withinNanos + gap.serviceNanos + 2 * normalNanos && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
+            } else if (gap.nanos() > withinNanos + gap.serviceNanos + 2 * normalNanos
+                    && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 long injected = windows.last(gap.from);
-                boolean sinceFault = injected >= gap.startNanos - withinNanos && gap.from - injected < RULES.lastingNanos();
+                boolean sinceFault =
+                        injected >= gap.startNanos - withinNanos && gap.from - injected < RULES.lastingNanos();
                 stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() ? FaultWindows.NEVER : to));
             }
         }
@@ -146,6 +150,7 @@ private void close(long endNanos) {
 
     /** Slow service has gaps too: as long as a transaction if clients run in step, and by chance if requests are rare. */
     private static boolean isUsualWhenSlow(SuccessGap gap) {
-        return gap.nanos() <= RULES.latencySpread() * gap.serviceNanos || gap.rate * gap.nanos() / 1e9 <= RULES.significance();
+        return gap.nanos() <= RULES.latencySpread() * gap.serviceNanos
+                || gap.rate * gap.nanos() / 1e9 <= RULES.significance();
     }
 }

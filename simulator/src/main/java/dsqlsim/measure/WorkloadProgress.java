@@ -63,7 +63,9 @@ final class WorkloadProgress {
 
     /** Returns the open attempts that are past their {@link #due} time. */
     List<Attempt> overdue(long now) {
-        return attempts.stream().filter(each -> each.endedAt < 0 && due(each) < now).toList();
+        return attempts.stream()
+                .filter(each -> each.endedAt < 0 && due(each) < now)
+                .toList();
     }
 
     /** Returns the time by which an open attempt, or one ahead of it in the pool, should have ended its work. */

@@ -25,19 +25,18 @@ record DeclaredType(SourceItem item, String name, long length, boolean isArray) 
                 : 0;
         boolean zoned = sql.accept("with time zone");
         sql.accept("without time zone");
-        String name =
-                switch (word) {
-                    case "int2", "smallserial", "serial2" -> "smallint";
-                    case "int", "int4", "serial", "serial4" -> "integer";
-                    case "int8", "bigserial", "serial8" -> "bigint";
-                    case "real" -> "float4";
-                    case "double", "float" -> length > 0 && length <= 24 ? "float4" : "float8";
-                    case "decimal", "dec" -> "numeric";
-                    case "bool" -> "boolean";
-                    case "char", "character", "nchar", "bpchar" -> varying ? "varchar" : "char";
-                    case "time", "timestamp" -> zoned ? word + "tz" : word;
-                    default -> word;
-                };
+        String name = switch (word) {
+            case "int2", "smallserial", "serial2" -> "smallint";
+            case "int", "int4", "serial", "serial4" -> "integer";
+            case "int8", "bigserial", "serial8" -> "bigint";
+            case "real" -> "float4";
+            case "double", "float" -> length > 0 && length <= 24 ? "float4" : "float8";
+            case "decimal", "dec" -> "numeric";
+            case "bool" -> "boolean";
+            case "char", "character", "nchar", "bpchar" -> varying ? "varchar" : "char";
+            case "time", "timestamp" -> zoned ? word + "tz" : word;
+            default -> word;
+        };
         return new DeclaredType(item, name, length, sql.acceptAny(List.of("[", "array")));
     }
 

@@ -337,7 +337,9 @@ final class LoggedSession {
                 written += access.writes() ? width - repeated : 0;
             }
             // A trigger can write the same row for every element.
-            written += access.writes() && elements > kept && !access.repeats(codes, template.stride, kept) ? elements - kept : 0;
+            written += access.writes() && elements > kept && !access.repeats(codes, template.stride, kept)
+                    ? elements - kept
+                    : 0;
         }
         attempt.writtenRows += template.mayWrite && loggedRows > 1 ? loggedRows : written;
         return releasedMicros;

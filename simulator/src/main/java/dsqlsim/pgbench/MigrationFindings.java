@@ -35,7 +35,8 @@ final class MigrationFindings {
         long attempts = Math.max(1, traffic.load.attempts);
         double complete = workload.modelled.keySet().stream()
                 .filter(type -> type.key.templates().stream()
-                        .noneMatch(each -> each.omitsConflicts() && (each.item.isUnsupported() || !each.item.omittedTriggers.isEmpty())))
+                        .noneMatch(each -> each.omitsConflicts()
+                                && (each.item.isUnsupported() || !each.item.omittedTriggers.isEmpty())))
                 .mapToDouble(ObservedType::attempts)
                 .sum();
         boolean retries = traffic.load.retries();
@@ -73,7 +74,8 @@ final class MigrationFindings {
                 tables,
                 tally.conditionalAborts > CONDITIONAL_SHARE_MIN * tally.aborts,
                 mayBeHigher,
-                type.key.templates().stream().noneMatch(each -> each.mayLock() || each.omitsConflicts()) && tally.aborts == 0);
+                type.key.templates().stream().noneMatch(each -> each.mayLock() || each.omitsConflicts())
+                        && tally.aborts == 0);
     }
 
     private static UserOutcome outcome(RequestOutcomes outcomes, boolean showsLatency) {
@@ -97,7 +99,13 @@ final class MigrationFindings {
             refusals.add(each.transaction() + " exceeds " + each.limit() + " in "
                     + Figures.counted(each.attempts(), "attempt"));
         }
-        log.dsql().schemaRefusals().forEach(each -> refusals.add(refusal(each, each.tables().isEmpty() || each.mechanical() ? "the schema" : "the schema of " + ObservedType.listed(each.tables()))));
+        log.dsql()
+                .schemaRefusals()
+                .forEach(each -> refusals.add(refusal(
+                        each,
+                        each.tables().isEmpty() || each.mechanical()
+                                ? "the schema"
+                                : "the schema of " + ObservedType.listed(each.tables()))));
         YamlList listed = new YamlList();
         refusals.stream().limit(REFUSALS_MAX).forEach(listed::add);
         if (refusals.size() > REFUSALS_MAX) {

@@ -38,9 +38,18 @@ public record MigrationReport(
      * @param mechanical true if another spelling of the schema satisfies the rule
      */
     public record RefusedRule(
-            String rule, String message, String file, int line, long statements, double share, String instead, List<String> tables, boolean mechanical) {
+            String rule,
+            String message,
+            String file,
+            int line,
+            long statements,
+            double share,
+            String instead,
+            List<String> tables,
+            boolean mechanical) {
         /** A change of design without tables. */
-        public RefusedRule(String rule, String message, String file, int line, long statements, double share, String instead) {
+        public RefusedRule(
+                String rule, String message, String file, int line, long statements, double share, String instead) {
             this(rule, message, file, line, statements, share, instead, List.of(), false);
         }
     }
@@ -63,7 +72,13 @@ public record MigrationReport(
             boolean mayBeHigher,
             boolean readOnly) {
         /** The aborts of a type that may write. */
-        public TypeAborts(String transaction, double abortRate, double abortRateWithoutRetries, Map<String, Double> tables, boolean mayBeLower, boolean mayBeHigher) {
+        public TypeAborts(
+                String transaction,
+                double abortRate,
+                double abortRateWithoutRetries,
+                Map<String, Double> tables,
+                boolean mayBeLower,
+                boolean mayBeHigher) {
             this(transaction, abortRate, abortRateWithoutRetries, tables, mayBeLower, mayBeHigher, false);
         }
     }

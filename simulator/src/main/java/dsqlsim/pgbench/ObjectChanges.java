@@ -40,7 +40,8 @@ final class ObjectChanges {
     }
 
     private static SqlRoutine routine(SqlSchema schema, SqlTokens sql, SearchPath path) {
-        return schema.routine(sql.qualifiedName(), sql.peek().equals("(") ? sql.group().size() : -1, path);
+        return schema.routine(
+                sql.qualifiedName(), sql.peek().equals("(") ? sql.group().size() : -1, path);
     }
 
     private static void rename(SqlSchema schema, String kind, String from, String to) {
@@ -69,7 +70,8 @@ final class ObjectChanges {
             throw new UnsupportedSql("DROP " + kind + " is not supported", TableDefinition.KEYS_BY_HAND);
         }
         if (kind.equals("statistics")) {
-            SchemaReader.names(sql.copy()).forEach(each -> schema.tables().forEach(table -> table.statistics.remove(each.name())));
+            SchemaReader.names(sql.copy())
+                    .forEach(each -> schema.tables().forEach(table -> table.statistics.remove(each.name())));
         } else if (ROUTINES.contains(kind)) {
             sql.accept("if exists");
             for (SqlTokens signature : sql.elements()) {

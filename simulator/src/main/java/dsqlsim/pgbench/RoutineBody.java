@@ -77,7 +77,10 @@ final class RoutineBody {
     /** Returns true if, as a trigger on a table, it can only set columns of the new row that belong to no key or foreign key. */
     boolean onlySetsValuesOf(SqlTable table) {
         SqlTokens sql = SqlTokens.of(code);
-        return language.equals("plpgsql") && !sql.containsAny(SQL_COMMANDS) && SqlParser.unknownCall(sql.rest()) == null && !setsKeyOf(table);
+        return language.equals("plpgsql")
+                && !sql.containsAny(SQL_COMMANDS)
+                && SqlParser.unknownCall(sql.rest()) == null
+                && !setsKeyOf(table);
     }
 
     /** Returns its tokens, or none if it has another language. */
@@ -87,7 +90,8 @@ final class RoutineBody {
 
     boolean setsKeyOf(SqlTable table) {
         return assignedColumns(table).stream()
-                .anyMatch(column -> table.isKeyColumn(column) || table.foreignKeys.stream().anyMatch(each -> each.columns.contains(column)));
+                .anyMatch(column -> table.isKeyColumn(column)
+                        || table.foreignKeys.stream().anyMatch(each -> each.columns.contains(column)));
     }
 
     /** Returns the columns of the new row that it can set as a trigger on a table. */
@@ -100,7 +104,8 @@ final class RoutineBody {
             if (into || previous.matches(";|begin|then|else|loop")) {
                 for (SqlTokens target = sql.copy(); !target.atEnd(); ) {
                     boolean isNew = target.next().equals("new");
-                    List<String> named = target.accept(".") ? List.of(SqlTokens.identifier(target.next())) : table.columns;
+                    List<String> named =
+                            target.accept(".") ? List.of(SqlTokens.identifier(target.next())) : table.columns;
                     if (isNew && (into || target.peek().matches("[:=\\[]"))) {
                         columns.addAll(named);
                     }

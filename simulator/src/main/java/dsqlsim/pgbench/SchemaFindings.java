@@ -26,9 +26,10 @@ final class SchemaFindings {
     /** A dump sets up its own session, which is not part of the schema. */
     private static final Pattern SESSION_SETUP = Pattern.compile("(?i)set |select (pg_catalog\\.)?set_config");
 
-    private static final Pattern UNSTORED_TYPE = Pattern.compile(".*\\[]|money|xml|(var)?bit|ts(vector|query)|point|box|circle|line"
-            + "|lseg|path|polygon|[otc]id|xid8?|name|jsonpath|pg_lsn|(pg|txid)_snapshot|(int[48]|num|ts|tstz|date)(multi)?range"
-            + "|reg(class|type|proc|procedure|role|namespace|config)");
+    private static final Pattern UNSTORED_TYPE =
+            Pattern.compile(".*\\[]|money|xml|(var)?bit|ts(vector|query)|point|box|circle|line"
+                    + "|lseg|path|polygon|[otc]id|xid8?|name|jsonpath|pg_lsn|(pg|txid)_snapshot|(int[48]|num|ts|tstz|date)(multi)?range"
+                    + "|reg(class|type|proc|procedure|role|namespace|config)");
     private static final Set<String> UNINDEXED_TYPES = Set.of("bytea", "json", "jsonb", "interval", "timetz");
     private static final int CHAR_BYTES_MAX = 4096;
     private static final int VARCHAR_BYTES_MAX = 65_535;
@@ -65,10 +66,16 @@ final class SchemaFindings {
                 }
             });
             table.indexes.stream().skip(INDEXES_MAX).forEach(each -> add(each.item, table, "index-count", ""));
-            table.types.values().stream().skip(COLUMNS_MAX).forEach(each -> add(each.item(), table, "column-count", ""));
-            table.statistics.values().stream().skip(STATISTICS_MAX).forEach(each -> add(each, table, "statistics-count", ""));
+            table.types.values().stream()
+                    .skip(COLUMNS_MAX)
+                    .forEach(each -> add(each.item(), table, "column-count", ""));
+            table.statistics.values().stream()
+                    .skip(STATISTICS_MAX)
+                    .forEach(each -> add(each, table, "statistics-count", ""));
         }
-        long schemas = schema.namespaces.stream().filter(each -> !each.equals(QualifiedName.PUBLIC)).count();
+        long schemas = schema.namespaces.stream()
+                .filter(each -> !each.equals(QualifiedName.PUBLIC))
+                .count();
         checkQuota(last, schemas > SCHEMAS_MAX, "schema-count", "");
         checkQuota(last, tables.size() > TABLES_MAX, "relation-count", TABLES_MAX + " tables");
         checkQuota(last, inState(TableState.VIEW).size() > VIEWS_MAX, "relation-count", VIEWS_MAX + " views");
@@ -130,11 +137,14 @@ final class SchemaFindings {
             byEffect.forEach((refusal, tables) -> refused.count(List.of(refusal), position, names(tables)));
             if (!item.isMetaCommand() && !SESSION_SETUP.matcher(item.text).lookingAt()) {
                 List<SqlRefusal> byText = new ArrayList<>(refused.refusals(item.sql));
-                byEffect.keySet().forEach(known -> byText.removeIf(each -> each.rule().id.equals(known.rule().id)));
+                byEffect.keySet()
+                        .forEach(known -> byText.removeIf(each -> each.rule().id.equals(known.rule().id)));
                 refused.count(byText, position, names(item.tables));
             }
         }
-        return refused.results(0).stream().sorted(Comparator.comparing(RefusedRule::mechanical)).toList();
+        return refused.results(0).stream()
+                .sorted(Comparator.comparing(RefusedRule::mechanical))
+                .toList();
     }
 
     private static List<String> names(Set<SqlTable> tables) {
@@ -153,7 +163,8 @@ final class SchemaFindings {
         }
         return columns.isEmpty()
                 ? Optional.empty()
-                : Optional.of("DSQL rounds a numeric column without a precision to numeric(18,6), so state the precision of "
-                        + ObservedType.listed(columns) + " (rule numeric-default)");
+                : Optional.of(
+                        "DSQL rounds a numeric column without a precision to numeric(18,6), so state the precision of "
+                                + ObservedType.listed(columns) + " (rule numeric-default)");
     }
 }

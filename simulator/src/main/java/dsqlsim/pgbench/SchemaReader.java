@@ -283,7 +283,9 @@ final class SchemaReader {
         }
         if (sql.accept("statistics")) {
             sql.accept("if not exists");
-            String name = sql.peek().matches("on|\\(") ? item.text : sql.qualifiedName().name();
+            String name = sql.peek().matches("on|\\(")
+                    ? item.text
+                    : sql.qualifiedName().name();
             sql.skipPast("from");
             schema.mention(sql.qualifiedName(), path).statistics.putIfAbsent(name, item);
             return;
@@ -393,7 +395,8 @@ final class SchemaReader {
         SqlTokens clauses = sql.until("execute");
         sql.acceptAny(ROUTINES);
         SqlRoutine function = rule ? null : schema.routine(sql.qualifiedName(), 0, path);
-        SqlTrigger trigger = new SqlTrigger(name, header.stream().filter(EVENTS::contains).toList(), function);
+        SqlTrigger trigger =
+                new SqlTrigger(name, header.stream().filter(EVENTS::contains).toList(), function);
         if (!rule) {
             header.stream()
                     .dropWhile(each -> !each.equals("of"))

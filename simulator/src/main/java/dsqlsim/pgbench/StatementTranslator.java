@@ -266,7 +266,10 @@ final class StatementTranslator {
             values.putAll(equalities(written, and.getRightExpression()));
         } else if (condition instanceof EqualsTo equals) {
             values.put(columnOf(equals.getLeftExpression(), written), equals.getRightExpression());
-        } else if (condition instanceof InExpression in && !in.isNot() && in.getRightExpression() instanceof ExpressionList<?> list && list.size() == 1) {
+        } else if (condition instanceof InExpression in
+                && !in.isNot()
+                && in.getRightExpression() instanceof ExpressionList<?> list
+                && list.size() == 1) {
             values.put(columnOf(in.getLeftExpression(), written), list.get(0));
         }
         values.remove(null);

@@ -17,7 +17,8 @@ final class TriggerBody {
     private static final int DEPTH_MAX = 50;
     private static final Set<String> HARMLESS_CALLS = SqlParser.words("current_setting pg_trigger_depth return assert");
     private static final Pattern OPERATION = Pattern.compile("tg_op (=|in|(< >|! =|not in)) ((?:[(), ]|'[A-Z]+')++)");
-    private static final Pattern COLUMN_CHANGED = Pattern.compile("(?:new|old) \\. (\\S+) (?:is distinct from|< >|! =) (?:new|old) \\. \\1");
+    private static final Pattern COLUMN_CHANGED =
+            Pattern.compile("(?:new|old) \\. (\\S+) (?:is distinct from|< >|! =) (?:new|old) \\. \\1");
 
     /** The degrees of certainty that a condition holds or a statement runs. */
     private enum Certainty {
@@ -94,7 +95,8 @@ final class TriggerBody {
                 throw unsupported("it can skip the row");
             }
             returned = max(returned, runs);
-        } else if (!String.join(" ", sql.rest()).matches("(?s)null|(raise|assert|select|perform|\\S+( \\. \\S+)?( :)? =) .*")) {
+        } else if (!String.join(" ", sql.rest())
+                .matches("(?s)null|(raise|assert|select|perform|\\S+( \\. \\S+)?( :)? =) .*")) {
             throw unsupported("it runs " + first.toUpperCase(Locale.ROOT));
         }
     }
@@ -119,7 +121,8 @@ final class TriggerBody {
         String text = String.join(" ", term.rest());
         if (term.peek().equals("(")) {
             List<SqlTokens> inner = term.group();
-            boolean isCondition = term.atEnd() && inner.size() == 1 && !inner.get(0).peek().matches("select|case");
+            boolean isCondition =
+                    term.atEnd() && inner.size() == 1 && !inner.get(0).peek().matches("select|case");
             return isCondition ? holds(inner.get(0), depth + 1) : Certainty.MAYBE;
         }
         Matcher operation = OPERATION.matcher(text);
@@ -140,7 +143,8 @@ final class TriggerBody {
     }
 
     private static void requireHarmless(SqlTokens sql) {
-        String call = SqlParser.unknownCall(sql.rest().stream().map(TriggerBody::knownName).toList());
+        String call = SqlParser.unknownCall(
+                sql.rest().stream().map(TriggerBody::knownName).toList());
         if (call != null || locks(sql)) {
             throw unsupported(call == null ? "it locks rows in an expression" : "it calls " + call + "()");
         }

@@ -17,19 +17,22 @@ import net.sf.jsqlparser.expression.Expression;
 /** Translates the triggers that one statement fires. The statement's values take the place of NEW and OLD in their bodies. */
 final class TriggerWrites {
     /** Trigger functions of PostgreSQL and its extensions that only compute a column. */
-    private static final List<String> HARMLESS = List.of("tsvector_update_trigger", "tsvector_update_trigger_column", "moddatetime");
+    private static final List<String> HARMLESS =
+            List.of("tsvector_update_trigger", "tsvector_update_trigger_column", "moddatetime");
 
     /** The translator takes this call for a key that the transaction has generated. */
     private static final String GENERATED_KEY = "lastval()";
 
-    private static final Pattern EITHER_ROW = Pattern.compile("\\( (new|old) \\. (\\S+) , (?!\\1)(new|old) \\. \\2 \\)");
+    private static final Pattern EITHER_ROW =
+            Pattern.compile("\\( (new|old) \\. (\\S+) , (?!\\1)(new|old) \\. \\2 \\)");
     private static final int DEPTH_MAX = 4;
 
     /** A written row. Each version has its known values as SQL. {@code assigned} holds the columns that an update sets. */
     private record RowEvent(String verb, Map<String, String> before, Map<String, String> after, Set<String> assigned) {
         /** Returns a field of NEW or OLD. An unknown value stays a column, which the translator refuses as a key. */
         String field(String row, String column) {
-            return (row.equals("new") ? after : before).getOrDefault(column, '"' + row + "." + column.replace("\"", "") + '"');
+            return (row.equals("new") ? after : before)
+                    .getOrDefault(column, '"' + row + "." + column.replace("\"", "") + '"');
         }
     }
 
@@ -72,7 +75,8 @@ final class TriggerWrites {
         for (int i = 0; i < reached.size(); i++) {
             SqlTable parent = reached.get(i);
             for (SqlTable child : schema.tables()) {
-                if (!reached.contains(child) && child.foreignKeys.stream().anyMatch(key -> key.cascades && key.parent.equals(parent))) {
+                if (!reached.contains(child)
+                        && child.foreignKeys.stream().anyMatch(key -> key.cascades && key.parent.equals(parent))) {
                     reached.add(child);
                     child.triggers.stream()
                             .filter(each -> !each.events.equals(List.of("insert")) && matters(each, child))
@@ -94,7 +98,9 @@ final class TriggerWrites {
     }
 
     private static boolean matters(SqlTrigger trigger, SqlTable table) {
-        boolean builtIn = !trigger.isRule() && trigger.body().plpgsql().atEnd() && HARMLESS.contains(trigger.function.name.name());
+        boolean builtIn = !trigger.isRule()
+                && trigger.body().plpgsql().atEnd()
+                && HARMLESS.contains(trigger.function.name.name());
         return trigger.enabled && !builtIn && !trigger.body().onlySetsValuesOf(table);
     }
 
@@ -102,7 +108,9 @@ final class TriggerWrites {
         for (SqlTable table : WorkloadTables.family(written)) {
             List<SqlTrigger> fired = table.triggers.stream()
                     .filter(each -> each.enabled && each.events.contains(event.verb))
-                    .filter(each -> event.assigned.isEmpty() || each.columns.isEmpty() || !Collections.disjoint(each.columns, event.assigned))
+                    .filter(each -> event.assigned.isEmpty()
+                            || each.columns.isEmpty()
+                            || !Collections.disjoint(each.columns, event.assigned))
                     .sorted(Comparator.comparing(each -> each.name))
                     .toList();
             Set<String> computed = new LinkedHashSet<>();
@@ -139,16 +147,22 @@ final class TriggerWrites {
             throw TriggerBody.unsupported("the schema has no PL/pgSQL for it");
         }
         if (routine.setsKeyOf(table) || session.triggerDepth >= DEPTH_MAX) {
-            throw TriggerBody.unsupported(routine.setsKeyOf(table) ? "it sets a key of the row" : "triggers are nested too deeply");
+            throw TriggerBody.unsupported(
+                    routine.setsKeyOf(table) ? "it sets a key of the row" : "triggers are nested too deeply");
         }
-        Predicate<String> mayChange = column -> event.assigned.isEmpty() || event.assigned.contains(column) || computed.contains(column) || !table.columns.contains(column);
+        Predicate<String> mayChange = column -> event.assigned.isEmpty()
+                || event.assigned.contains(column)
+                || computed.contains(column)
+                || !table.columns.contains(column);
         TriggerBody body = new TriggerBody(trigger, routine.plpgsql(), event.verb, mayChange);
         for (SqlTokens statement : body.statements) {
             if (statement.contains("do nothing")) {
                 throw TriggerBody.unsupported("it inserts a row only if that is missing");
             }
-            SourceItem inner = new SourceItem(item.file, item.line, item.text, withValues(statement.copy(), table, event));
-            List<RowAccess> found = session.translateWithin(routine.path, new StatementTranslator(session, variables, inner));
+            SourceItem inner =
+                    new SourceItem(item.file, item.line, item.text, withValues(statement.copy(), table, event));
+            List<RowAccess> found =
+                    session.translateWithin(routine.path, new StatementTranslator(session, variables, inner));
             // The translator takes a key from the clock for a new one, but a counter for each day repeats it.
             if (statement.contains("on conflict") && found.get(0).verb().equals(RowAccess.INSERT)) {
                 throw TriggerBody.unsupported("the key of its upsert is not known");
@@ -156,7 +170,8 @@ final class TriggerWrites {
             accesses.addAll(found);
             item.include(inner);
         }
-        if (body.isConditional || (!body.statements.isEmpty() && SqlTokens.of(item.sql).contains("on conflict"))) {
+        if (body.isConditional
+                || (!body.statements.isEmpty() && SqlTokens.of(item.sql).contains("on conflict"))) {
             item.approximated("the conditions of the trigger " + trigger.name + " are assumed to be true");
             item.mayMatchNoRow = true;
         }
@@ -165,7 +180,9 @@ final class TriggerWrites {
 
     /** Returns a statement as plain SQL. */
     private static String withValues(SqlTokens sql, SqlTable table, RowEvent event) {
-        boolean selectsOneRow = sql.peek().equals("insert") && sql.contains("select") && !sql.containsAny(List.of("values", "from", "where"));
+        boolean selectsOneRow = sql.peek().equals("insert")
+                && sql.contains("select")
+                && !sql.containsAny(List.of("values", "from", "where"));
         StringBuilder text = new StringBuilder();
         String previous = "";
         while (!sql.atEnd()) {
@@ -179,12 +196,19 @@ final class TriggerWrites {
             }
             if (token.matches("new|old") && sql.accept(". *")) {
                 String row = token;
-                token = String.join(", ", table.columns.stream().map(each -> event.field(row, each)).toList());
+                token = String.join(
+                        ", ",
+                        table.columns.stream()
+                                .map(each -> event.field(row, each))
+                                .toList());
             } else if (token.matches("new|old")) {
                 token = event.field(token, sql.accept(".") ? sql.name() : "*");
-            } else if (token.equals("coalesce") && EITHER_ROW.matcher(String.join(" ", sql.rest())).lookingAt()) {
+            } else if (token.equals("coalesce")
+                    && EITHER_ROW.matcher(String.join(" ", sql.rest())).lookingAt()) {
                 QualifiedName first = sql.group().get(0).qualifiedName();
-                token = event.field(Map.of("insert", "new", "delete", "old").getOrDefault(event.verb, first.schema()), first.name());
+                token = event.field(
+                        Map.of("insert", "new", "delete", "old").getOrDefault(event.verb, first.schema()),
+                        first.name());
             } else if (token.equals("select") && selectsOneRow) {
                 token = "values (";
             } else if (token.equals("tg_table_name")) {
@@ -192,7 +216,8 @@ final class TriggerWrites {
             } else if (token.equals("tg_op")) {
                 token = "'" + event.verb.toUpperCase(Locale.ROOT) + "'";
             }
-            boolean joined = token.equals(".") || previous.equals(".") || (previous + token).matches("[-<>=!|#@&][<>=|&]");
+            boolean joined =
+                    token.equals(".") || previous.equals(".") || (previous + token).matches("[-<>=!|#@&][<>=|&]");
             text.append(joined || text.isEmpty() ? "" : " ").append(token);
             previous = token;
         }

@@ -1,6 +1,5 @@
 package dsqlsim.run;
 
-import dsqlsim.fault.Target;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.UnsafeCommits;
 import dsqlsim.architecture.Deployment.UnsafeCommits.LossCondition;
@@ -9,6 +8,7 @@ import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Target;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
@@ -142,10 +142,10 @@ final class FaultExposures {
     }
 
     private static boolean isWider(Occurrence one, Occurrence other) {
-return one.action.disruption().compareTo(other.action.disruption()) > 0;
-}
+        return one.action.disruption().compareTo(other.action.disruption()) > 0;
+    }
 
-/** Must be called when the run has ended. */
+    /** Must be called when the run has ended. */
     void finish(long now) {
         settle(now);
         if (cause != null
@@ -186,9 +186,12 @@ return one.action.disruption().compareTo(other.action.disruption()) > 0;
 
     /** True if no write reaches an isolated side. Neither users nor a hosted application outside can reach an isolated place. */
     private boolean stopsWritesInside(Partition partition) {
-        return partition.other() == null && (partition.clients()
-                || (partition.side().stream().allMatch(Target::isPlace)
-                        && scenario.workloads().stream().allMatch(each -> each.hosted() || tablesChanged(each).isEmpty())));
+        return partition.other() == null
+                && (partition.clients()
+                        || (partition.side().stream().allMatch(Target::isPlace)
+                                && scenario.workloads().stream()
+                                        .allMatch(each -> each.hosted()
+                                                || tablesChanged(each).isEmpty())));
     }
 
     /** True if existing rows of one table can be changed in two regions. */

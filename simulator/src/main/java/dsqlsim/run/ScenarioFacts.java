@@ -146,7 +146,7 @@ final class ScenarioFacts {
                 scenario.faults().stream().map(this::onlyRegion).toList(),
                 keyspace::label,
                 !architecture.span().several(),
-scenario.faults().stream().map(Fault::everyNanos).toList());
+                scenario.faults().stream().map(Fault::everyNanos).toList());
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -1,6 +1,5 @@
 package dsqlsim.run;
 
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.fault.Fault;
@@ -9,6 +8,7 @@ import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.UsersAway;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +163,9 @@ public record ShortRun(
 
     private boolean measuredEveryRecovery() {
         return trial.away().stream().mapToDouble(UsersAway::to).allMatch(Double::isFinite)
-                && trial.result().faults().stream().allMatch(each -> each.rtoUnknown() == null && each.rto().stream().allMatch(RecoveryTime::recovered));
+                && trial.result().faults().stream()
+                        .allMatch(each ->
+                                each.rtoUnknown() == null && each.rto().stream().allMatch(RecoveryTime::recovered));
     }
 
     /** Returns the strictest limit within which the scenario counts a request as served. */

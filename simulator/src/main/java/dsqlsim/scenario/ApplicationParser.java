@@ -44,7 +44,8 @@ final class ApplicationParser {
                 "capacity", "The share of this workload's requests that the standby serves at once. Default: 100%.");
         Cursor scaleUpField = fields.optional(
                 "scale-up", "Time from the first moved request until the standby serves all requests. Default: never.");
-        Cursor scaleFirstField = fields.optional("scale-first", "With true, the traffic switch waits for the scale-up. Default: false.");
+        Cursor scaleFirstField =
+                fields.optional("scale-first", "With true, the traffic switch waits for the scale-up. Default: false.");
         Cursor switchField = fields.optional("switch", "The mechanism that moves the users. Default: dns.");
         Cursor probeField = fields.optional(
                 "probe",
@@ -81,7 +82,10 @@ final class ApplicationParser {
                 each.reject("applies only with a 'standby' region");
             }
         }
-        if (spec.scaleFirst() && spec.capacity() < 1 && spec.scaleUpNanos() == WorkloadSpec.NONE && !scaleUpField.refused()) {
+        if (spec.scaleFirst()
+                && spec.capacity() < 1
+                && spec.scaleUpNanos() == WorkloadSpec.NONE
+                && !scaleUpField.refused()) {
             scaleFirstField.reject("needs a 'scale-up' time");
         }
         if (decisionField.present() && kind != SwitchKind.OPERATOR && !switchField.refused()) {

@@ -265,12 +265,16 @@ public record Scenario(
         }
         List<MonitorSpec> monitors = around.monitors();
         return switch (assumption) {
-            case "monitoring.notification" -> hasDefault(assumption, monitors.stream().map(MonitorSpec::notification));
-            case "monitoring.reaction" -> hasDefault(assumption, monitors.stream().map(MonitorSpec::reaction))
-                    || hasDefault(assumption, workloads.stream()
-                            .filter(each -> each.hosted() && !around.takesOut(each.region()))
-                            .filter(each -> each.application().switchKind() == SwitchKind.OPERATOR)
-                            .map(each -> each.application().decision()));
+            case "monitoring.notification" ->
+                hasDefault(assumption, monitors.stream().map(MonitorSpec::notification));
+            case "monitoring.reaction" ->
+                hasDefault(assumption, monitors.stream().map(MonitorSpec::reaction))
+                        || hasDefault(
+                                assumption,
+                                workloads.stream()
+                                        .filter(each -> each.hosted() && !around.takesOut(each.region()))
+                                        .filter(each -> each.application().switchKind() == SwitchKind.OPERATOR)
+                                        .map(each -> each.application().decision()));
             default -> (byDns || !ofNames) && around.follows(assumption);
         };
     }
@@ -396,7 +400,9 @@ public record Scenario(
 
         /** Returns true if an operation or a monitor takes a region out of service. The operator of a traffic switch then does not. */
         boolean takesOut(String region) {
-            return Stream.concat(operations.stream().map(ScheduledOrder::order), monitors.stream().map(MonitorSpec::order))
+            return Stream.concat(
+                            operations.stream().map(ScheduledOrder::order),
+                            monitors.stream().map(MonitorSpec::order))
                     .anyMatch(each -> each != null && each.action().equals("take-out") && region.equals(each.region()));
         }
 

@@ -46,7 +46,15 @@ public record ApplicationSpec(
     }
 
     /** An application whose standby starts to scale up with the first moved request. */
-    public ApplicationSpec(boolean external, String standby, double capacity, long scaleUpNanos, SwitchKind switchKind, boolean deepProbe, Distribution decision, boolean ownEndpoint) {
+    public ApplicationSpec(
+            boolean external,
+            String standby,
+            double capacity,
+            long scaleUpNanos,
+            SwitchKind switchKind,
+            boolean deepProbe,
+            Distribution decision,
+            boolean ownEndpoint) {
         this(external, standby, capacity, scaleUpNanos, switchKind, deepProbe, decision, ownEndpoint, false);
     }
 }

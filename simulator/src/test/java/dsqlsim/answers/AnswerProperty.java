@@ -1,13 +1,13 @@
 package dsqlsim.answers;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
+import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import java.nio.file.Files;
-import dsqlsim.scenario.InvalidScenario;
-import java.util.List;
 import java.nio.file.Path;
-import com.google.common.base.Throwables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** A property of the answers for a generated system. {@link WrongAnswerTest} also runs it on mutants. */
 interface AnswerProperty {
     /** Throws an {@link AssertionError} if the property does not hold. */
@@ -23,11 +23,16 @@ interface AnswerProperty {
             } catch (AssertionError | RuntimeException | InvalidScenario e) {
                 Path file = Files.createDirectories(Path.of("target/answers")).resolve(each.seed + ".yaml");
                 Files.writeString(file, each.withFault());
-                failures.add(file + ": " + (e instanceof RuntimeException ? e + " at " + Stream.of(e.getStackTrace()).limit(5).toList() : e.getMessage().replaceAll("\\s+", " ")));
+                failures.add(file + ": "
+                        + (e instanceof RuntimeException
+                                ? e + " at "
+                                        + Stream.of(e.getStackTrace()).limit(5).toList()
+                                : e.getMessage().replaceAll("\\s+", " ")));
             }
         }
         if (!failures.isEmpty()) {
-            throw new AssertionError(failures.size() + " of " + systems.size() + " systems:\n" + String.join("\n", failures));
+            throw new AssertionError(
+                    failures.size() + " of " + systems.size() + " systems:\n" + String.join("\n", failures));
         }
     }
 }

@@ -24,7 +24,8 @@ class BusySystemsTest {
                     seed: %d
                     topology: {architecture: self-managed, regions: [eu-west-1]}
                     workload: [{%s}]
-                    """.formatted(seed, seed % 2 == 0 ? saturatedPool(choices) : longWork(choices)) + UserSystem.objectives("rto: 2s");
+                    """.formatted(seed, seed % 2 == 0 ? saturatedPool(choices) : longWork(choices))
+                    + UserSystem.objectives("rto: 2s");
             int stop = choices.between(5, 9);
 
             String harmless = system + "faults: [{at: 30s, slow: {role: database, factor: x2}}]";
@@ -34,29 +35,44 @@ class BusySystemsTest {
             assertThat(rto(paused)).as(paused).isBetween(stop - 1.5, stop + 1.5);
 
             // DSQL still commits while its storage is paused.
-            String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, " + choices.any("conflict: {share: 100%}", "pause: {role: storage}") + "}]";
-            assertThat(rto(refused, "duration=50s", "adjudicator.promise-interval=200ms")).as(refused).isGreaterThan(2);
+            String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, "
+                    + choices.any("conflict: {share: 100%}", "pause: {role: storage}") + "}]";
+            assertThat(rto(refused, "duration=50s", "adjudicator.promise-interval=200ms"))
+                    .as(refused)
+                    .isGreaterThan(2);
 
-            // Only the step to the higher latency is a stall. It can span two transactions, each 5 s longer than its work.
-            String slow = system + "faults: [{at: 30s, for: 45s, impair: {isolate: [eu-west-1], delay: 700ms, clients: true}}]";
-            assertThat(rto(slow, "workload=[{clients: {count: 2, think: 1s}, transactions: {writes: 1, work: " + stop + "s}}]")).as(slow).isLessThan(2 * (stop + 5));
+            // Only the step to the higher latency is a stall. It can span two transactions, each 5 s longer than its
+            // work.
+            String slow = system
+                    + "faults: [{at: 30s, for: 45s, impair: {isolate: [eu-west-1], delay: 700ms, clients: true}}]";
+            assertThat(rto(
+                            slow,
+                            "workload=[{clients: {count: 2, think: 1s}, transactions: {writes: 1, work: " + stop
+                                    + "s}}]"))
+                    .as(slow)
+                    .isLessThan(2 * (stop + 5));
 
             String unfinished = system + "faults: [{at: " + (90 - stop) + "s, pause: {role: database}}]";
-            assertThat(PassStatus.of(new LoggedRun(unfinished).result)).as(unfinished).isNotEqualTo(PassStatus.PASS);
+            assertThat(PassStatus.of(new LoggedRun(unfinished).result))
+                    .as(unfinished)
+                    .isNotEqualTo(PassStatus.PASS);
         }
     }
 
     private static double rto(String scenario, String... overrides) throws Exception {
-        return LoggedRun.rto(new LoggedRun(scenario, overrides).result.faults().get(0).rto());
+        return LoggedRun.rto(
+                new LoggedRun(scenario, overrides).result.faults().get(0).rto());
     }
 
     /** The rare transaction type waits for the pool while only the frequent type succeeds. */
     private static String saturatedPool(FeatureChoices choices) {
-        return "clients: {count: " + choices.between(80, 110) + "}, connections: {pool: 3}, transactions: [{name: order, weight: "
-                + choices.between(20, 130) + ", reads: 1, writes: 1, work: 200ms}, {name: refund, writes: 2}]";
+        return "clients: {count: " + choices.between(80, 110)
+                + "}, connections: {pool: 3}, transactions: [{name: order, weight: " + choices.between(20, 130)
+                + ", reads: 1, writes: 1, work: 200ms}, {name: refund, writes: 2}]";
     }
 
     private static String longWork(FeatureChoices choices) {
-        return "arrivals: 8/s, connections: {pool: 300, fill: full}, transactions: {reads: 1, writes: 1, work: " + choices.between(5, 9) + "s}";
+        return "arrivals: 8/s, connections: {pool: 300, fill: full}, transactions: {reads: 1, writes: 1, work: "
+                + choices.between(5, 9) + "s}";
     }
 }

@@ -1,19 +1,15 @@
 package dsqlsim.answers;
 
-import dsqlsim.cli.CommandAnswer;
-import java.util.ArrayList;
 import dsqlsim.assess.internal.Assessments;
-import dsqlsim.scenario.InvalidScenario;
-import java.util.List;
+import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
-import java.util.stream.Stream;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static dsqlsim.answers.UserSystem.FAULT_AT;
-import static dsqlsim.answers.UserSystem.HOME;
-
-import dsqlsim.testing.Campaign;
 
 /**
  * {@code compare} and {@code assess} judge a failure as {@code run} does, if the runs are far from the objective. The objectives are
@@ -35,22 +31,26 @@ class CommandsAgreeTest implements AnswerProperty {
         int limit = Integer.parseInt(system.choices.any("3", "10", "45"));
         String objectives = UserSystem.objectives("rto: " + limit + "s");
         String text = system.withFault() + objectives;
-        CommandAnswer comparison = CommandAnswer.of(text, "compare", "--as-written", "--architectures", system.architecture, "--set", FEW_RUNS);
+        CommandAnswer comparison = CommandAnswer.of(
+                text, "compare", "--as-written", "--architectures", system.architecture, "--set", FEW_RUNS);
         if (comparison.text().contains("violated the safety check")) {
             return; // A faulty clock can do that, and the logged runs have no checks.
         }
         requireAgreement("compare", comparison.badge(), text, limit);
         requireAgreement("assess", Assessments.statusOfRow(text, "first"), text, limit);
-
-        
     }
 
     /** Fails if every run clearly contradicts a status. */
-    private static void requireAgreement(String subject, PassStatus status, String text, int limit) throws InvalidScenario {
+    private static void requireAgreement(String subject, PassStatus status, String text, int limit)
+            throws InvalidScenario {
         List<Double> downtimes = new ArrayList<>();
         for (int seed = 1; seed <= (status == PassStatus.FAIL ? 3 * SEEDS : SEEDS); seed++) {
-            RunResult run = new LoggedRun(text, "seed=" + seed, "duration=" + (status == PassStatus.FAIL ? "6m" : "2m")).result;
-            double rto = run.faults().stream().mapToDouble(each -> LoggedRun.rto(each.rto())).max().orElse(0);
+            RunResult run =
+                    new LoggedRun(text, "seed=" + seed, "duration=" + (status == PassStatus.FAIL ? "6m" : "2m")).result;
+            double rto = run.faults().stream()
+                    .mapToDouble(each -> LoggedRun.rto(each.rto()))
+                    .max()
+                    .orElse(0);
             boolean contradicts = status == PassStatus.FAIL
                     ? PassStatus.of(run) == PassStatus.PASS && rto < 0.5 * limit
                     : PassStatus.of(run) == PassStatus.FAIL && rto > 1.5 * limit;
@@ -59,6 +59,7 @@ class CommandsAgreeTest implements AnswerProperty {
             }
             downtimes.add(rto);
         }
-        throw new AssertionError(subject + ": " + status + " for an RTO of " + limit + " s, but run gives " + downtimes);
+        throw new AssertionError(
+                subject + ": " + status + " for an RTO of " + limit + " s, but run gives " + downtimes);
     }
 }

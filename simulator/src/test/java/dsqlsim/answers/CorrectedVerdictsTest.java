@@ -1,12 +1,13 @@
 package dsqlsim.answers;
 
-import dsqlsim.cli.CommandAnswer;
-import dsqlsim.kit.Dsqlsim;
-import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.report.PassStatus;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.PassStatus;
+import dsqlsim.scenario.InvalidScenario;
+import org.junit.jupiter.api.Test;
 
 /** Rules for verdicts that the generated systems seldom reach. */
 class CorrectedVerdictsTest {
@@ -36,51 +37,82 @@ class CorrectedVerdictsTest {
         String fault = "for: 5m, schema-change: {lock-timeout: 6s, retry-after: 15s}";
         assertThat(status(AURORA, fault)).isEqualTo(PassStatus.UNKNOWN);
         assertThat(status(AURORA, fault, "duration=6m")).isEqualTo(PassStatus.FAIL);
-        assertThat(CommandAnswer.of(AURORA + "faults: [{at: 20s, " + fault + "}]", "compare", "--architectures", "aurora-multi-az").badge()).isEqualTo(PassStatus.FAIL);
+        assertThat(CommandAnswer.of(
+                                AURORA + "faults: [{at: 20s, " + fault + "}]",
+                                "compare",
+                                "--architectures",
+                                "aurora-multi-az")
+                        .badge())
+                .isEqualTo(PassStatus.FAIL);
     }
 
     @Test
     void eachOccurrenceOfARepeatingFaultIsJudgedAlone() throws InvalidScenario {
-        assertThat(status(AURORA, "for: 6s, every: 21s, count: 12, schema-change: {}", "duration=6m")).isEqualTo(PassStatus.PASS);
+        assertThat(status(AURORA, "for: 6s, every: 21s, count: 12, schema-change: {}", "duration=6m"))
+                .isEqualTo(PassStatus.PASS);
     }
 
     @Test
     void aRareTypeThatHungHasRecoveredWhenItIsAnswered() throws InvalidScenario {
         for (int seed = 1; seed <= 40; seed++) {
-            assertThat(status(AURORA, "for: 8s, schema-change: {holds: 12s}", "seed=" + seed, "duration=57s",
-                    "workload=[{clients: {count: 2, think: exponential(500ms)}, transactions: [{name: a, weight: 9, writes: 1}, {name: b, writes: 2}]}]"))
-                    .as("seed %d", seed).isEqualTo(PassStatus.PASS);
+            assertThat(
+                            status(
+                                    AURORA,
+                                    "for: 8s, schema-change: {holds: 12s}",
+                                    "seed=" + seed,
+                                    "duration=57s",
+                                    "workload=[{clients: {count: 2, think: exponential(500ms)}, transactions: [{name: a, weight: 9, writes: 1}, {name: b, writes: 2}]}]"))
+                    .as("seed %d", seed)
+                    .isEqualTo(PassStatus.PASS);
         }
     }
 
     @Test
     void aDnsSwitchLastsUntilItsLastUsersHaveMoved() throws InvalidScenario {
         for (int seed = 1; seed <= 5; seed++) {
-            assertThat(status(TWO_WRITERS + "operations: [{at: 25s, take-out: us-east-1}]\n", "crash: {role: application, region: us-east-1}",
-                    "seed=" + seed, "workload.0.arrivals=40/s", "workload.0.application.switch=operator", "objectives.region.rto=60s"))
-                    .as("seed %d", seed).isEqualTo(PassStatus.FAIL);
+            assertThat(status(
+                            TWO_WRITERS + "operations: [{at: 25s, take-out: us-east-1}]\n",
+                            "crash: {role: application, region: us-east-1}",
+                            "seed=" + seed,
+                            "workload.0.arrivals=40/s",
+                            "workload.0.application.switch=operator",
+                            "objectives.region.rto=60s"))
+                    .as("seed %d", seed)
+                    .isEqualTo(PassStatus.FAIL);
         }
     }
 
     @Test
     void regionsDivergeOnlyIfBothTakeWrites() throws InvalidScenario {
         assertThat(status(TWO_WRITERS, "partition: {isolate: [us-east-1]}")).isEqualTo(PassStatus.PASS);
-        assertThat(status(TWO_WRITERS, "partition: {between: [[us-east-1], [us-east-2]], clients: true}")).isEqualTo(PassStatus.FAIL);
+        assertThat(status(TWO_WRITERS, "partition: {between: [[us-east-1], [us-east-2]], clients: true}"))
+                .isEqualTo(PassStatus.FAIL);
     }
 
     @Test
     void anOperationRespondsToFailingReads() throws InvalidScenario {
-        assertThat(status(TWO_WRITERS + "operations: [{at: 50s, take-out: us-east-1}]\n",
-                "disruption: region, connection-failure: {target: us-east-1, share: 100%, mode: drop}",
-                "workload.0.transactions={reads: 1}", "workload.0.retry=none", "application.keep-alive=0s", "workload.0.application.switch=operator", "duration=3m", "objectives.region.rto=2m"))
+        assertThat(status(
+                        TWO_WRITERS + "operations: [{at: 50s, take-out: us-east-1}]\n",
+                        "disruption: region, connection-failure: {target: us-east-1, share: 100%, mode: drop}",
+                        "workload.0.transactions={reads: 1}",
+                        "workload.0.retry=none",
+                        "application.keep-alive=0s",
+                        "workload.0.application.switch=operator",
+                        "duration=3m",
+                        "objectives.region.rto=2m"))
                 .isEqualTo(PassStatus.PASS);
     }
 
     @Test
     void assessNamesTheErrorOfASystemThatCannotServe() {
         Dsqlsim broken = Dsqlsim.yaml(AURORA).set("workload.0.transactions.work", "3s");
-        assertThatThrownBy(broken::assess).isInstanceOf(IllegalArgumentException.class).hasMessageContainingAll("'web'", "without a fault", "writes failed", "'timeout'");
-        Dsqlsim oneType = Dsqlsim.yaml(AURORA).set("workload.0.transactions", "[{name: order, weight: 3, writes: 1}, {name: refund, writes: 1, work: 3s}]");
+        assertThatThrownBy(broken::assess)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("'web'", "without a fault", "writes failed", "'timeout'");
+        Dsqlsim oneType = Dsqlsim.yaml(AURORA)
+                .set(
+                        "workload.0.transactions",
+                        "[{name: order, weight: 3, writes: 1}, {name: refund, writes: 1, work: 3s}]");
         assertThatThrownBy(oneType::assess).hasMessageContainingAll("'refund' transactions failed", "'timeout'");
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+
 /** The random choices of one generated system. Named choices are its features, whose pairs a campaign covers. */
 final class FeatureChoices {
     private final SplittableRandom random;

@@ -1,38 +1,48 @@
 package dsqlsim.answers;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.Load;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
 /** The generator covers the scenario format, and each valid pair of its features. */
 class GeneratorCoverageTest {
-    private static final List<UserSystem> MANY = IntStream.range(0, 6000).mapToObj(seed -> new UserSystem(seed, Map.of())).toList();
+    private static final List<UserSystem> MANY = IntStream.range(0, 6000)
+            .mapToObj(seed -> new UserSystem(seed, Map.of()))
+            .toList();
 
     @Test
     void theSampleHasEachValidPair() {
         Set<String> missing = new TreeSet<>();
         MANY.forEach(each -> missing.addAll(each.choices.pairs()));
-        UserSystem.sequence(UserSystem.PAIRWISE).forEach(each -> each.choices.pairs().forEach(missing::remove));
+        UserSystem.sequence(UserSystem.PAIRWISE)
+                .forEach(each -> each.choices.pairs().forEach(missing::remove));
         assertThat(missing).isEmpty();
     }
 
     @Test
     void eachKeyAndFaultKindIsGeneratedOrListedWithAReason() throws IOException {
         Set<String> missing = new TreeSet<>();
-        addSchemaKeys(new JsonMapper().readTree(Path.of("src/main/resources/dsqlsim/scenario.schema.json").toFile()), "", missing);
+        addSchemaKeys(
+                new JsonMapper()
+                        .readTree(Path.of("src/main/resources/dsqlsim/scenario.schema.json")
+                                .toFile()),
+                "",
+                missing);
         Load yaml = new Load(LoadSettings.builder().build());
-JsonMapper json = new JsonMapper();
+        JsonMapper json = new JsonMapper();
         for (UserSystem each : MANY) {
             removeKeys(json.valueToTree(yaml.loadFromString(each.withFault() + each.questions())), "", missing);
         }
@@ -40,7 +50,9 @@ JsonMapper json = new JsonMapper();
             if (!line.startsWith("#")) {
                 String[] keysAndReason = line.split(": ", 2);
                 assertThat(keysAndReason[1]).isNotBlank();
-                assertThat(missing.removeIf(each -> each.matches("/(" + keysAndReason[0] + ")(/.*)?"))).as("is needed: %s", line).isTrue();
+                assertThat(missing.removeIf(each -> each.matches("/(" + keysAndReason[0] + ")(/.*)?")))
+                        .as("is needed: %s", line)
+                        .isTrue();
             }
         }
         assertThat(missing).isEmpty();
@@ -51,14 +63,18 @@ JsonMapper json = new JsonMapper();
             keys.add(path + "/" + each.getKey());
             addSchemaKeys(each.getValue(), path + "/" + each.getKey(), keys);
         });
-        Stream.of("anyOf", "oneOf", "allOf").forEach(choice -> schema.path(choice).forEach(each -> addSchemaKeys(each, path, keys)));
-        Stream.of("items", "additionalProperties").filter(schema::has)
+        Stream.of("anyOf", "oneOf", "allOf")
+                .forEach(choice -> schema.path(choice).forEach(each -> addSchemaKeys(each, path, keys)));
+        Stream.of("items", "additionalProperties")
+                .filter(schema::has)
                 .forEach(each -> addSchemaKeys(schema.get(each), each.equals("items") ? path : path + "/*", keys));
     }
 
     private static void removeKeys(JsonNode node, String path, Set<String> keys) {
         keys.remove(path);
-        node.properties().forEach(each -> removeKeys(each.getValue(), path + "/" + (path.equals("/tables") ? "*" : each.getKey()), keys));
+        node.properties()
+                .forEach(each ->
+                        removeKeys(each.getValue(), path + "/" + (path.equals("/tables") ? "*" : each.getKey()), keys));
         if (node.isArray()) {
             node.forEach(each -> removeKeys(each, path, keys));
         }

@@ -1,12 +1,13 @@
 package dsqlsim.answers;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.PassStatus;
+import dsqlsim.testing.Campaign;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dsqlsim.answers.LoggedRun.LoggedRequest;
-import dsqlsim.testing.Campaign;
 
 /** A valid, lightly loaded system works without a fault. */
 @Tag("slow")
@@ -20,10 +21,17 @@ class HealthySystemTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         LoggedRun run = new LoggedRun(system.withoutFaults() + UserSystem.objectives("rto: 1s"), "duration=40s");
-        List<LoggedRequest> requests = run.requests().stream().filter(each -> each.start() < 30).toList();
+        List<LoggedRequest> requests =
+                run.requests().stream().filter(each -> each.start() < 30).toList();
         assertThat(requests).hasSizeGreaterThan(10);
-        assertThat(requests.stream().filter(each -> !each.succeeded() && !each.conflict()).count()).as("failed transactions").isZero();
-        assertThat(requests.stream().filter(LoggedRequest::conflict).count()).as("conflicts").isLessThan(requests.size() / 10);
+        assertThat(requests.stream()
+                        .filter(each -> !each.succeeded() && !each.conflict())
+                        .count())
+                .as("failed transactions")
+                .isZero();
+        assertThat(requests.stream().filter(LoggedRequest::conflict).count())
+                .as("conflicts")
+                .isLessThan(requests.size() / 10);
         assertThat(PassStatus.of(run.result)).isEqualTo(PassStatus.NO_OBJECTIVES);
     }
 }

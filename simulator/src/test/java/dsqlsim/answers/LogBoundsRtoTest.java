@@ -1,17 +1,17 @@
 package dsqlsim.answers;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import dsqlsim.report.FaultResult;
-import java.util.List;
-import dsqlsim.report.PassStatus;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dsqlsim.answers.UserSystem.FAULT_AT;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.PassStatus;
 import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The transaction log bounds the RTO from both sides, under the default rules. */
 @Tag("slow")
@@ -30,15 +30,20 @@ class LogBoundsRtoTest implements AnswerProperty {
         int objective = system.choices.between(2, 20);
         LoggedRun run = new LoggedRun(system.withFault() + UserSystem.objectives("rto: " + objective + "s"));
         List<FaultResult> faults = run.result.faults();
-        boolean repeats = system.choices.get("length").equals("repeating") || system.choices.get("fault").equals("random");
+        boolean repeats = system.choices.get("length").equals("repeating")
+                || system.choices.get("fault").equals("random");
         boolean known = faults.stream().allMatch(each -> each.rtoUnknown() == null);
-        double reported = faults.stream().mapToDouble(each -> LoggedRun.rto(each.rto())).sum();
+        double reported =
+                faults.stream().mapToDouble(each -> LoggedRun.rto(each.rto())).sum();
 
         for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
             List<Double> stops = stops(run.requests(series / 2, series % 2 == 0), run.duration);
-            // Clients that run in step through slow but steady service wait together, again and again. Only the longest wait must count.
- boolean steady = List.of("slow", "impair", "disk").contains(system.choices.get("fault"));
-double least = stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repeats || steady ? Math::max : Double::sum);
+            // Clients that run in step through slow but steady service wait together, again and again. Only the longest
+            // wait must count.
+            boolean steady = List.of("slow", "impair", "disk").contains(system.choices.get("fault"));
+            double least = stops.stream()
+                    .mapToDouble(each -> each - MARGIN)
+                    .reduce(0, repeats || steady ? Math::max : Double::sum);
             if (known) {
                 assertThat(reported).as("RTO beside stops of %s", stops).isGreaterThanOrEqualTo(least);
             }
@@ -49,10 +54,12 @@ double least = stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repea
 
         double back = back(run);
         // New connections that keep failing are an outage too.
- boolean connects = run.badConnectionsAfter(back - MARGIN) < 4;
-if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
+        boolean connects = run.badConnectionsAfter(back - MARGIN) < 4;
+        if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
             for (FaultResult each : faults) {
-                assertThat(LoggedRun.rto(each.rto())).as("RTO of a service that is back at %s s", back).isLessThanOrEqualTo(back - FAULT_AT + MARGIN);
+                assertThat(LoggedRun.rto(each.rto()))
+                        .as("RTO of a service that is back at %s s", back)
+                        .isLessThanOrEqualTo(back - FAULT_AT + MARGIN);
             }
         }
     }
@@ -60,7 +67,9 @@ if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> eac
     /** Returns the lengths of the times after the fault in which requests waited or failed, and none succeeded. */
     private static List<Double> stops(List<LoggedRequest> requests, double runEnd) {
         List<Double> successes = new ArrayList<>(List.of(runEnd));
-        requests.stream().filter(each -> each.succeeded() && each.end() > FAULT_AT).forEach(each -> successes.add(each.end()));
+        requests.stream()
+                .filter(each -> each.succeeded() && each.end() > FAULT_AT)
+                .forEach(each -> successes.add(each.end()));
         Collections.sort(successes);
         List<Double> stops = new ArrayList<>();
         double previous = FAULT_AT;
@@ -83,15 +92,18 @@ if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> eac
 
     /** Returns the time by which each workload has shown that it serves every read and write again. */
     private static double back(LoggedRun run) {
-        double lastProblem = run.requests().stream().filter(each -> !each.isPrompt() && each.start() < run.duration - MARGIN)
-                .mapToDouble(LoggedRequest::end).reduce(FAULT_AT, Math::max);
+        double lastProblem = run.requests().stream()
+                .filter(each -> !each.isPrompt() && each.start() < run.duration - MARGIN)
+                .mapToDouble(LoggedRequest::end)
+                .reduce(FAULT_AT, Math::max);
         double back = lastProblem;
         for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
-            back = run.requests(series / 2, series % 2 == 0).stream().filter(each -> each.start() > lastProblem).limit(1)
-                    .mapToDouble(LoggedRequest::end).reduce(back, Math::max);
+            back = run.requests(series / 2, series % 2 == 0).stream()
+                    .filter(each -> each.start() > lastProblem)
+                    .limit(1)
+                    .mapToDouble(LoggedRequest::end)
+                    .reduce(back, Math::max);
         }
         return back;
     }
-
-    
 }

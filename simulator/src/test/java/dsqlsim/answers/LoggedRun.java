@@ -1,39 +1,51 @@
 package dsqlsim.answers;
 
-import dsqlsim.txn.Attempt;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Observer;
+import dsqlsim.txn.Plan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dsqlsim.txn.Observer;
-import dsqlsim.run.Options;
-import dsqlsim.txn.Plan;
-import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.RunResult;
-import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.ScenarioReader;
+
 /** A run with the log of its transactions. The log shares no code with the package {@code measure}. Times are in seconds. */
 final class LoggedRun implements Observer {
     /** A transaction with all its retries. One that is still open ends with the run. */
-    record LoggedRequest(int workload, boolean readOnly, double start, double end, boolean succeeded, boolean conflict, int endpoint) {
-boolean isPrompt() {
-return succeeded && end - start <= 1;
-}
-}
+    record LoggedRequest(
+            int workload,
+            boolean readOnly,
+            double start,
+            double end,
+            boolean succeeded,
+            boolean conflict,
+            int endpoint) {
+        boolean isPrompt() {
+            return succeeded && end - start <= 1;
+        }
+    }
 
     final RunResult result;
     final double duration;
 
-/** The starts of the connection attempts that failed, hang, or took over a second, by connection. */
-private final Map<Long, Double> badConnections = new LinkedHashMap<>();
+    /** The starts of the connection attempts that failed, hang, or took over a second, by connection. */
+    private final Map<Long, Double> badConnections = new LinkedHashMap<>();
 
     private final Map<Long, LoggedRequest> log = new LinkedHashMap<>();
 
     LoggedRun(String text, String... overrides) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of(overrides));
         duration = scenario.durationNanos() / 1e9;
-        result = Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks().observing(this));
+        result = Experiment.run(
+                scenario,
+                scenario.topology().design(),
+                scenario.seed(),
+                Options.STANDARD.withoutChecks().observing(this));
     }
 
     /** Returns the transactions in the order of their start. */
@@ -42,16 +54,21 @@ private final Map<Long, Double> badConnections = new LinkedHashMap<>();
     }
 
     List<LoggedRequest> requests(int workload, boolean readOnly) {
-        return log.values().stream().filter(each -> each.workload == workload && each.readOnly == readOnly).toList();
+        return log.values().stream()
+                .filter(each -> each.workload == workload && each.readOnly == readOnly)
+                .toList();
     }
 
     long badConnectionsAfter(double time) {
-return badConnections.values().stream().filter(each -> each > time).count();
-}
+        return badConnections.values().stream().filter(each -> each > time).count();
+    }
 
-/** Returns the longest of some recovery times. It is infinite if one has no end. */
+    /** Returns the longest of some recovery times. It is infinite if one has no end. */
     static double rto(List<RecoveryTime> times) {
-        return times.stream().mapToDouble(each -> each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY).max().orElse(0);
+        return times.stream()
+                .mapToDouble(each -> each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY)
+                .max()
+                .orElse(0);
     }
 
     @Override
@@ -65,7 +82,8 @@ return badConnections.values().stream().filter(each -> each > time).count();
     }
 
     @Override
-    public void finishedWithoutAttempt(long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
+    public void finishedWithoutAttempt(
+            long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
         end(transaction, now, false, false, -1);
     }
 
@@ -75,14 +93,17 @@ return badConnections.values().stream().filter(each -> each > time).count();
     }
 
     @Override
-    public void connected(int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
+    public void connected(
+            int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         if (succeeded && now - from < 1e9) {
             badConnections.remove(connection);
         }
     }
 
     private void end(long transaction, long now, boolean succeeded, boolean conflict, int endpoint) {
-LoggedRequest open = log.get(transaction);
-        log.put(transaction, new LoggedRequest(open.workload, open.readOnly, open.start, now / 1e9, succeeded, conflict, endpoint));
+        LoggedRequest open = log.get(transaction);
+        log.put(
+                transaction,
+                new LoggedRequest(open.workload, open.readOnly, open.start, now / 1e9, succeeded, conflict, endpoint));
     }
 }

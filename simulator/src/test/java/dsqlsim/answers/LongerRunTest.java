@@ -1,17 +1,17 @@
 package dsqlsim.answers;
 
-import dsqlsim.failure.internal.FailureOutcome;
-import dsqlsim.report.FaultResult;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import dsqlsim.report.Verdict;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dsqlsim.answers.UserSystem.DURATION;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A longer run changes no settled figure. A figure is settled if the longer run serves every further request. */
 @Tag("slow")
@@ -37,7 +37,9 @@ class LongerRunTest implements AnswerProperty {
         if (shorter.objective() != null && shorter.objective().rtoVerdict() == Verdict.MISSED) {
             assertThat(longer.objective().rtoVerdict()).as("a missed RTO").isEqualTo(Verdict.MISSED);
         }
-        List<LoggedRequest> further = run.requests().stream().filter(each -> each.end() > DURATION - 25 && each.start() < run.duration - 1).toList();
+        List<LoggedRequest> further = run.requests().stream()
+                .filter(each -> each.end() > DURATION - 25 && each.start() < run.duration - 1)
+                .toList();
         if (!further.stream().allMatch(LoggedRequest::isPrompt) || run.badConnectionsAfter(DURATION - 25) > 0) {
             return;
         }
@@ -45,9 +47,15 @@ class LongerRunTest implements AnswerProperty {
         assertThat(LoggedRun.rto(longer.rto())).as("RTO").isCloseTo(LoggedRun.rto(shorter.rto()), within(0.01));
 
         // Regions that both take writes keep diverging while a fault lasts.
-        long writers = further.stream().filter(each -> !each.readOnly()).map(LoggedRequest::endpoint).distinct().count();
+        long writers = further.stream()
+                .filter(each -> !each.readOnly())
+                .map(LoggedRequest::endpoint)
+                .distinct()
+                .count();
         if (writers < 2 || longer.healed() != null) {
-            assertThat(FailureOutcome.dataAtRiskSeconds(longer)).as("data at risk").isCloseTo(FailureOutcome.dataAtRiskSeconds(shorter), within(0.01));
+            assertThat(FailureOutcome.dataAtRiskSeconds(longer))
+                    .as("data at risk")
+                    .isCloseTo(FailureOutcome.dataAtRiskSeconds(shorter), within(0.01));
         }
     }
 }

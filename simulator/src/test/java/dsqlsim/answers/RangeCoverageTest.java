@@ -44,12 +44,13 @@ class RangeCoverageTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         // Most other faults cause no outage, or one that no timer ends.
-        String fault = new UserSystem(system.seed, Map.of()).faults()
+        String fault = new UserSystem(system.seed, Map.of())
+                .faults()
                 .another("first", 1000 * UserSystem.FAULT_AT, "crash", "zone-outage", "region-outage");
         Scenario scenario = ScenarioReader.read("system.yaml", system.withoutFaults() + "faults:\n" + fault, List.of());
         Map<List<Object>, MeasuredOutage> known = new LinkedHashMap<>();
-        RangeStudy.Rerun rerun = (variation, replication) ->
-                known.computeIfAbsent(List.of(variation, replication), key -> outage(variation.applyTo(scenario), replication));
+        RangeStudy.Rerun rerun = (variation, replication) -> known.computeIfAbsent(
+                List.of(variation, replication), key -> outage(variation.applyTo(scenario), replication));
         MeasuredOutage first = rerun.run(Variation.NONE, 0);
         if (Double.isInfinite(first.seconds())) {
             return;
@@ -72,12 +73,17 @@ class RangeCoverageTest implements AnswerProperty {
     /** A parameter may have its effect alone, or only while the DNS update is slow too. */
     private static boolean moves(String id, Scenario scenario, RecoveryRange range, RangeStudy.Rerun rerun) {
         for (List<String> others : List.of(List.<String>of(), RecoveryPhase.DNS.parameters())) {
-            List<String> without = range.varied().stream().filter(each -> others.contains(each) && !each.equals(id)).toList();
-            List<String> with = Stream.concat(without.stream(), Variation.coupled(id).stream()).toList();
+            List<String> without = range.varied().stream()
+                    .filter(each -> others.contains(each) && !each.equals(id))
+                    .toList();
+            List<String> with = Stream.concat(without.stream(), Variation.coupled(id).stream())
+                    .toList();
             for (int replication = 0; replication < range.seeds(); replication++) {
                 for (boolean slow : List.of(true, false)) {
-                    double before = rerun.run(Variation.toEnd(scenario, without, slow), replication).seconds();
-                    double after = rerun.run(Variation.toEnd(scenario, with, slow), replication).seconds();
+                    double before = rerun.run(Variation.toEnd(scenario, without, slow), replication)
+                            .seconds();
+                    double after = rerun.run(Variation.toEnd(scenario, with, slow), replication)
+                            .seconds();
                     if (Math.min(before, after) < 0.95 * Math.max(before, after)) {
                         return true;
                     }
@@ -88,11 +94,12 @@ class RangeCoverageTest implements AnswerProperty {
     }
 
     private static MeasuredOutage outage(Scenario scenario, int replication) {
-        return new FailureRun(scenario, Experiment.seedOf(scenario.seed(), replication), Options.STANDARD.withoutChecks())
+        return new FailureRun(
+                        scenario, Experiment.seedOf(scenario.seed(), replication), Options.STANDARD.withoutChecks())
                 .withoutDatabaseFigure().forDowntime().simulate().result().faults().stream()
-                .flatMap(each -> each.rto().stream())
-                .map(MeasuredOutage::of)
-                .max(Comparator.comparingDouble(MeasuredOutage::seconds))
-                .orElse(MeasuredOutage.NONE);
+                        .flatMap(each -> each.rto().stream())
+                        .map(MeasuredOutage::of)
+                        .max(Comparator.comparingDouble(MeasuredOutage::seconds))
+                        .orElse(MeasuredOutage.NONE);
     }
 }

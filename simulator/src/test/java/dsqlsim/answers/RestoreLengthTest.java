@@ -25,9 +25,11 @@ class RestoreLengthTest {
         "self-managed, 1, 10000, rto: 2h, MISSED",
         "dsql-single-region, 1, 300, rpo: 48h, MET"
     })
-    void aComparisonMeasuresTheWholeRestore(String architecture, int rate, int gigabytes, String objective, Verdict verdict)
+    void aComparisonMeasuresTheWholeRestore(
+            String architecture, int rate, int gigabytes, String objective, Verdict verdict)
             throws InvalidScenario, InterruptedException {
-        Scenario scenario = ScenarioReader.read("archive.yaml", """
+        Scenario scenario =
+                ScenarioReader.read("archive.yaml", """
                 dsqlsim: 1
                 duration: 2m
                 topology: {architecture: %s, regions: [us-east-1]}
@@ -38,9 +40,13 @@ class RestoreLengthTest {
                 """.formatted(architecture, rate, gigabytes, objective), List.of());
         List<Fit> own = List.of(Fit.of(scenario, scenario.topology().design()));
 
-        WorstCase worst = new DesignComparison(scenario, own, 1, 1, false, Options.STANDARD).run(1, null).worst().get(0);
+        WorstCase worst = new DesignComparison(scenario, own, 1, 1, false, Options.STANDARD)
+                .run(1, null)
+                .worst()
+                .get(0);
 
         assertThat(worst.verdict()).isEqualTo(verdict);
-        assertThat(worst.rto()).isGreaterThan(gigabytes * 1e9 / scenario.settings().number("backup.restore-bandwidth"));
+        assertThat(worst.rto())
+                .isGreaterThan(gigabytes * 1e9 / scenario.settings().number("backup.restore-bandwidth"));
     }
 }

@@ -82,9 +82,12 @@ class SettingLimitsTest {
             if (request.refusal().isEmpty()) {
                 assertThat(Assessor.estimatedSeconds(request)).isNotNaN();
             }
-            assertThat(comparison(scenario, Fit.all(scenario)).estimatedSeconds()).isNotNaN();
-            RunResult result = Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD.listening(budget(200_000)));
-            assertThat(ResultJson.write(result) + MarkdownReport.render(RunReport.of(result, List.of()))).isNotEmpty();
+            assertThat(comparison(scenario, Fit.all(scenario)).estimatedSeconds())
+                    .isNotNaN();
+            RunResult result = Experiment.run(
+                    scenario, scenario.topology().design(), 1, Options.STANDARD.listening(budget(200_000)));
+            assertThat(ResultJson.write(result) + MarkdownReport.render(RunReport.of(result, List.of())))
+                    .isNotEmpty();
         });
     }
 
@@ -92,7 +95,10 @@ class SettingLimitsTest {
     @Tag("campaign")
     void everyLimitCanBeCompared() {
         check(forLongRuns(each -> each.group().equals("compare"), Campaign.size(150, 10, 1)), scenario -> {
-            Comparison result = comparison(scenario, List.of(Fit.of(scenario, scenario.topology().design()))).run(Tasks.IN_TURN, null, null);
+            Comparison result = comparison(
+                            scenario,
+                            List.of(Fit.of(scenario, scenario.topology().design())))
+                    .run(Tasks.IN_TURN, null, null);
             assertThat(MarkdownReport.render(ComparisonReport.of(result))).isNotEmpty();
         });
     }
@@ -101,14 +107,22 @@ class SettingLimitsTest {
     @Tag("campaign")
     void everyLimitCanBeAssessed() {
         boolean full = Campaign.isFull();
-        check(forLongRuns(each -> full ? COMMAND_GROUPS.contains(each.group()) : each.id.equals("assess.long-transaction") && each.value.equals("0s"), Campaign.size(Integer.MAX_VALUE, 150, 1)), scenario -> {
-            AssessmentRequest request = AssessmentRequest.of(scenario);
-            if (request.refusal().isEmpty()) {
-                EventListener budget = budget(5_000_000);
-                Assessor assessor = new Assessor(request, run -> run.simulate(budget), Tasks.IN_TURN, new AssessmentListener() {});
-                assertThat(AssessmentReport.html(assessor.run().result())).isNotEmpty();
-            }
-        });
+        check(
+                forLongRuns(
+                        each -> full
+                                ? COMMAND_GROUPS.contains(each.group())
+                                : each.id.equals("assess.long-transaction") && each.value.equals("0s"),
+                        Campaign.size(Integer.MAX_VALUE, 150, 1)),
+                scenario -> {
+                    AssessmentRequest request = AssessmentRequest.of(scenario);
+                    if (request.refusal().isEmpty()) {
+                        EventListener budget = budget(5_000_000);
+                        Assessor assessor = new Assessor(
+                                request, run -> run.simulate(budget), Tasks.IN_TURN, new AssessmentListener() {});
+                        assertThat(AssessmentReport.html(assessor.run().result()))
+                                .isNotEmpty();
+                    }
+                });
     }
 
     private static DesignComparison comparison(Scenario scenario, List<Fit> fits) {
@@ -142,7 +156,8 @@ class SettingLimitsTest {
                 if (cause instanceof BudgetSpent) {
                     unfinished.add(each);
                 } else {
-                    errors.add(each + ": " + cause + " at " + Arrays.stream(cause.getStackTrace()).limit(4).toList());
+                    errors.add(each + ": " + cause + " at "
+                            + Arrays.stream(cause.getStackTrace()).limit(4).toList());
                 }
             }
         }
@@ -152,7 +167,9 @@ class SettingLimitsTest {
 
     /** Leaves out the shortest periods, with which no long run ends within its budget. */
     private static List<LimitCase> forLongRuns(Predicate<LimitCase> always, int stride) {
-        return sample(always, stride).stream().filter(each -> !List.of("100us", "1ms").contains(each.value)).toList();
+        return sample(always, stride).stream()
+                .filter(each -> !List.of("100us", "1ms").contains(each.value))
+                .toList();
     }
 
     /** Returns the cases that are always wanted, and one in {@code stride} of the others. */
@@ -164,7 +181,9 @@ class SettingLimitsTest {
                 systems(setting.id()).forEach(system -> cases.add(new LimitCase(setting.id(), value, system)));
             }
         }
-        return cases.stream().filter(each -> random.nextInt(stride) == 0 || always.test(each)).toList();
+        return cases.stream()
+                .filter(each -> random.nextInt(stride) == 0 || always.test(each))
+                .toList();
     }
 
     /** Returns the keywords of a setting, zero, and the least and the greatest other value that it accepts. */
@@ -184,8 +203,11 @@ class SettingLimitsTest {
             case CHOICE -> List.of();
         };
         // A planted bug is meant to break an invariant.
-        Set<String> values = new LinkedHashSet<>(setting.id().equals("faults.planted-bug") ? List.of() : setting.words());
-        List<String> accepted = ascending.stream().filter(each -> setting.problem(each).isEmpty()).toList();
+        Set<String> values =
+                new LinkedHashSet<>(setting.id().equals("faults.planted-bug") ? List.of() : setting.words());
+        List<String> accepted = ascending.stream()
+                .filter(each -> setting.problem(each).isEmpty())
+                .toList();
         if (setting.kind() != Kind.CHOICE) {
             values.addAll(accepted.subList(0, accepted.get(0).equals(ascending.get(0)) ? 2 : 1));
             values.add(accepted.get(accepted.size() - 1));
@@ -198,26 +220,45 @@ class SettingLimitsTest {
         String regions = "topology.regions=[us-east-1, us-east-2]";
         String global = "topology.architecture=aurora-global";
         String own = "topology.architecture=self-managed";
-        String regionLoss = "faults=[{at: 5s, for: 150s, region-outage: us-east-1}, {at: 10s, failover: {to: us-east-2}}]";
+        String regionLoss =
+                "faults=[{at: 5s, for: 150s, region-outage: us-east-1}, {at: 10s, failover: {to: us-east-2}}]";
         String restore = "faults=[{at: 5s, bad-write: {}}, {at: 6s, restore: {decision-time: 1s}}]";
-        List<String> dsql = List.of("topology.architecture=dsql-multi-region", regions, "duration=8s", "adjudicator.promise-interval=50ms",
-                "workload.app.arrivals=5/s", "faults=[{at: 2s, for: 4s, region-outage: us-east-2}]");
+        List<String> dsql = List.of(
+                "topology.architecture=dsql-multi-region",
+                regions,
+                "duration=8s",
+                "adjudicator.promise-interval=50ms",
+                "workload.app.arrivals=5/s",
+                "faults=[{at: 2s, for: 4s, region-outage: us-east-2}]");
         return switch (id.substring(0, id.indexOf('.'))) {
             case "assess", "measure", "engine", "connections", "risk" -> List.of(List.of());
-            case "aurora" -> List.of(List.of(), List.of("faults=[{at: 5s, " + (id.contains("upgrade") ? "upgrade: major" : "blue-green: {}") + "}]"));
+            case "aurora" ->
+                List.of(
+                        List.of(),
+                        List.of("faults=[{at: 5s, " + (id.contains("upgrade") ? "upgrade: major" : "blue-green: {}")
+                                + "}]"));
             case "aurora-global" -> List.of(List.of(global, regions, regionLoss, "duration=200s"));
             case "compare" -> List.of(List.of(global, regions, "faults=[{at: 5s, region-outage: us-east-1}]"));
-            case "self-managed" -> List.of(
-                    List.of(own, "self-managed.standby=sync", "self-managed.failover=automatic"),
-                    List.of(own, "compare.decision-time=1s"));
+            case "self-managed" ->
+                List.of(
+                        List.of(own, "self-managed.standby=sync", "self-managed.failover=automatic"),
+                        List.of(own, "compare.decision-time=1s"));
             case "active-active-lww" -> List.of(List.of("topology.architecture=active-active-lww", regions));
             case "backup" -> List.of(List.of(regions, "backup.copy-to=us-east-2", restore));
-            case "application", "routing", "route53", "monitoring" -> List.of(List.of(global, regions, regionLoss, "duration=200s",
-                    "workload.app.application={standby: us-east-2, switch: operator}",
-                    "monitoring=[{region: us-east-2, watches: us-east-1, action: {take-out: us-east-1}}]",
-                    "monitoring.every=1m", "monitoring.period=1m"));
+            case "application", "routing", "route53", "monitoring" ->
+                List.of(List.of(
+                        global,
+                        regions,
+                        regionLoss,
+                        "duration=200s",
+                        "workload.app.application={standby: us-east-2, switch: operator}",
+                        "monitoring=[{region: us-east-2, watches: us-east-1, action: {take-out: us-east-1}}]",
+                        "monitoring.every=1m",
+                        "monitoring.period=1m"));
             case "cache" -> List.of(List.of("cache={primary: us-east-1}"));
-            case "lifecycle" -> List.of(Stream.concat(dsql.stream(), Stream.of("operations=[{at: 1s, create: us-east-1}]")).toList());
+            case "lifecycle" ->
+                List.of(Stream.concat(dsql.stream(), Stream.of("operations=[{at: 1s, create: us-east-1}]"))
+                        .toList());
             case "network", "cost" -> List.of(List.of(), dsql);
             default -> List.of(dsql);
         };

@@ -1,19 +1,19 @@
 package dsqlsim.answers;
 
-import java.util.List;
-import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.assess.internal.Assessments;
-import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.report.PassStatus;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dsqlsim.answers.UserSystem.FAULT_AT;
 import static dsqlsim.answers.UserSystem.HOME;
 import static dsqlsim.answers.UserSystem.OTHER;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.Assessments;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.PassStatus;
+import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A standard row of {@code assess} speaks for every failure of its kind. It cannot pass an objective that one of them always misses in {@code run}. */
 @Tag("slow")
@@ -30,7 +30,11 @@ class StandardRowsTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         String region = system.twoRegions ? system.choices.any(HOME, OTHER) : HOME;
-        check(system, "instance", system.faults().servers().stream().map(each -> "crash: {role: " + each + ", region: " + region + ", pick: 0}"));
+        check(
+                system,
+                "instance",
+                system.faults().servers().stream()
+                        .map(each -> "crash: {role: " + each + ", region: " + region + ", pick: 0}"));
         check(system, "zone", Stream.of("a", "b", "c").map(each -> "zone-outage: " + region + each));
     }
 
@@ -42,8 +46,12 @@ class StandardRowsTest implements AnswerProperty {
             double least = UserSystem.DURATION - FAULT_AT;
             for (int seed = 1; seed <= SEEDS && least > longest; seed++) {
                 // Chance decides whether a share near the tolerated 1 % is an outage.
-List<RecoveryTime> clear = new LoggedRun(text, "seed=" + seed).result.faults().get(0).rto().stream().filter(time -> time.downtime() != null && time.downtime().unserved() > 0.05).toList();
-least = Math.min(least, LoggedRun.rto(clear));
+                List<RecoveryTime> clear = new LoggedRun(text, "seed=" + seed)
+                        .result.faults().get(0).rto().stream()
+                                .filter(time -> time.downtime() != null
+                                        && time.downtime().unserved() > 0.05)
+                                .toList();
+                least = Math.min(least, LoggedRun.rto(clear));
             }
             if (least > longest) {
                 worst = each;
@@ -51,8 +59,10 @@ least = Math.min(least, LoggedRun.rto(clear));
             }
         }
         if (worst != null) {
-            assertThat(Assessments.statusOfRow(system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"), row))
-                    .as("%s, although %s takes %s s", row, worst, longest).isNotEqualTo(PassStatus.PASS);
+            assertThat(Assessments.statusOfRow(
+                            system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"), row))
+                    .as("%s, although %s takes %s s", row, worst, longest)
+                    .isNotEqualTo(PassStatus.PASS);
         }
     }
 }

@@ -37,7 +37,9 @@ class StatedFactsTest implements AnswerProperty {
     @Test
     @Tag("campaign")
     void holdsWithAStandbyApplication() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(2, 16, 100), Map.of("architecture", "aurora-global", "application", "standby", "users", "home")));
+        checkAll(UserSystem.sequence(
+                Campaign.size(2, 16, 100),
+                Map.of("architecture", "aurora-global", "application", "standby", "users", "home")));
     }
 
     @Override
@@ -56,37 +58,74 @@ class StatedFactsTest implements AnswerProperty {
             String name = fit.architecture().name();
             for (Scenario run : runs) {
                 Settings settings = run.settings();
-                assertThat(settings.text(own ? "self-managed.data-size" : "backup.data-size")).as("data size on %s", name).isEqualTo(gigabytes + "GB");
-                assertThat(settings.nanos(own ? "self-managed.backup-every" : "backup.every")).as("backups on %s", name).isEqualTo(hours * 3_600 * SECOND);
-                assertThat(own || settings.nanos("compare.decision-time") == seconds * SECOND).as("operator on %s", name).isTrue();
-                assertThat(hasPointInTime(run) || !hasPointInTime(scenario)).as("point-in-time recovery on %s", name).isTrue();
+                assertThat(settings.text(own ? "self-managed.data-size" : "backup.data-size"))
+                        .as("data size on %s", name)
+                        .isEqualTo(gigabytes + "GB");
+                assertThat(settings.nanos(own ? "self-managed.backup-every" : "backup.every"))
+                        .as("backups on %s", name)
+                        .isEqualTo(hours * 3_600 * SECOND);
+                assertThat(own || settings.nanos("compare.decision-time") == seconds * SECOND)
+                        .as("operator on %s", name)
+                        .isTrue();
+                assertThat(hasPointInTime(run) || !hasPointInTime(scenario))
+                        .as("point-in-time recovery on %s", name)
+                        .isTrue();
             }
             if (own != scenario.topology().design().selfOperated()) {
-                assertThat(String.join(" ", fit.changes())).contains(gigabytes + "GB", hours + "h", "repoint", "restore-bandwidth");
+                assertThat(String.join(" ", fit.changes()))
+                        .contains(gigabytes + "GB", hours + "h", "repoint", "restore-bandwidth");
             }
         }
 
-        Map<String, String> stated = Map.of("data size", gigabytes + "GB", "operator's time", seconds + " s", "time to switch traffic", seconds + " s",
-                "backup plan", "", "DNS TTL", "10 s", "health check interval", "10 s", "health probe", "");
+        Map<String, String> stated = Map.of(
+                "data size",
+                gigabytes + "GB",
+                "operator's time",
+                seconds + " s",
+                "time to switch traffic",
+                seconds + " s",
+                "backup plan",
+                "",
+                "DNS TTL",
+                "10 s",
+                "health check interval",
+                "10 s",
+                "health probe",
+                "");
         for (Fit fit : List.of(fits.get(0), fits.get(choices.between(1, fits.size() - 1)))) {
             for (DecidingFact fact : AssessedFacts.listed(scenario, fit.architecture(), "zone", "region", "mistake")) {
-                assertThat(!stated.containsKey(fact.name()) || (fact.stated() && fact.value().contains(stated.get(fact.name()))))
+                assertThat(!stated.containsKey(fact.name())
+                                || (fact.stated() && fact.value().contains(stated.get(fact.name()))))
                         .as("%s on %s", fact, fit.architecture().name())
                         .isTrue();
             }
         }
-        RunResult run = Experiment.run(scenario.lasting(SECOND + scenario.warmupNanos()), scenario.topology().design(), 1, Options.STANDARD);
-        assertThat(run.assumptions().stream().map(AssumptionUse::id).filter(List.of("monitoring.reaction", "monitoring.notification")::contains)).isEmpty();
+        RunResult run = Experiment.run(
+                scenario.lasting(SECOND + scenario.warmupNanos()),
+                scenario.topology().design(),
+                1,
+                Options.STANDARD);
+        assertThat(run.assumptions().stream()
+                        .map(AssumptionUse::id)
+                        .filter(List.of("monitoring.reaction", "monitoring.notification")::contains))
+                .isEmpty();
     }
 
     /** States each fact in one of the ways that the language has. */
-    private static Scenario stating(UserSystem system, FeatureChoices choices, int gigabytes, int hours, int seconds) throws InvalidScenario {
+    private static Scenario stating(UserSystem system, FeatureChoices choices, int gigabytes, int hours, int seconds)
+            throws InvalidScenario {
         boolean own = system.architecture.equals("self-managed");
         YamlMap file = Document.editable(system.withoutFaults());
         YamlMap settings = file.map("settings");
-        List.of("backup.data-size", "self-managed.data-size", "self-managed.detect", "self-managed.decide", own ? "backup.repoint" : "self-managed.repoint")
+        List.of(
+                        "backup.data-size",
+                        "self-managed.data-size",
+                        "self-managed.detect",
+                        "self-managed.decide",
+                        own ? "backup.repoint" : "self-managed.repoint")
                 .forEach(settings::remove);
-        settings.put(own ? choices.any("self-managed.data-size", "backup.data-size") : "backup.data-size", gigabytes + "GB");
+        settings.put(
+                own ? choices.any("self-managed.data-size", "backup.data-size") : "backup.data-size", gigabytes + "GB");
         settings.put(own ? choices.any("self-managed.backup-every", "backup.every") : "backup.every", hours + "h");
         settings.put(own ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth", "400MB");
         if (own && choices.between(0, 1) == 0) {
@@ -100,11 +139,13 @@ class StatedFactsTest implements AnswerProperty {
         List<String> overrides = new ArrayList<>();
         if (system.choices.get("application").equals("standby")) {
             YamlMap workload = file.list("workload").maps().get(0);
-            YamlMap application = workload.map("application").put("switch", "operator").put("decision-time", seconds + "s");
+            YamlMap application =
+                    workload.map("application").put("switch", "operator").put("decision-time", seconds + "s");
             if (choices.between(0, 1) == 0) {
                 application.remove("decision-time");
-                overrides.add("monitoring=[{region: %s, watches: %s, every: 1m, alarm: {period: 1m, breaching: 1 of 1}, notification: 1s, action: {take-out: %<s}, reaction: %ds}]"
-                        .formatted(application.text("standby"), workload.text("region"), seconds));
+                overrides.add(
+                        "monitoring=[{region: %s, watches: %s, every: 1m, alarm: {period: 1m, breaching: 1 of 1}, notification: 1s, action: {take-out: %<s}, reaction: %ds}]"
+                                .formatted(application.text("standby"), workload.text("region"), seconds));
             }
         }
         return ScenarioReader.read("system.yaml", file.toString(), overrides);
@@ -114,6 +155,7 @@ class StatedFactsTest implements AnswerProperty {
         Architecture architecture = scenario.topology().design();
         return architecture.selfOperated()
                 ? !scenario.settings().text("self-managed.log-every").equals("never")
-                : architecture.family() == Architecture.Family.AURORA || scenario.settings().on("backup.point-in-time");
+                : architecture.family() == Architecture.Family.AURORA
+                        || scenario.settings().on("backup.point-in-time");
     }
 }

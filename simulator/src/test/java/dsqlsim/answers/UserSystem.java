@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * A generated system as a user would describe it: an architecture, a light load, and a fault. Recovery procedures take seconds, so that
  * they complete within a short run.
@@ -41,9 +42,16 @@ public final class UserSystem {
     public UserSystem(long seed, Map<String, String> fixed) {
         this.seed = seed;
         choices = new FeatureChoices(seed, fixed);
-        architecture = choices.feature("architecture", "dsql-single-region", "dsql-multi-region", "aurora-multi-az",
-                "aurora-global", "self-managed", "active-active-lww");
-        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww").contains(architecture);
+        architecture = choices.feature(
+                "architecture",
+                "dsql-single-region",
+                "dsql-multi-region",
+                "aurora-multi-az",
+                "aurora-global",
+                "self-managed",
+                "active-active-lww");
+        twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww")
+                .contains(architecture);
         withoutFaults = """
                 dsqlsim: 1
                 duration: %ds
@@ -55,10 +63,19 @@ public final class UserSystem {
                   %s}
                 tables: {orders: {key: [1..2000]}, audit: {}}
                 workload:
-                %s""".formatted(DURATION, choices.any("0s", "1s", "8s"), seed,
-                architecture.equals("active-active-lww") ? "snapshot" : choices.any("snapshot", "snapshot", "snapshot", "serializable"),
-                architecture, twoRegions ? HOME + ", " + OTHER : HOME, choices.any("1", "2"), QUICK_RECOVERY, design() + choices.any("", ", application.keep-alive: 10s"),
-                new UserWorkloads(choices, architecture, twoRegions).text());
+                %s""".formatted(
+                        DURATION,
+                        choices.any("0s", "1s", "8s"),
+                        seed,
+                        architecture.equals("active-active-lww")
+                                ? "snapshot"
+                                : choices.any("snapshot", "snapshot", "snapshot", "serializable"),
+                        architecture,
+                        twoRegions ? HOME + ", " + OTHER : HOME,
+                        choices.any("1", "2"),
+                        QUICK_RECOVERY,
+                        design() + choices.any("", ", application.keep-alive: 10s"),
+                        new UserWorkloads(choices, architecture, twoRegions).text());
         fault = faults().featured();
     }
 
@@ -69,7 +86,9 @@ public final class UserSystem {
     public static List<UserSystem> sequence(int count, Map<String, String> fixed) {
         String only = System.getProperty("dsqlsim.answers.only");
         if (only != null) {
-            return Stream.of(only.split(",", -1)).map(each -> new UserSystem(Long.parseLong(each), fixed)).toList();
+            return Stream.of(only.split(",", -1))
+                    .map(each -> new UserSystem(Long.parseLong(each), fixed))
+                    .toList();
         }
         long next = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
         Set<String> covered = new HashSet<>(); // Looked up, never iterated.
@@ -79,7 +98,9 @@ public final class UserSystem {
             long most = -1;
             for (int i = 0; i < (systems.size() < PAIRWISE ? CANDIDATES : 1); i++) {
                 UserSystem candidate = new UserSystem(next++, fixed);
-                long added = candidate.choices.pairs().stream().filter(each -> !covered.contains(each)).count();
+                long added = candidate.choices.pairs().stream()
+                        .filter(each -> !covered.contains(each))
+                        .count();
                 if (added > most) {
                     best = candidate;
                     most = added;
@@ -97,7 +118,8 @@ public final class UserSystem {
 
     /** Returns an {@code objectives} section with the same limits for every type of disruption. */
     public static String objectives(String limits) {
-        return "objectives: {application: %s, infrastructure: %<s, zone: %<s, region: %<s}\n".formatted("{" + limits + "}");
+        return "objectives: {application: %s, infrastructure: %<s, zone: %<s, region: %<s}\n"
+                .formatted("{" + limits + "}");
     }
 
     public String withoutFaults() {
@@ -114,11 +136,21 @@ public final class UserSystem {
         List<String> objectives = new ArrayList<>();
         for (String type : List.of("application", "infrastructure", "zone", "region")) {
             if (choices.between(0, 2) > 0) {
-                objectives.add(type + ": {" + choices.any("rto: 2s, rpo: 0s", "rto: 20s, rpo: 0s", "rto: 1h, rpo: 48h", "rto: 25s", "rpo: 5s") + "}");
+                objectives.add(type + ": {"
+                        + choices.any(
+                                "rto: 2s, rpo: 0s", "rto: 20s, rpo: 0s", "rto: 1h, rpo: 48h", "rto: 25s", "rpo: 5s")
+                        + "}");
             }
         }
         return (objectives.isEmpty() ? "" : "objectives: {" + String.join(", ", objectives) + "}\n")
-                + choices.any("", "", "", "", "expect: [rto < 15s]\n", "expect: [lost == 0]\n", "expect: [availability > 90%]\n")
+                + choices.any(
+                        "",
+                        "",
+                        "",
+                        "",
+                        "expect: [rto < 15s]\n",
+                        "expect: [lost == 0]\n",
+                        "expect: [availability > 90%]\n")
                 + choices.any("", "", "", "", "repeat: 2\n");
     }
 
@@ -132,17 +164,31 @@ public final class UserSystem {
             String standby = choices.feature("standby", "none", "async", "sync");
             return "self-managed.data-size: 1MB, self-managed.standby: " + standby
                     + choices.any("", ", self-managed.standbys: 2") + choices.any("", ", self-managed.sync-strict: off")
-                    + choices.sometimes("self-managed.timer-limits: off", "self-managed.sender-timeout: 10s", "self-managed.follow-time: 1s")
-                    + (standby.equals("none") ? "" : choices.any("", ", self-managed.failover: automatic",
-                            ", self-managed.failover: automatic, self-managed.proxy: off"));
+                    + choices.sometimes(
+                            "self-managed.timer-limits: off",
+                            "self-managed.sender-timeout: 10s",
+                            "self-managed.follow-time: 1s")
+                    + (standby.equals("none")
+                            ? ""
+                            : choices.any(
+                                    "",
+                                    ", self-managed.failover: automatic",
+                                    ", self-managed.failover: automatic, self-managed.proxy: off"));
         }
         String settings = "backup.data-size: 1MB";
         if (architecture.startsWith("aurora")) {
-            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy") + choices.sometimes("aurora.readers: 0", "aurora.readers: 2", "aurora.standby-reads: off", "engine.connect-cpu: 20ms");
+            settings += ", aurora.driver: " + choices.feature("driver", "dns", "wrapper", "proxy")
+                    + choices.sometimes(
+                            "aurora.readers: 0",
+                            "aurora.readers: 2",
+                            "aurora.standby-reads: off",
+                            "engine.connect-cpu: 20ms");
         }
         if (architecture.equals("aurora-global")) {
             settings += ", aurora-global.write-forwarding: " + choices.feature("forwarding", "off", "session");
-            settings += choices.get("forwarding").equals("off") ? "" : choices.sometimes("aurora-global.endpoint: regional");
+            settings += choices.get("forwarding").equals("off")
+                    ? ""
+                    : choices.sometimes("aurora-global.endpoint: regional");
         }
         if (architecture.equals("active-active-lww")) {
             settings += ", active-active-lww.write-quorum: " + choices.any("1", "2");

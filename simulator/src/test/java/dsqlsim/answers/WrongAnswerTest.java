@@ -1,21 +1,21 @@
 package dsqlsim.answers;
 
-import org.junit.jupiter.api.DynamicTest;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.explore.SourcePatch;
 import dsqlsim.testing.FullOnly;
 import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import dsqlsim.explore.SourcePatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import java.net.URLClassLoader;
-import static org.assertj.core.api.Assertions.assertThat;
-import dsqlsim.testing.Campaign;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Mutation tests of the answers. The named property must find each mutant in {@code wrong-answers}, on generated systems. */
 @Tag("slow")
@@ -31,10 +31,14 @@ public class WrongAnswerTest {
                 .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
                     List<String> lines = lines(file);
                     try (URLClassLoader loader = patch(lines).load(folder.resolve(file.getFileName()))) {
-                        long seed = (long) loader.loadClass(getClass().getName()).getMethod("find", String.class).invoke(null, lines.get(0));
-                        assertThat(seed).as("the system on which %s fails", lines.get(0)).isNotNegative();
+                        long seed = (long) loader.loadClass(getClass().getName())
+                                .getMethod("find", String.class)
+                                .invoke(null, lines.get(0));
+                        assertThat(seed)
+                                .as("the system on which %s fails", lines.get(0))
+                                .isNotNegative();
                         System.out.println(file.getFileName() + " was found on system " + seed);
-// The mutant must be the reason.
+                        // The mutant must be the reason.
                         property(lines.get(0)).check(new UserSystem(seed, Map.of()));
                     }
                 }));
@@ -43,7 +47,8 @@ public class WrongAnswerTest {
     @Test
     void eachFitsTheSource(@TempDir Path folder) throws IOException {
         for (Path file : mutants()) {
-            assertThat(patch(lines(file)).write(Files.createDirectory(folder.resolve(file.getFileName())))).isNotEmpty();
+            assertThat(patch(lines(file)).write(Files.createDirectory(folder.resolve(file.getFileName()))))
+                    .isNotEmpty();
         }
     }
 
@@ -60,7 +65,10 @@ public class WrongAnswerTest {
     }
 
     private static AnswerProperty property(String name) throws ReflectiveOperationException {
-        return Class.forName("dsqlsim.answers." + name).asSubclass(AnswerProperty.class).getDeclaredConstructor().newInstance();
+        return Class.forName("dsqlsim.answers." + name)
+                .asSubclass(AnswerProperty.class)
+                .getDeclaredConstructor()
+                .newInstance();
     }
 
     private static List<Path> mutants() throws IOException {
@@ -71,7 +79,9 @@ public class WrongAnswerTest {
 
     /** A file has comments, the class of the property, and a patch. */
     private static List<String> lines(Path file) throws IOException {
-        return Files.readAllLines(file).stream().filter(each -> !each.startsWith("#")).toList();
+        return Files.readAllLines(file).stream()
+                .filter(each -> !each.startsWith("#"))
+                .toList();
     }
 
     private static SourcePatch patch(List<String> lines) {

@@ -92,7 +92,9 @@ class AssessmentDrillsTest {
 
     private static AssessmentResult measured(String lease, boolean onSchedule, CommitAudit audit, String... more)
             throws InvalidScenario {
-        return drills().addTo(assessed(PATRONI), Map.of("instance", new RowMeasurement(drilled(lease, onSchedule, audit, more), "")))
+        return drills().addTo(
+                        assessed(PATRONI),
+                        Map.of("instance", new RowMeasurement(drilled(lease, onSchedule, audit, more), "")))
                 .result();
     }
 
@@ -203,11 +205,7 @@ class AssessmentDrillsTest {
         readsBack(folder, aurora, "aurora-multi-az", "failover: {to: us-east-1}");
         readsBack(folder, aurora, "aurora-multi-az", "crash: {role: writer, region: us-east-1}");
         // The filter names the zone. FIS cannot stop a zone's storage.
-        assertThat(imported(
-                        folder,
-                        aurora,
-                        "aurora-multi-az",
-                        "zone-outage: us-east-1a"))
+        assertThat(imported(folder, aurora, "aurora-multi-az", "zone-outage: us-east-1a"))
                 .contains("failover: {to: us-east-1}", "partition: {isolate: [us-east-1a], clients: only}");
     }
 

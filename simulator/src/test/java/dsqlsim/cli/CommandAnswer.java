@@ -1,16 +1,16 @@
 package dsqlsim.cli;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import dsqlsim.report.PassStatus;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import java.util.stream.Stream;
-import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.PassStatus;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The outputs of a command for a scenario. Only {@code run} has a JUnit file. */
 public record CommandAnswer(int status, String text, String junit) {
@@ -23,7 +23,8 @@ public record CommandAnswer(int status, String text, String junit) {
             arguments.addAll(List.of(options));
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            int status = Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
+            int status = Main.commandLine(new PrintWriter(out), new PrintWriter(err))
+                    .execute(arguments.toArray(String[]::new));
             assertThat(status).as("%s: %s", command, err).isIn(0, 1, 3);
             return new CommandAnswer(status, out.toString(), Files.readString(junit));
         } finally {
@@ -33,6 +34,9 @@ public record CommandAnswer(int status, String text, String junit) {
     }
 
     public PassStatus badge() {
-        return Stream.of(PassStatus.values()).filter(each -> text.startsWith(each.label())).findFirst().orElseThrow(() -> new AssertionError(text));
+        return Stream.of(PassStatus.values())
+                .filter(each -> text.startsWith(each.label()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text));
     }
 }

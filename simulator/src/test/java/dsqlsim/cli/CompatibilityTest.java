@@ -289,7 +289,8 @@ class CompatibilityTest {
     void aFinishedAssessmentGetsNoNewRiskAndOutlivesItsBundledScenario() throws IOException {
         Release copy = new Release("0433ecb0", Files.createDirectories(latest.file("changed")));
         String out = " --out changed/" + copy + "/assess-finished";
-        assertThat(words(latest.run("assess " + copy.file("assess.yaml") + out + " --risk"))).contains("--risk cannot add");
+        assertThat(words(latest.run("assess " + copy.file("assess.yaml") + out + " --risk")))
+                .contains("--risk cannot add");
         assertThat(words(latest.run("assess shop" + out))).contains("its scenario text differs");
         Path finished = copy.file("assess-finished/runs/finished.json");
         Files.writeString(finished, Files.readString(finished).replace("assess assess.yaml", "assess shop"));

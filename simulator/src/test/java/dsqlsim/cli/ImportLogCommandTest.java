@@ -213,13 +213,15 @@ class ImportLogCommandTest {
                 -- +goose Down
                 drop table run;
                 """);
-        Path second = write("2_search.sql", "create index on run using btree (rate); create index on run using gin (tags)");
+        Path second =
+                write("2_search.sql", "create index on run using btree (rate); create index on run using gin (tags)");
         assertThat(run("import", "log", "--schema", first, second)).isZero();
         String byGlob = printed.toString();
         assertThat(run("import", "log", "--schema", folder)).isZero();
         assertThat(printed.toString())
                 .isEqualTo(byGlob)
-                .containsSubsequence("key-types", "2 tables: run, task", "index-methods", "search service", "Mechanical")
+                .containsSubsequence(
+                        "key-types", "2 tables: run, task", "index-methods", "search service", "Mechanical")
                 .contains("synchronous-index (2), serial (1), index-methods (1)", "numeric(18,6)", "run.rate")
                 .containsPattern("release notes up to 20\\d\\d-")
                 .doesNotContain("Remove USING");
@@ -227,9 +229,11 @@ class ImportLogCommandTest {
 
     @Test
     void theWorstWritingTransactionLeadsWhatUsersSee() {
-        assertThat(run("import", "log", LOG, "--schema", SCHEMA, "--no-simulation", "--save", folder.resolve("a.yaml"))).isZero();
+        assertThat(run("import", "log", LOG, "--schema", SCHEMA, "--no-simulation", "--save", folder.resolve("a.yaml")))
+                .isZero();
         assertThat(printed.toString())
-                .containsPattern("What users will see\\s+The worst writing transaction is update-product-purchase: [1-9]")
+                .containsPattern(
+                        "What users will see\\s+The worst writing transaction is update-product-purchase: [1-9]")
                 .contains("1 read-only type");
     }
 }

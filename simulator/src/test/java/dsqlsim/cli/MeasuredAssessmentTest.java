@@ -73,7 +73,8 @@ class MeasuredAssessmentTest {
     }
 
     private static int assess(String... options) {
-        return run(Stream.concat(Stream.of("assess", folder + "/orders.yaml", "--out", folder + "/o"), Stream.of(options)));
+        return run(Stream.concat(
+                Stream.of("assess", folder + "/orders.yaml", "--out", folder + "/o"), Stream.of(options)));
     }
 
     private static DrillFacts facts(double delay, double scale, long writes) {
@@ -115,7 +116,8 @@ class MeasuredAssessmentTest {
                 Verdict plain = excess > 0 ? Verdict.MISSED : Verdict.MET;
                 Verdict expected = Math.abs(excess) < 2 * delay ? Verdict.UNKNOWN : plain;
                 assertThat(database.judge(objective, null, null).verdict()).isEqualTo(expected);
-                assertThat(service.judge(objective, null, null).rtoVerdict()).isEqualTo(Judge.worst(expected, Verdict.UNKNOWN));
+                assertThat(service.judge(objective, null, null).rtoVerdict())
+                        .isEqualTo(Judge.worst(expected, Verdict.UNKNOWN));
                 assertThat(service.judge(objective, null, null).rpoVerdict()).isEqualTo(Verdict.UNKNOWN);
             }
         }
@@ -139,7 +141,9 @@ class MeasuredAssessmentTest {
                 .findFirst()
                 .orElseThrow()
                 .target();
-        assertThat(assess(zone(80, 0).replace("zone=", "zone:" + target + "="))).as(printed).isOne();
+        assertThat(assess(zone(80, 0).replace("zone=", "zone:" + target + "=")))
+                .as(printed)
+                .isOne();
         assertThat(assess(zone(40, 0))).isOne();
         assertThat(assess(zone(40, 0).replace("zone=", "zone:" + target + "="))).isZero();
         Files.writeString(folder.resolve("o/drills/measurements.json"), "[{}]");
@@ -152,21 +156,33 @@ class MeasuredAssessmentTest {
         assess(zone(80, 0), "--json", file);
         forgetMeasurements();
         assess("--baseline", file, "--owner", "Payments");
-        assertThat(printed).contains("earlier FAIL was measured", "--baseline " + file + " --owner Payments").doesNotContain("was FAIL");
+        assertThat(printed)
+                .contains("earlier FAIL was measured", "--baseline " + file + " --owner Payments")
+                .doesNotContain("was FAIL");
         assertThat(run(Stream.of("diff", file, file))).isEqualTo(2);
         assertThat(printed).contains("assess --baseline");
-        assertThat(run(Stream.of("assess", folder + "/orders.yaml", "--baseline", folder + "/o", "--html", folder + "/o/assessment.json"))).isEqualTo(2);
+        assertThat(run(Stream.of(
+                        "assess",
+                        folder + "/orders.yaml",
+                        "--baseline",
+                        folder + "/o",
+                        "--html",
+                        folder + "/o/assessment.json")))
+                .isEqualTo(2);
         assertThat(printed).contains("would be overwritten");
     }
 
     @Test
     void aDrillOfSomethingElseIsRefusedOrMarked() throws Exception {
         DrillFacts light = facts(0, 0.01, 100);
-        assertThat(assess(measured("zone", drill(ORDERS.replace("orders", "wiki"), "zone", 40, light)))).isEqualTo(2);
+        assertThat(assess(measured("zone", drill(ORDERS.replace("orders", "wiki"), "zone", 40, light))))
+                .isEqualTo(2);
         assertThat(printed).contains("found one of wiki");
-        assertThat(assess(measured("zone", drill(ORDERS, "infrastructure", 40, light)))).isEqualTo(2);
+        assertThat(assess(measured("zone", drill(ORDERS, "infrastructure", 40, light))))
+                .isEqualTo(2);
         assertThat(printed).contains("--fault-type zone");
-        assertThat(assess(measured("zone", drill(ORDERS.replace("2s", "3s"), "zone", 40, light)))).isZero();
+        assertThat(assess(measured("zone", drill(ORDERS.replace("2s", "3s"), "zone", 40, light))))
+                .isZero();
         assertThat(printed).containsPattern("ran at 1\\S* % of the load").contains("settings may differ");
     }
 
@@ -174,7 +190,9 @@ class MeasuredAssessmentTest {
     void thePredictionIsThatOfTheDrilledTarget() throws Exception {
         RunResult drill = drill(ORDERS, "infrastructure", 6, facts(0, 1, 100));
         assess(measured("restart", drill));
-        assertThat(printed).contains("No objective for restart", "target 'planned failover'").doesNotContain("does not describe", "settings may differ");
+        assertThat(printed)
+                .contains("No objective for restart", "target 'planned failover'")
+                .doesNotContain("does not describe", "settings may differ");
         assess(measured("restart:writer restarted", drill));
         assertThat(printed).contains("target 'writer restarted'");
         assertThat(assess(measured("restart:nothing", drill))).isEqualTo(2);
@@ -187,7 +205,8 @@ class MeasuredAssessmentTest {
             JsonNode template = JsonKeys.read(each.toPath());
             tags.add(template.findValue("resourceTags").fieldNames().next());
             assertThat(template.at("/stopConditions/0/source").asText()).isEqualTo("aws:cloudwatch:alarm");
-            assertThat(template.at("/targets/Subnets/filters/0/values").size()).isEqualTo(each.getName().endsWith("-zone.fis.json") ? 1 : 0);
+            assertThat(template.at("/targets/Subnets/filters/0/values").size())
+                    .isEqualTo(each.getName().endsWith("-zone.fis.json") ? 1 : 0);
         }
         assertThat(tags).contains("dsqlsim-drill-zone", "dsqlsim-drill-region").doesNotHaveDuplicates();
     }

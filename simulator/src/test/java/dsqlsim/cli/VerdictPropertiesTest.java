@@ -1,11 +1,10 @@
 package dsqlsim.cli;
 
-import java.util.Map;
-import dsqlsim.answers.UserSystem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.answers.UserSystem;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.FaultResult;
@@ -33,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 class VerdictPropertiesTest {
     private static final int SCENARIOS = Integer.getInteger("dsqlsim.scenarios", Campaign.size(24, 200, 2000));
-    
+
     private static final int COMPARE_EVERY = 5;
 
     /** Each of these scenarios takes three runs. */
@@ -55,7 +55,7 @@ class VerdictPropertiesTest {
 
     private static final Map<String, String> WRITES = Map.of("loop", "open", "mix", "writes", "pool", "default");
 
-@TempDir
+    @TempDir
     Path folder;
 
     private record CommandOutput(int status, String text) {
@@ -73,14 +73,17 @@ class VerdictPropertiesTest {
         Set<PassStatus> seen = EnumSet.noneOf(PassStatus.class);
         for (int seed : Campaign.seeds(SCENARIOS)) {
             UserSystem generated = new UserSystem(seed, Map.of());
-            String text = generated.withFault() + (seed % 2 == 0 ? "" : generated.faults().another("second", seed % 4 == 1 ? 35_000 : 117_000)) + generated.questions();
+            String text = generated.withFault()
+                    + (seed % 2 == 0 ? "" : generated.faults().another("second", seed % 4 == 1 ? 35_000 : 117_000))
+                    + generated.questions();
             Files.writeString(folder.resolve("generated.yaml"), text);
             seen.add(checkRun(text));
             if (seed % COMPARE_EVERY == 0) {
                 String other = generated.architecture.equals("aurora-multi-az") ? "self-managed" : "aurora-multi-az";
                 checkComparison(
                         text,
-                        List.of(other, generated.architecture + "," + other, other + "," + generated.architecture).get(seed % 3));
+                        List.of(other, generated.architecture + "," + other, other + "," + generated.architecture)
+                                .get(seed % 3));
             }
         }
         assertThat(seen).contains(PassStatus.PASS, PassStatus.FAIL);
@@ -105,7 +108,8 @@ class VerdictPropertiesTest {
                 .filter(Objects::nonNull)
                 .forEach(rows::add);
         result.expectations().forEach(each -> rows.add(PassStatus.of(each.verdict())));
-        if (output.status == 3 || output.text.contains("No objective covers")
+        if (output.status == 3
+                || output.text.contains("No objective covers")
                 || (badge == PassStatus.FAIL && output.text.contains("replications missed"))) {
             rows.add(PassStatus.FAIL);
         }
@@ -195,10 +199,19 @@ class VerdictPropertiesTest {
         for (int seed : Campaign.seeds(SCENARIOS)) {
             UserSystem generated = new UserSystem(seed, WRITES);
             String text = generated.withoutFaults() + RPO_ZERO + "faults:\n"
-                    + generated.faults().another("first", 15_000, "zone-outage", "region-outage", "region-outage", "partition", "crash");
+                    + generated
+                            .faults()
+                            .another(
+                                    "first",
+                                    15_000,
+                                    "zone-outage",
+                                    "region-outage",
+                                    "region-outage",
+                                    "partition",
+                                    "crash");
             // Long transactions overwrite each other in normal operation too.
-String brief = "workload.0.transactions={reads: 1, writes: 1}";
-RunResult quiet = run(text, brief, "duration=50s", "workload.0.arrivals=1/s");
+            String brief = "workload.0.transactions={reads: 1, writes: 1}";
+            RunResult quiet = run(text, brief, "duration=50s", "workload.0.arrivals=1/s");
             if (generated.architecture.startsWith("dsql") || generated.architecture.equals("aurora-multi-az")) {
                 assertThat(quiet.faults())
                         .as(text)
@@ -229,7 +242,8 @@ RunResult quiet = run(text, brief, "duration=50s", "workload.0.arrivals=1/s");
                 String faults = diskLoss
                         ? "{at: " + at + "s, disk: {role: database, lose: true}}"
                         : "{at: " + at + "s, drop-table: orders}, {at: " + (at + 1) + "s, restore: backup}";
-                text = generated.withoutFaults() + "faults: [" + faults + "]\nobjectives: {application: " + rpo + ", infrastructure: " + rpo + "}\n";
+                text = generated.withoutFaults() + "faults: [" + faults + "]\nobjectives: {application: " + rpo
+                        + ", infrastructure: " + rpo + "}\n";
                 FaultResult fault = run(
                                 text,
                                 "duration=80s",

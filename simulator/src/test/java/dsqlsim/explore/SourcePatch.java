@@ -1,19 +1,21 @@
 package dsqlsim.explore;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.io.StringWriter;
-import javax.tools.ToolProvider;
 import java.net.URL;
 import java.net.URLClassLoader;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.tools.ToolProvider;
+
 /**
  * The change that makes a mutant. A line "in package/Class" selects a source file, by default of DSQL. Lines after "-" must occur once in
  * it, and lines after "+" replace them.
@@ -29,50 +31,50 @@ public record SourcePatch(List<String> changes) {
         return new Patched(classes);
     }
 
-        /** The changed sources. */
-        public List<Path> write(Path folder) throws IOException {
-            List<Path> written = new ArrayList<>();
-            Path file = null;
-            for (int i = 0; i < changes.size(); ) {
-                if (changes.get(i).startsWith("in ")) {
-                    String type = changes.get(i++).substring(3) + ".java";
-                    Path source = type.contains("/") ? PACKAGES.resolve(type) : SOURCES.resolve(type);
-                    file = folder.resolve(source.getFileName());
-                    written.add(Files.copy(source, file));
-                }
-                List<String> old = marked("-", i);
-                List<String> now = marked("+", i + old.size());
-                i += old.size() + now.size();
-                Files.writeString(file, replaced(Files.readString(file), old, String.join("\n", now)));
+    /** The changed sources. */
+    public List<Path> write(Path folder) throws IOException {
+        List<Path> written = new ArrayList<>();
+        Path file = null;
+        for (int i = 0; i < changes.size(); ) {
+            if (changes.get(i).startsWith("in ")) {
+                String type = changes.get(i++).substring(3) + ".java";
+                Path source = type.contains("/") ? PACKAGES.resolve(type) : SOURCES.resolve(type);
+                file = folder.resolve(source.getFileName());
+                written.add(Files.copy(source, file));
             }
-            return written;
+            List<String> old = marked("-", i);
+            List<String> now = marked("+", i + old.size());
+            i += old.size() + now.size();
+            Files.writeString(file, replaced(Files.readString(file), old, String.join("\n", now)));
         }
+        return written;
+    }
 
-        private List<String> marked(String mark, int from) {
-            return changes.subList(from, changes.size()).stream()
-                    .takeWhile(line -> line.startsWith(mark))
-                    .map(line -> line.substring(1).strip())
-                    .toList();
-        }
+    private List<String> marked(String mark, int from) {
+        return changes.subList(from, changes.size()).stream()
+                .takeWhile(line -> line.startsWith(mark))
+                .map(line -> line.substring(1).strip())
+                .toList();
+    }
 
-        /** However the lines are indented; they must stand there once. */
-        private static String replaced(String source, List<String> old, String now) {
-            Matcher place = Pattern.compile(old.stream().map(Pattern::quote).collect(Collectors.joining("\\s*\n\\s*")))
-                    .matcher(source);
-            assertThat(place.results().count()).as(String.join("\n", old)).isEqualTo(1);
-            return place.replaceFirst(Matcher.quoteReplacement(now));
-        }
+    /** However the lines are indented; they must stand there once. */
+    private static String replaced(String source, List<String> old, String now) {
+        Matcher place = Pattern.compile(old.stream().map(Pattern::quote).collect(Collectors.joining("\\s*\n\\s*")))
+                .matcher(source);
+        assertThat(place.results().count()).as(String.join("\n", old)).isEqualTo(1);
+        return place.replaceFirst(Matcher.quoteReplacement(now));
+    }
 
-        private static void compile(List<Path> sources, Path classes) {
-            List<String> options = List.of("-proc:none", "-nowarn", "-d", classes.toString());
-            var compiler = ToolProvider.getSystemJavaCompiler();
-            StringWriter messages = new StringWriter();
-            var files = compiler.getStandardFileManager(null, null, null);
-            boolean compiled = compiler.getTask(
-                            messages, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
-                    .call();
-            assertThat(compiled).as(messages.toString()).isTrue();
-        }
+    private static void compile(List<Path> sources, Path classes) {
+        List<String> options = List.of("-proc:none", "-nowarn", "-d", classes.toString());
+        var compiler = ToolProvider.getSystemJavaCompiler();
+        StringWriter messages = new StringWriter();
+        var files = compiler.getStandardFileManager(null, null, null);
+        boolean compiled = compiler.getTask(
+                        messages, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
+                .call();
+        assertThat(compiled).as(messages.toString()).isTrue();
+    }
 
     /** The program once more, with some of its classes changed. */
     private static final class Patched extends URLClassLoader {
@@ -99,5 +101,4 @@ public record SourcePatch(List<String> changes) {
             }
         }
     }
-
 }

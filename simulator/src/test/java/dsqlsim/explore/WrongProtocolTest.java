@@ -4,23 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
-import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
-    
+
     private static final String WANTED = System.getProperty("dsqlsim.wrong", "sample");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     /** Each mutant needs a compilation and a cold class loader, so a normal build runs only these. */
@@ -122,7 +116,6 @@ public class WrongProtocolTest {
         private String head(int after) {
             return name + ": " + foundBy + ", " + after + (after == 1 ? " run\n" : " runs\n");
         }
-
     }
 
     /** The invariants that fail in a fixed scenario. Called in the changed program. */

@@ -1,12 +1,11 @@
 package dsqlsim.measure;
 
-import java.util.Objects;
-import dsqlsim.answers.UserSystem;
 import static dsqlsim.measure.OutageOracle.NEVER;
 import static dsqlsim.measure.Run.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dsqlsim.answers.UserSystem;
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.MeasurePlan.MeasuredWorkload;
 import dsqlsim.measure.OutageOracle.Op;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -52,9 +52,12 @@ class OutagePropertiesTest {
             "reroute", List.of(EventTypes.REROUTED));
 
     /** The oracle judges a single series of an open loop. */
-    private static final Map<String, String> ONE_SERIES = Map.of("loop", "open", "mix", "writes", "workloads", "one", "application", "external");
+    private static final Map<String, String> ONE_SERIES =
+            Map.of("loop", "open", "mix", "writes", "workloads", "one", "application", "external");
 
-    private static final String[] KINDS = {"zone-outage", "region-outage", "partition", "crash", "pause", "connection-failure"};
+    private static final String[] KINDS = {
+        "zone-outage", "region-outage", "partition", "crash", "pause", "connection-failure"
+    };
 
     private int outages;
     private int partial;
@@ -69,11 +72,18 @@ class OutagePropertiesTest {
             SplittableRandom random = new SplittableRandom(-seed);
             boolean strict = random.nextInt(4) > 0;
             boolean conflicts = system.architecture.startsWith("dsql") && random.nextInt(3) == 0;
-String fault = conflicts ? "  - {id: first, at: 20s, for: 40s, conflict: {share: " + random.nextInt(10, 85) + "%}}\n" : system.faults().another("first", (int) (FAULT / MS), KINDS);
-            String first = system.withoutFaults() + UserSystem.objectives("rto: " + random.nextInt(5, 31) + "s, rpo: 0s" + (strict ? ", within: 1s" : ""))
+            String fault = conflicts
+                    ? "  - {id: first, at: 20s, for: 40s, conflict: {share: " + random.nextInt(10, 85) + "%}}\n"
+                    : system.faults().another("first", (int) (FAULT / MS), KINDS);
+            String first = system.withoutFaults()
+                    + UserSystem.objectives(
+                            "rto: " + random.nextInt(5, 31) + "s, rpo: 0s" + (strict ? ", within: 1s" : ""))
                     + "faults:\n" + fault;
-            String text = first + (random.nextInt(4) == 0 ? "  - {id: second, at: " + random.nextInt(20, 40) + "s, for: 15s, load: {factor: x1}}\n"
-                    : system.faults().another("second", (int) (FAULT / MS) + random.nextInt(200, 30_000), KINDS));
+            String text = first
+                    + (random.nextInt(4) == 0
+                            ? "  - {id: second, at: " + random.nextInt(20, 40) + "s, for: 15s, load: {factor: x1}}\n"
+                            : system.faults()
+                                    .another("second", (int) (FAULT / MS) + random.nextInt(200, 30_000), KINDS));
             ObservedRun one = new ObservedRun(first, "duration=75s", "warmup=1s");
             ObservedRun both = new ObservedRun(text, "duration=75s", "warmup=1s");
             try {
@@ -250,7 +260,12 @@ String fault = conflicts ? "  - {id: first, at: 20s, for: 40s, conflict: {share:
         for (RecoveryTime time : run.trial.result().faults().get(0).workloadRto()) {
             if (time.downtime() != null) {
                 long from = (long) (time.from() * 1e9);
-                long to = time.recovered() ? from + (long) (Objects.requireNonNullElse(time.downtime().longest(), time.seconds()) * 1e9) : NEVER;
+                long to = time.recovered()
+                        ? from
+                                + (long) (Objects.requireNonNullElse(
+                                                time.downtime().longest(), time.seconds())
+                                        * 1e9)
+                        : NEVER;
                 assertThat(oracle.unservedShare(from - 1_000 * MS, to == NEVER ? to : to + 1))
                         .as("unserved share in %s", time)
                         .isGreaterThan(0.01);

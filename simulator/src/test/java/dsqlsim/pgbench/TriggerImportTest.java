@@ -39,7 +39,8 @@ class TriggerImportTest {
         SampleLog log = new SampleLog();
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
-            String sql = statements.replace("INSERT", INSERT).replace("COUNT", COUNT).replace("@", "" + i);
+            String sql =
+                    statements.replace("INSERT", INSERT).replace("COUNT", COUNT).replace("@", "" + i);
             log.begin();
             Splitter.on("; ").split(sql.replace("#", "" + random.nextInt(8))).forEach(log::run);
             log.pause(45).run("COMMIT");
@@ -70,10 +71,15 @@ class TriggerImportTest {
             after update of shop ROW | COUNT = 1 | update sale set note = 'a' where id = @ | select 1
             after update ROW when (old.shop is distinct from new.shop) | COUNT = 1 | update sale set note = 'a' where id = @ | select 1
             """)
-    void aSimpleTriggerAbortsLikeItsStatements(String firing, String body, String statement, String written) throws Exception {
+    void aSimpleTriggerAbortsLikeItsStatements(String firing, String body, String statement, String written)
+            throws Exception {
         LogImport log = imported(schema(firing, body), statement);
         MigrationReport found = log.report().dsql();
-        double expected = imported(TABLES, statement + "; " + written).report().dsql().withoutRetries().failedShare();
+        double expected = imported(TABLES, statement + "; " + written)
+                .report()
+                .dsql()
+                .withoutRetries()
+                .failedShare();
         assertThat(found.modelledShare()).as(log.report().warnings().toString()).isEqualTo(1);
         assertThat(found.schemaRefusals()).allMatch(each -> each.rule().equals("serial"));
         assertThat(found.withoutRetries().failedShare()).isBetween(0.85 * expected, 1.15 * expected);
@@ -114,9 +120,13 @@ class TriggerImportTest {
             """)
     void aTriggerFollowsItsOwnFunction(String migration, String conflicting) throws IOException {
         String changes = migration.replace("IDLE", "returns trigger language plpgsql as 'begin return new; end'");
-        MigrationReport found = imported(schema("after insert ROW", "COUNT = 1") + "; create schema b; " + changes, "INSERT").report().dsql();
+        MigrationReport found = imported(
+                        schema("after insert ROW", "COUNT = 1") + "; create schema b; " + changes, "INSERT")
+                .report()
+                .dsql();
         assertThat(found.modelledShare()).isEqualTo(1);
-        assertThat(found.aborts().get(0).tables().keySet()).containsExactlyElementsOf(Stream.ofNullable(conflicting).toList());
+        assertThat(found.aborts().get(0).tables().keySet())
+                .containsExactlyElementsOf(Stream.ofNullable(conflicting).toList());
     }
 
     @ParameterizedTest
@@ -128,21 +138,44 @@ class TriggerImportTest {
                 "create procedure watch(t text) language plpgsql as $$ begin WATCH end $$; do $$ begin call watch('sale'); end $$"
             })
     void aTriggerThatCodeMayCreateIsNotModelledIfItWrites(String code) throws IOException {
-        String creation = "; " + code.replace("WATCH", "execute format('create trigger u before insert on %I for each row execute function f()', t);");
-        assertThat(imported(schema("after delete ROW", "COUNT = 1") + creation, "INSERT").report().dsql().modelledShare()).isZero();
-        assertThat(imported(schema("after delete ROW", "new.note := 'a'") + creation, "INSERT").report().dsql().modelledShare()).isEqualTo(1);
+        String creation = "; "
+                + code.replace(
+                        "WATCH",
+                        "execute format('create trigger u before insert on %I for each row execute function f()', t);");
+        assertThat(imported(schema("after delete ROW", "COUNT = 1") + creation, "INSERT")
+                        .report()
+                        .dsql()
+                        .modelledShare())
+                .isZero();
+        assertThat(imported(schema("after delete ROW", "new.note := 'a'") + creation, "INSERT")
+                        .report()
+                        .dsql()
+                        .modelledShare())
+                .isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"perform pg_notify('sales', new.note)", "notify sales"})
     void aTriggerThatNotifiesIsAChangeOfDesign(String body) throws IOException {
-        assertThat(imported(schema("after insert ROW", body), "INSERT").report().dsql().schemaRefusals().get(0).rule()).isEqualTo("listen-notify");
+        assertThat(imported(schema("after insert ROW", body), "INSERT")
+                        .report()
+                        .dsql()
+                        .schemaRefusals()
+                        .get(0)
+                        .rule())
+                .isEqualTo("listen-notify");
     }
 
     @Test
     void aBatchWritesItsCounterOnceAndAnAuditRowForEachElement() throws IOException {
         String batch = "INSERT" + ", (1, 1)".repeat(1600);
-        assertThat(imported(schema("after insert ROW", "COUNT = 1"), batch).report().limits()).isEmpty();
-        assertThat(imported(schema("after insert ROW", "insert into audit (sale) values (new.id)"), batch).report().limits()).hasSize(1);
+        assertThat(imported(schema("after insert ROW", "COUNT = 1"), batch)
+                        .report()
+                        .limits())
+                .isEmpty();
+        assertThat(imported(schema("after insert ROW", "insert into audit (sale) values (new.id)"), batch)
+                        .report()
+                        .limits())
+                .hasSize(1);
     }
 }

@@ -270,7 +270,8 @@ class ApplicationTierTest {
             RunResult forAnHour = run(application, noDatabase, order, unchecked, "application.keep-alive=1h");
             assertThat(writes(forAnHour).recovered()).isFalse();
             assertThat(forAnHour.warnings()).anyMatch(each -> each.contains("application.keep-alive"));
-            assertThat(writes(run(application, "application.keep-alive=1h")).seconds()).isEqualTo(writes(run(application)).seconds());
+            assertThat(writes(run(application, "application.keep-alive=1h")).seconds())
+                    .isEqualTo(writes(run(application)).seconds());
         }
     }
 
@@ -278,11 +279,15 @@ class ApplicationTierTest {
     void aFaultCanStopTheApplicationAlone() throws InvalidScenario {
         String nodes = "{role: application, region: us-east-1}";
         for (String fault : List.of("crash: " + nodes, "pause: " + nodes, "partition: {isolate: [" + nodes + "]}")) {
-            String[] drill = {"duration=80s", "topology.regions=[us-east-1, us-east-2]", "faults=[{at: 20s, " + fault + "}]"};
+            String[] drill = {
+                "duration=80s", "topology.regions=[us-east-1, us-east-2]", "faults=[{at: 20s, " + fault + "}]"
+            };
             ServiceRecovery figures = figures(run("{standby: us-east-2}", drill));
             assertThat(figures.service()).as(fault).isBetween(15.0, 32.0);
             assertThat(figures.database()).as(fault).isZero();
-            assertThat(figures(run("{standby: none}", drill)).service()).as(fault).isNull();
+            assertThat(figures(run("{standby: none}", drill)).service())
+                    .as(fault)
+                    .isNull();
         }
     }
 
@@ -290,11 +295,13 @@ class ApplicationTierTest {
     void aScaleUpBeforeTheSwitchAddsToTheTtlButSparesAPlannedMove() throws InvalidScenario {
         String overlapping = "{standby: us-east-2, capacity: 25%, scale-up: 40s}";
         String first = overlapping.replace("}", ", scale-first: true}");
-        assertThat(writes(run(first)).seconds() - writes(run(overlapping)).seconds()).isCloseTo(10, within(3.0));
+        assertThat(writes(run(first)).seconds() - writes(run(overlapping)).seconds())
+                .isCloseTo(10, within(3.0));
         RunResult planned = run(first, "faults=[]", "operations=[{at: 20s, take-out: us-east-1}]");
         assertThat(Told.at(planned, "traffic-switched")).isEqualTo(70);
         assertThat(planned.metrics().get("availability")).isEqualTo(1);
-        assertThatThrownBy(() -> read("{standby: us-east-2, capacity: 0%, scale-first: true}")).hasMessageContaining("'scale-up'");
+        assertThatThrownBy(() -> read("{standby: us-east-2, capacity: 0%, scale-first: true}"))
+                .hasMessageContaining("'scale-up'");
     }
 
     @Test

@@ -219,7 +219,8 @@ class AutomaticFailoverTest {
         "'for: 60s, crash: {role: database}', on, 1, 60, 85",
         "'for: 60s, crash: {role: standby}', on, 1, 60, 85"
     })
-    void synchronousCommitsWaitUntilTheAgentHasAStandbyOrMayDoWithout(String fault, String strict, int standbys, double low, double high) {
+    void synchronousCommitsWaitUntilTheAgentHasAStandbyOrMayDoWithout(
+            String fault, String strict, int standbys, double low, double high) {
         String[] overrides = {
             "faults=[{id: f, at: 20s, " + fault + "}]",
             "self-managed.standby=sync",
@@ -237,7 +238,8 @@ class AutomaticFailoverTest {
         RunResult result = Told.run(CLUSTER, "self-managed.standby=sync");
         assertThat(result.events()).anyMatch(each -> each.type().equals("agent-promoted"));
         assertThat(VerdictCases.writes(result, "f").recovered()).isFalse();
-        assertThat(OutageCause.of(result, VerdictCases.writes(result, "f")).clause()).contains("synchronous standby");
+        assertThat(OutageCause.of(result, VerdictCases.writes(result, "f")).clause())
+                .contains("synchronous standby");
     }
 
     @Test

@@ -20,7 +20,8 @@ class ConnectionCostTest {
     /** About 800 connections wait for the paused server. They are 3.6 s of work for two processors, while more arrive. */
     @Test
     void aReconnectionStormLengthensAnOutage() {
-        assertThat(Told.rto(Told.run(PAUSE, "engine.connect-cpu=0ms"), "us-east-1", "write")).isBetween(8.0, 10.0);
+        assertThat(Told.rto(Told.run(PAUSE, "engine.connect-cpu=0ms"), "us-east-1", "write"))
+                .isBetween(8.0, 10.0);
         assertThat(Told.rto(Told.run(PAUSE), "us-east-1", "write")).isBetween(11.0, 18.0);
     }
 }

@@ -22,10 +22,12 @@ class DistantPeersTest {
     @ParameterizedTest
     @CsvSource({"1, 1, 'us-west-2, us-east-1'", "2, auto, 'us-east-1, us-west-2'", "3, 3, 'us-west-2, us-east-1'"})
     void commitsHaveOneModeInBothRegions(int seed, String shards, String regions) {
-        RunResult result = Told.run(CLUSTER, "seed=" + seed, "topology.shards=" + shards, "topology.regions=[" + regions + "]");
+        RunResult result =
+                Told.run(CLUSTER, "seed=" + seed, "topology.shards=" + shards, "topology.regions=[" + regions + "]");
         for (String workload : List.of("east", "west")) {
             var latency = Told.latency(result, workload, "commit");
-            assertThat(List.of(latency.mean(), latency.p50(), latency.p90())).allMatch(each -> each > 0.069 && each < 0.1);
+            assertThat(List.of(latency.mean(), latency.p50(), latency.p90()))
+                    .allMatch(each -> each > 0.069 && each < 0.1);
         }
     }
 

@@ -22,7 +22,14 @@ import java.util.List;
  * @param lossDoubt the reason why the data loss is only a lower bound; null if there is none
  */
 public record DrillReading(
-        double seconds, double error, double least, boolean recovered, String doubt, boolean applicationFails, double loss, String lossDoubt) {
+        double seconds,
+        double error,
+        double least,
+        boolean recovered,
+        String doubt,
+        boolean applicationFails,
+        double loss,
+        String lossDoubt) {
     public static final String DATABASE_ONLY =
             "the drill measured only the database: this type of fault also stops the application";
 
@@ -43,7 +50,10 @@ public record DrillReading(
         double error = error(facts, seconds);
         double least = Math.max(0, seconds - error);
         ObjectiveResult stored = fault.objective();
-        if (fault.rtoUnknown() != null && stored != null && stored.rto() != null && stored.rtoVerdict() == Verdict.UNKNOWN) {
+        if (fault.rtoUnknown() != null
+                && stored != null
+                && stored.rto() != null
+                && stored.rtoVerdict() == Verdict.UNKNOWN) {
             least = Math.min(least, stored.rto()); // The requests were too few to prove more.
         }
         String doubt = fault.findings().whyUnverified();
@@ -55,7 +65,14 @@ public record DrillReading(
         }
         double loss = fault.rpo().seconds() == null ? 0 : fault.rpo().seconds();
         return new DrillReading(
-                seconds, error, least, recovered, doubt, hosted && stopsApplications(fault.disruption()), loss, whyLossUnknown(facts));
+                seconds,
+                error,
+                least,
+                recovered,
+                doubt,
+                hosted && stopsApplications(fault.disruption()),
+                loss,
+                whyLossUnknown(facts));
     }
 
     /** Returns the error bound of a measured RTO. A drill that kept its schedule cannot have overlooked a whole outage. */
@@ -86,7 +103,8 @@ public record DrillReading(
     /** Judges the fault. The last two arguments are those of {@link Judge#objective}. */
     public ObjectiveResult judge(StatedObjective objective, Double within, Double served) {
         double most = isComplete() && !applicationFails ? seconds + error : Double.POSITIVE_INFINITY;
-        MeasuredRange rpo = isComplete() && lossDoubt == null ? MeasuredRange.exactly(loss) : MeasuredRange.atLeast(loss);
+        MeasuredRange rpo =
+                isComplete() && lossDoubt == null ? MeasuredRange.exactly(loss) : MeasuredRange.atLeast(loss);
         return Judge.objective(objective, within, served, new MeasuredRange(least, most), rpo);
     }
 

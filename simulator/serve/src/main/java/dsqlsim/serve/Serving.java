@@ -239,7 +239,8 @@ final class Serving {
             warn("listening on " + flags.listen
                     + " without authentication. Anyone who can reach it can run SQL and inject faults.");
         }
-        console.println(addresses.text() + DialectRules.bundled().dateNote() + "\n" + (command == null ? "Ready. Press Ctrl-C to stop." : "Ready."));
+        console.println(addresses.text() + DialectRules.bundled().dateNote() + "\n"
+                + (command == null ? "Ready. Press Ctrl-C to stop." : "Ready."));
     }
 
     private void report(JsonObject json) throws IOException {

@@ -271,7 +271,8 @@ class RealClientsTest {
 
     @Test
     void aStatementOutlivesARefusedCancelRequest() throws Exception {
-        try (Connection connection = connect("&sslNegotiation=direct&sslmode=verify-full&sslrootcert=" + server.certificate);
+        try (Connection connection =
+                        connect("&sslNegotiation=direct&sslmode=verify-full&sslrootcert=" + server.certificate);
                 Statement statement = connection.createStatement()) {
             statement.execute("select dsqlsim.enforce('cancel-requests', 'session')");
             statement.setQueryTimeout(1);

@@ -25,17 +25,27 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SchemaFindingsAgainstInitTest {
     private static final Pattern RULE = Pattern.compile("\\(rule ([a-z-]+)\\)");
-    private static final List<String> TYPES = List.of(("int|int8|smallint|uuid|text|bool|date|real|double precision|float(10)|numeric(9, 2)"
-                    + "|decimal|inet|macaddr|time|timestamp(3) with time zone|time(2) with time zone|interval day to second|bytea"
-                    + "|pg_catalog.bytea|jsonb|money|oid|name|bit varying(3)|tsvector|int4range|text[]|int array|char|character(4096)"
-                    + "|char(4097)|varchar|varchar(1984)|character varying(1993)|varchar(1997)|varchar(2000)|varchar(65536)|blob|nested|tags|code")
-            .split("\\|", -1));
-    private static final String DOMAINS = "create domain blob as bytea; create domain nested blob; create domain tags as text[];"
-            + " create domain code as varchar(3000);\n";
-    private static final List<String> KEYS = List.of("", "", ", primary key (a)", ", primary key (a, b)", ", unique (b) include (a)", ", unique (n) include (a) deferrable");
+    private static final List<String> TYPES =
+            List.of(("int|int8|smallint|uuid|text|bool|date|real|double precision|float(10)|numeric(9, 2)"
+                            + "|decimal|inet|macaddr|time|timestamp(3) with time zone|time(2) with time zone|interval day to second|bytea"
+                            + "|pg_catalog.bytea|jsonb|money|oid|name|bit varying(3)|tsvector|int4range|text[]|int array|char|character(4096)"
+                            + "|char(4097)|varchar|varchar(1984)|character varying(1993)|varchar(1997)|varchar(2000)|varchar(65536)|blob|nested|tags|code")
+                    .split("\\|", -1));
+    private static final String DOMAINS =
+            "create domain blob as bytea; create domain nested blob; create domain tags as text[];"
+                    + " create domain code as varchar(3000);\n";
+    private static final List<String> KEYS = List.of(
+            "",
+            "",
+            ", primary key (a)",
+            ", primary key (a, b)",
+            ", unique (b) include (a)",
+            ", unique (n) include (a) deferrable");
 
     private static String repeated(int count, String text) {
-        return IntStream.range(0, count).mapToObj(i -> text.replace("#", "" + i)).collect(Collectors.joining());
+        return IntStream.range(0, count)
+                .mapToObj(i -> text.replace("#", "" + i))
+                .collect(Collectors.joining());
     }
 
     /** Each count is at its limit or just beyond it. */
@@ -77,16 +87,25 @@ class SchemaFindingsAgainstInitTest {
         try (ScratchDatabase database = ScratchDatabase.create(SharedPostgres.fastestAddress());
                 SqlBackend cleaner = database.open(Map.of())) {
             for (int i = 0; i < count; i++) {
-                String schema = "create schema app; set search_path = app;\n" + DOMAINS + "create table t (n int not null, j jsonb, a "
+                String schema = "create schema app; set search_path = app;\n" + DOMAINS
+                        + "create table t (n int not null, j jsonb, a "
                         + any(random, TYPES) + ", b " + any(random, TYPES) + any(random, KEYS) + ");\n"
                         + changes(i / kinds % 2).get(i % kinds);
                 Campaign.running(schema);
                 Set<String> served = new TreeSet<>();
-                InitScript.run(database, "schema.sql", schema, SqlRules.bundled().withStrict(),
+                InitScript.run(
+                        database,
+                        "schema.sql",
+                        schema,
+                        SqlRules.bundled().withStrict(),
                         warning -> RULE.matcher(warning).results().forEach(each -> served.add(each.group(1))));
                 cleaner.script("drop schema if exists app" + repeated(10, ", s#") + " cascade");
                 Set<String> imported = new TreeSet<>();
-                new LogImport(List.of(new SqlFile("schema.sql", schema, 1)), null).report().dsql().schemaRefusals().forEach(each -> imported.add(each.rule()));
+                new LogImport(List.of(new SqlFile("schema.sql", schema, 1)), null)
+                        .report()
+                        .dsql()
+                        .schemaRefusals()
+                        .forEach(each -> imported.add(each.rule()));
                 if (schema.contains("drop b") && !served.contains("column-types")) {
                     imported.remove("column-types"); // Only the import sees a column that the same file drops.
                 }
@@ -95,10 +114,12 @@ class SchemaFindingsAgainstInitTest {
             }
         }
         // The others need a particular statement, or over 1,000 tables.
-        assertThat(seen).containsAll(SqlRules.bundled().all().stream()
-                .filter(rule -> rule.catalogCount() != null && !rule.fixed())
-                .map(SqlRule::id)
-                .filter(id -> !Set.of("drop-key", "sequence-cache-size", "relation-count").contains(id))
-                .toList());
+        assertThat(seen)
+                .containsAll(SqlRules.bundled().all().stream()
+                        .filter(rule -> rule.catalogCount() != null && !rule.fixed())
+                        .map(SqlRule::id)
+                        .filter(id -> !Set.of("drop-key", "sequence-cache-size", "relation-count")
+                                .contains(id))
+                        .toList());
     }
 }

@@ -309,7 +309,8 @@ class SqlRulesTest {
 
     @Test
     void aJobIdCannotComeFromASubquery() {
-        assertThat(client.sql("call sys.wait_for_job((select job_id from sys.jobs limit 1))")).isEqualTo("0A000");
+        assertThat(client.sql("call sys.wait_for_job((select job_id from sys.jobs limit 1))"))
+                .isEqualTo("0A000");
     }
 
     @Test
@@ -323,7 +324,8 @@ class SqlRulesTest {
         assertThat(own.sql("insert into watched values (1) returning id")).isEqualTo("1");
         own.run("drop trigger b on watched");
         own.run("create function veto() returns trigger language plpgsql as 'begin raise check_violation; end'");
-        own.run("create constraint trigger c after delete on watched initially deferred for each row execute function veto()");
+        own.run(
+                "create constraint trigger c after delete on watched initially deferred for each row execute function veto()");
         assertThat(own.exchange(PgMessage.of('Q', "delete from watched")))
                 .filteredOn(reply -> reply.type() == 'E')
                 .extracting(error -> error.field('W'))
@@ -335,11 +337,11 @@ class SqlRulesTest {
     void rulesWithOneSourceRefuseOnlyIfTheyAreEnforced() {
         VirtualClient strict = served.connect(0);
         assertThat(strict.session.cancelRefusal()).isEmpty();
-        strict.run("select dsqlsim.enforce('relation-size, return-types, custom-settings, cancel-requests', 'session')");
+        strict.run(
+                "select dsqlsim.enforce('relation-size, return-types, custom-settings, cancel-requests', 'session')");
         assertThat(strict.session.cancelRefusal().orElseThrow().state()).isEqualTo("0A000");
         for (String sql : List.of(
                 "set local \"App\".tenant = 7",
-                
                 "select pg_catalog.pg_total_relation_size('t')",
                 "create function span() returns int4range language sql as 'select int4range(1, 2)'",
                 "create function cost(n int) returns setof money language sql as 'select n::money'")) {

@@ -164,8 +164,10 @@ public final class ApplicationTier {
                                 each.spec.name()
                                         + ": the standby rejects the requests beyond its capacity, and never scales up. Set application.scale-up."));
         hosted().filter(each -> each.traffic != null && each.traffic.isDraining())
-                .forEach(each -> warnings.add(each.spec.name()
-                        + ": open connections still keep some users in the region that the traffic has left. Set application.keep-alive under 'settings'."));
+                .forEach(
+                        each -> warnings.add(
+                                each.spec.name()
+                                        + ": open connections still keep some users in the region that the traffic has left. Set application.keep-alive under 'settings'."));
         if (wasDisturbed()) {
             unstated.forEach(
                     each -> warnings.add(

@@ -37,7 +37,13 @@ final class HealthChecks {
     /** The last time at which an instance or the result of a probe changed. */
     private long changedAtNanos;
 
-    HealthChecks(World world, PendingSteps steps, Settings settings, Gateway database, int workload, List<RegionalFleet> fleets) {
+    HealthChecks(
+            World world,
+            PendingSteps steps,
+            Settings settings,
+            Gateway database,
+            int workload,
+            List<RegionalFleet> fleets) {
         this.steps = steps;
         this.world = world;
         this.workload = workload;

@@ -50,7 +50,13 @@ final class TrafficSwitch {
     /** The number of active faults that keep DNS answers stale. */
     private int staleFaults;
 
-    TrafficSwitch(World world, PendingSteps steps, List<RegionalFleet> fleets, long keepAliveNanos, HealthChecks checks, boolean hasOwnOrder) {
+    TrafficSwitch(
+            World world,
+            PendingSteps steps,
+            List<RegionalFleet> fleets,
+            long keepAliveNanos,
+            HealthChecks checks,
+            boolean hasOwnOrder) {
         this.world = world;
         this.steps = steps;
         this.fleets = fleets;
@@ -77,10 +83,12 @@ final class TrafficSwitch {
     /** Returns true if the connection of a user leads to the standby. A user reconnects for as long as the region does not answer. */
     boolean sendsToStandby(long userKey) {
         long cacheAge = ttlNanos == 0 ? 0 : Randomness.below(userKey, ttlNanos);
-        long connectedAt = world.now() - (keepAliveNanos == 0 ? 0 : Randomness.below(Randomness.key(userKey, 1), keepAliveNanos));
+        long connectedAt =
+                world.now() - (keepAliveNanos == 0 ? 0 : Randomness.below(Randomness.key(userKey, 1), keepAliveNanos));
         while (true) {
             boolean standby = namedStandbyAt(connectedAt - cacheAge);
-            long reconnectedAt = Math.min(world.now(), fleets.get(standby ? STANDBY : HOME).servingSinceNanos());
+            long reconnectedAt =
+                    Math.min(world.now(), fleets.get(standby ? STANDBY : HOME).servingSinceNanos());
             if (reconnectedAt <= connectedAt) {
                 return standby;
             }
@@ -108,7 +116,9 @@ final class TrafficSwitch {
 
     /** True while only open connections keep users in the former region. */
     boolean isDraining() {
-        return draining && fleets.get(namesStandby() ? HOME : STANDBY).servingSinceNanos() < changes.get(changes.size() - 1) + ttlNanos;
+        return draining
+                && fleets.get(namesStandby() ? HOME : STANDBY).servingSinceNanos()
+                        < changes.get(changes.size() - 1) + ttlNanos;
     }
 
     boolean hasSwitched() {

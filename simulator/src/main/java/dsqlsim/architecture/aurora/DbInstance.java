@@ -328,7 +328,9 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected boolean accepts() {
-        boolean ready = state == InstanceState.WRITER ? !isStopped() : state == InstanceState.READER && !boot.pending() && cluster.readersServe();
+        boolean ready = state == InstanceState.WRITER
+                ? !isStopped()
+                : state == InstanceState.READER && !boot.pending() && cluster.readersServe();
         return up() && ready && cluster.serves();
     }
 

@@ -199,6 +199,8 @@ final class Endpoints implements Directory {
     }
 
     private static boolean readable(AuroraCluster cluster, DbInstance each) {
-        return each.state() == DbInstance.InstanceState.READER && cluster.readersServe() && cluster.control.offers(each);
+        return each.state() == DbInstance.InstanceState.READER
+                && cluster.readersServe()
+                && cluster.control.offers(each);
     }
 }

@@ -89,7 +89,8 @@ final class Agents {
         loop.set(1 + (long) (Randomness.uniform(Randomness.key(world.seed(), "loop-phase")) * loopNanos));
         proxy = config.proxied ? new Proxy(desk, config, this::leads) : null;
         site.address.use(proxy);
-        synchronous = site.config.synchronous ? new SynchronousMode(site, desk, timers, each -> store.serves(each)) : null;
+        synchronous =
+                site.config.synchronous ? new SynchronousMode(site, desk, timers, each -> store.serves(each)) : null;
         watchStandby();
     }
 
@@ -114,7 +115,10 @@ final class Agents {
     }
 
     private boolean mayLead(Machine standby) {
-        return !suspended && standby.accepts() && store.serves(standby) && (synchronous == null || standby == synchronous.promotable());
+        return !suspended
+                && standby.accepts()
+                && store.serves(standby)
+                && (synchronous == null || standby == synchronous.promotable());
     }
 
     private boolean lags(Machine standby) {

@@ -135,7 +135,11 @@ final class Machine extends Instance {
         take(primary.timeline, primary.rows.copy(), primary.shownLsn, primary.shown);
         shownRows = primary.shownRows;
         state = MachineUse.STANDBY;
-        primary.shipping.to(this, primary.logged.stream().filter(each -> each.lsn <= primary.onDisk).toList());
+        primary.shipping.to(
+                this,
+                primary.logged.stream()
+                        .filter(each -> each.lsn <= primary.onDisk)
+                        .toList());
     }
 
     /** Has what a backup has, and is still nobody's primary. */
@@ -197,7 +201,11 @@ final class Machine extends Instance {
 
     /** Returns true if this database runs and exchanges messages with another machine. */
     boolean streamsFrom(Machine primary) {
-        return running && !paused() && now() >= connectsAtNanos && world.reachable(this, primary) && world.reachable(primary, this);
+        return running
+                && !paused()
+                && now() >= connectsAtNanos
+                && world.reachable(this, primary)
+                && world.reachable(primary, this);
     }
 
     boolean fenced() {

@@ -79,7 +79,11 @@ final class Repair {
         if (standbyReadyAt > desk.world().now() && config.strict) {
             deadline = Math.min(deadline, standbyReadyAt);
         }
-        if (standbyReadyAt <= desk.world().now() && config.strict && working() && site.standbys.isEmpty() && site.spare(desk) != null) {
+        if (standbyReadyAt <= desk.world().now()
+                && config.strict
+                && working()
+                && site.standbys.isEmpty()
+                && site.spare(desk) != null) {
             deadline = Math.min(deadline, check.dueNanos());
         }
         if (!working() || step == RepairStep.REPOINTING) {
@@ -90,7 +94,8 @@ final class Repair {
                 deadline = Math.min(deadline, stepEnds + config.copyNanos());
             }
         }
-        boolean connecting = site.standbys.stream().anyMatch(each -> each.connectsAtNanos > 0 && each.now() - each.connectsAtNanos < config.resend);
+        boolean connecting = site.standbys.stream()
+                .anyMatch(each -> each.connectsAtNanos > 0 && each.now() - each.connectsAtNanos < config.resend);
         if (connecting || (agents != null && agents.isActing())) {
             deadline = desk.world().now();
         }

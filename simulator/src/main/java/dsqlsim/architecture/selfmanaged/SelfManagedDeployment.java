@@ -105,7 +105,8 @@ final class SelfManagedDeployment implements Deployment, Survivors {
         LossCondition lostIf = running ? LossCondition.TAKEOVER : LossCondition.TAKEOVER_OR_STILL_DOWN;
         if (repair.standbyFit()) {
             long lagNanos = site.standbys.stream()
-                            .mapToLong(each -> world.nominalDelay(site.primary, each) + world.addedDelay(site.primary, each))
+                            .mapToLong(each ->
+                                    world.nominalDelay(site.primary, each) + world.addedDelay(site.primary, each))
                             .max()
                             .orElseThrow()
                     + config.persist.quantile(UnsafeCommits.LAG_QUANTILE);

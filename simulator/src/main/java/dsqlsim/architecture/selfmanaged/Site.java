@@ -146,7 +146,9 @@ final class Site {
 
         @Override
         public Instance forReading(Connection connection, ClientSite from) {
-            List<Machine> serving = site.standbys.stream().filter(each -> each.accepts() && each.up()).toList();
+            List<Machine> serving = site.standbys.stream()
+                    .filter(each -> each.accepts() && each.up())
+                    .toList();
             return serving.isEmpty() ? null : serving.get((int) Math.floorMod(connection.id, (long) serving.size()));
         }
     }

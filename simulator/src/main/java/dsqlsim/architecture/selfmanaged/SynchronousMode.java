@@ -62,7 +62,8 @@ final class SynchronousMode {
         int index = site.machines.indexOf(standby);
         return isHealthy(standby)
                 || (standby.now() - registeredAtNanos[index] < timers.leaseNanos()
-                        && standby.now() - streamedAtNanos[index] - timers.loopNanos() < site.config.agents.senderTimeout);
+                        && standby.now() - streamedAtNanos[index] - timers.loopNanos()
+                                < site.config.agents.senderTimeout);
     }
 
     /** Runs in each loop in which the primary serves and has renewed its lease. Returns true if the choice has changed. */

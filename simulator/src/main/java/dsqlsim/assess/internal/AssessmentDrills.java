@@ -46,14 +46,19 @@ public final class AssessmentDrills {
     }
 
     private Optional<FailureRow> row(String failure) {
-        return system.failures().stream().filter(each -> each.name().equals(failure)).findFirst();
+        return system.failures().stream()
+                .filter(each -> each.name().equals(failure))
+                .findFirst();
     }
 
     /** Returns the reason why a result is no measurement of a row, if there is one. */
     public Optional<String> refusal(String failure, RowMeasurement measurement) {
         FailureRow row = row(failure).orElse(null);
         if (row == null) {
-            return unknown("failure", failure, system.failures().stream().map(FailureRow::name).toList());
+            return unknown(
+                    "failure",
+                    failure,
+                    system.failures().stream().map(FailureRow::name).toList());
         }
         List<String> targets = row.targets().stream().map(FailureTarget::label).toList();
         if (!measurement.target.isEmpty() && !targets.contains(measurement.target)) {
@@ -63,19 +68,22 @@ public final class AssessmentDrills {
         if (measured.run().measured() == null) {
             return Optional.of("expected a result of 'drill', found a simulated one");
         }
-        String expected = request.scenario().name() + " on " + system.architecture().name();
+        String expected =
+                request.scenario().name() + " on " + system.architecture().name();
         String found = measured.scenario().name() + " on " + measured.run().architecture();
         if (!found.equals(expected)) {
             return Optional.of("expected a drill of " + expected + ", found one of " + found);
         }
         if (measured.faults().isEmpty()) {
-            return Optional.of("the drill saw no fault; cause it with --inject, so that a fault without an outage counts too");
+            return Optional.of(
+                    "the drill saw no fault; cause it with --inject, so that a fault without an outage counts too");
         }
         String type = row.disruption().label();
         return measured.faults().stream()
                 .filter(each -> !type.equals(each.disruption()))
                 .findFirst()
-                .map(each -> "expected a drill with --fault-type " + type + ", found the fault type " + each.disruption());
+                .map(each ->
+                        "expected a drill with --fault-type " + type + ", found the fault type " + each.disruption());
     }
 
     private static Optional<String> unknown(String kind, String name, List<String> known) {
@@ -112,7 +120,8 @@ public final class AssessmentDrills {
                 boolean comparable = current || !longest(drilled.result).applicationFails();
                 outcome = outcome(result, cell, predicted, comparable, drilled.result, notes);
             }
-            drills.add(new CellDrill(cell.failure(), method.text(cell.failure()), path, predicted.low(), predicted.high(), outcome));
+            drills.add(new CellDrill(
+                    cell.failure(), method.text(cell.failure()), path, predicted.low(), predicted.high(), outcome));
         }
         return new AssessmentFiles(result.withDrills(drills), templates);
     }
@@ -120,7 +129,8 @@ public final class AssessmentDrills {
     private List<DrillReading> readings(RunResult drilled) {
         boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
         return drilled.faults().stream()
-                .map(each -> DrillReading.of(each, drilled.run().measured(), drilled.run().simulated(), hosted))
+                .map(each -> DrillReading.of(
+                        each, drilled.run().measured(), drilled.run().simulated(), hosted))
                 .toList();
     }
 
@@ -152,7 +162,8 @@ public final class AssessmentDrills {
     }
 
     /** Returns the prediction for the named target. Without a name it is the first that agrees, and otherwise the worst. */
-    private DrillPrediction ofDrilledTarget(FailureRow row, DrillPrediction worst, RowMeasurement drilled, List<String> notes) {
+    private DrillPrediction ofDrilledTarget(
+            FailureRow row, DrillPrediction worst, RowMeasurement drilled, List<String> notes) {
         DrillReading reading = longest(drilled.result);
         List<FailureTarget> candidates = row.targets().stream()
                 .filter(each -> drilled.target.isEmpty() || each.label().equals(drilled.target))
@@ -176,13 +187,20 @@ public final class AssessmentDrills {
         if (row.targets().size() > 1) {
             boolean guessed = drilled.target.isEmpty() && !chosen.target().equals(worst.target());
             notes.add("The prediction is for the target '" + chosen.target() + "'."
-                    + (guessed ? " If you drilled another, name it: --measured '" + row.name() + ":TARGET=FILE'." : ""));
+                    + (guessed
+                            ? " If you drilled another, name it: --measured '" + row.name() + ":TARGET=FILE'."
+                            : ""));
         }
         return chosen;
     }
 
     private DrillOutcome outcome(
-            AssessmentResult result, MatrixCell cell, DrillPrediction predicted, boolean comparable, RunResult drilled, List<String> notes)
+            AssessmentResult result,
+            MatrixCell cell,
+            DrillPrediction predicted,
+            boolean comparable,
+            RunResult drilled,
+            List<String> notes)
             throws InvalidScenario {
         Optional<StatedObjective> objective = result.objectives().stream()
                 .filter(each -> each.disruption().equals(cell.disruption()))

@@ -117,7 +117,9 @@ public final class AssessmentFolder implements StudyStore {
         return folder.plan(AssessmentPlan.class)
                 .filter(kept -> !current.equals(kept.model))
                 .map(kept -> RunFolder.otherModel(kept.model, current)
-                        + (request.scenario().source().sha256().equals(kept.scenario) ? "" : ". The bundled scenario has changed too"));
+                        + (request.scenario().source().sha256().equals(kept.scenario)
+                                ? ""
+                                : ". The bundled scenario has changed too"));
     }
 
     /** Returns the content of a file in an assessment's folder; empty if it is missing or damaged. */

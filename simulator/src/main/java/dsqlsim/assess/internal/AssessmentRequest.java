@@ -53,7 +53,9 @@ public record AssessmentRequest(
                         + (reason == null ? "the scenario has settings that it cannot use" : reason));
             }
         }
-        return Stream.concat(Stream.of(own), alternatives.stream().map(each -> Refit.to(own, each).orElseThrow()))
+        return Stream.concat(
+                        Stream.of(own),
+                        alternatives.stream().map(each -> Refit.to(own, each).orElseThrow()))
                 .flatMap(system -> invalidRun(system).map(problem -> blame(system) + problem).stream())
                 .findFirst();
     }
@@ -61,7 +63,9 @@ public record AssessmentRequest(
     /** The standard failures take their times and sizes from settings. A fault has stricter rules than a setting. */
     private static Optional<String> invalidRun(SystemFile system) {
         try {
-            system.failures().forEach(row -> CellScenario.of(system, row, row.targets().get(0), 0).read());
+            system.failures()
+                    .forEach(row -> CellScenario.of(system, row, row.targets().get(0), 0)
+                            .read());
             return Optional.empty();
         } catch (IllegalStateException e) {
             if (e.getCause() instanceof InvalidScenario invalid) {
@@ -75,7 +79,8 @@ public record AssessmentRequest(
     private static String blame(SystemFile system) {
         String settings = system.settings().all().stream()
                 .filter(each -> each.overridden()
-                        && system.edited(file -> file.map("settings").remove(each.assumption().id()))
+                        && system.edited(file -> file.map("settings")
+                                        .remove(each.assumption().id()))
                                 .filter(without -> invalidRun(without).isEmpty())
                                 .isPresent())
                 .map(each -> each.assumption().id() + " = " + each.text())

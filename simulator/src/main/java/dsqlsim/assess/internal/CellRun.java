@@ -61,7 +61,8 @@ public record CellRun(
             RunResult result = Experiment.run(scaled, scenario.topology().design(), seed, options);
             return MeasurementReader.ofBaseline(result, tally.types());
         }
-        FailureRun run = new FailureRun(scenario, seed, FailureRun.checkedIfUnsafe(scenario).listening(listener))
+        FailureRun run = new FailureRun(
+                        scenario, seed, FailureRun.checkedIfUnsafe(scenario).listening(listener))
                 .on(model, fidelity)
                 .withTypesVerified(typesVerified);
         if (!twoFigures) {

@@ -1,10 +1,10 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.fault.Roles;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Load;
+import dsqlsim.fault.Roles;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.fault.Target;
 import dsqlsim.report.Figures;
@@ -41,7 +41,8 @@ record DrillMethod(String advice, List<FisStep> steps) {
                     + (fault.lasts() ? "" : " for " + length(fault)) + ", with a load generator beside the drill.");
         }
         if (fault.action().targets().stream().anyMatch(each -> Roles.APPLICATION.equals(each.role()))) {
-            return manual("Stop the application in that region, and time a probe of its public address. 'drill' measures only the database.");
+            return manual(
+                    "Stop the application in that region, and time a probe of its public address. 'drill' measures only the database.");
         }
         if (fault.action() instanceof SchemaChange) {
             return manual(
@@ -80,11 +81,11 @@ record DrillMethod(String advice, List<FisStep> steps) {
                     "percentage",
                     Long.toString(Math.max(1, Math.round(100 * failure.share()))));
             return fis(new FisStep(
-                    "aws:dsql:cluster-connection-failure",
-                    parameters,
-                    "Clusters",
-                    "aws:dsql:cluster",
-                    "the cluster in " + region))
+                            "aws:dsql:cluster-connection-failure",
+                            parameters,
+                            "Clusters",
+                            "aws:dsql:cluster",
+                            "the cluster in " + region))
                     .and("Drill with --schema, because DDL can abort other transactions.");
         }
         return manual(
@@ -108,7 +109,8 @@ record DrillMethod(String advice, List<FisStep> steps) {
         }
         if (fault.kind().equals("zone-outage")) {
             return fis(blocked(fault, "the database's subnets"), failover(home))
-                    .and("The writer must be in that zone. The drill omits the time in which Aurora detects the failure.");
+                    .and(
+                            "The writer must be in that zone. The drill omits the time in which Aurora detects the failure.");
         }
         if (fault.kind().equals("region-outage")) {
             return fis(blocked(fault, "the database's subnets"))
@@ -158,7 +160,8 @@ record DrillMethod(String advice, List<FisStep> steps) {
     private static FisStep blocked(Fault fault, String subnets) {
         Map<String, String> parameters = Map.of("duration", duration(fault, BLOCKED_MINUTES), "scope", "all");
         List<Target> places = fault.action().targets();
-        List<String> zones = places.stream().map(Target::zone).filter(Objects::nonNull).toList();
+        List<String> zones =
+                places.stream().map(Target::zone).filter(Objects::nonNull).toList();
         String where = zones.isEmpty() ? places.get(0).region() : String.join(" and ", zones);
         return new FisStep(BLOCK, parameters, "Subnets", "aws:ec2:subnet", subnets + " in " + where, zones);
     }
@@ -178,14 +181,20 @@ record DrillMethod(String advice, List<FisStep> steps) {
 
     /** An action of FIS, and the resources that it affects. {@code zones} is empty for all zones. */
     record FisStep(
-            String action, Map<String, String> parameters, String targetKey, String resourceType, String resource, List<String> zones) {
+            String action,
+            Map<String, String> parameters,
+            String targetKey,
+            String resourceType,
+            String resource,
+            List<String> zones) {
         FisStep(String action, Map<String, String> parameters, String targetKey, String resourceType, String resource) {
             this(action, parameters, targetKey, resourceType, resource, List.of());
         }
     }
 
     private static DrillMethod fis(FisStep... steps) {
-        return new DrillMethod(steps[0].action.equals(BLOCK) ? "Run the drill outside those subnets." : "", List.of(steps));
+        return new DrillMethod(
+                steps[0].action.equals(BLOCK) ? "Run the drill outside those subnets." : "", List.of(steps));
     }
 
     /** Each row has its own key, because a resource may take part in several drills and has only one value for a key. */
@@ -208,8 +217,13 @@ record DrillMethod(String advice, List<FisStep> steps) {
         Map<String, Object> targets = new TreeMap<>();
         Map<String, Object> actions = new TreeMap<>();
         for (FisStep step : steps) {
-            Map<String, Object> target = new TreeMap<>(
-                    Map.of("resourceType", step.resourceType, "resourceTags", Map.of(tag(row), "true"), "selectionMode", "ALL"));
+            Map<String, Object> target = new TreeMap<>(Map.of(
+                    "resourceType",
+                    step.resourceType,
+                    "resourceTags",
+                    Map.of(tag(row), "true"),
+                    "selectionMode",
+                    "ALL"));
             if (!step.zones.isEmpty()) {
                 target.put("filters", List.of(new TreeMap<>(Map.of("path", "AvailabilityZone", "values", step.zones))));
             }
@@ -228,7 +242,8 @@ record DrillMethod(String advice, List<FisStep> steps) {
         Map<String, Object> template = new LinkedHashMap<>();
         template.put("description", "Drill: " + actions(row));
         template.put("roleArn", "arn:aws:iam::ACCOUNT:role/ROLE");
-        template.put("stopConditions", List.of(new TreeMap<>(Map.of("source", "aws:cloudwatch:alarm", "value", alarm))));
+        template.put(
+                "stopConditions", List.of(new TreeMap<>(Map.of("source", "aws:cloudwatch:alarm", "value", alarm))));
         template.put("targets", targets);
         template.put("actions", actions);
         return ResultJson.text(template);

@@ -32,7 +32,8 @@ record DrillPrediction(String target, String text, Double low, Double high, Doub
     /** Simulates a target. With {@code databaseOnly}, no fault stops its clients, as in a drill. */
     static DrillPrediction simulated(SystemTarget given, boolean databaseOnly) {
         SystemTarget place = databaseOnly
-                ? given.edited(file -> makeClientsExternal(file, given.system())).orElse(given)
+                ? given.edited(file -> makeClientsExternal(file, given.system()))
+                        .orElse(given)
                 : given;
         Trials trials = new Trials(CellRun::simulate, Tasks.IN_TURN, () -> {});
         TargetTrial trial = trials.target(place.system(), place.row(), place.target());

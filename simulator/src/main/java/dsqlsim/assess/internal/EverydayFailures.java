@@ -165,7 +165,9 @@ final class EverydayFailures {
                 + (application.switchKind() == SwitchKind.OPERATOR
                         ? application.decision().quantile(0.99)
                         : 0)
-                + (application.switchKind() == SwitchKind.ACCELERATOR ? settings.distribution("application.health-check").quantile(0.99) : 0)
+                + (application.switchKind() == SwitchKind.ACCELERATOR
+                        ? settings.distribution("application.health-check").quantile(0.99)
+                        : 0)
                 + (application.scaleFirst() ? settings.nanos("routing.dns-ttl") : 0)
                 + Math.max(
                         application.switchKind() == SwitchKind.ACCELERATOR ? 0 : settings.nanos("routing.dns-ttl"),

@@ -57,7 +57,9 @@ record FailureTarget(
 
     /** Returns true if the failure keeps users from an application in a region. */
     boolean displaces(String region) {
-        return loses(region) || stopsApplication(region) || (fault.action() instanceof Partition cut && cut.other() == null && covers(region));
+        return loses(region)
+                || stopsApplication(region)
+                || (fault.action() instanceof Partition cut && cut.other() == null && covers(region));
     }
 
     private boolean stopsApplication(String region) {

@@ -26,9 +26,10 @@ final class FasterDns implements Remedy {
         }
         String keys = slow.stream().map(each -> each + ": 10s").collect(Collectors.joining(", "));
         return List.of(SystemChange.ofFile(
-                "Speed up DNS failover (" + keys + ")",
-                ChangeEffort.CONFIGURATION,
-                (file, changed) -> slow.forEach(each -> file.map("settings").put(each, "10s")))
+                        "Speed up DNS failover (" + keys + ")",
+                        ChangeEffort.CONFIGURATION,
+                        (file, changed) ->
+                                slow.forEach(each -> file.map("settings").put(each, "10s")))
                 .withCaveat("An alias record for a load balancer always has a TTL of 60 s."));
     }
 }

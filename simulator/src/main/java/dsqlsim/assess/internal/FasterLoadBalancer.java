@@ -28,8 +28,7 @@ final class FasterLoadBalancer implements Remedy {
         }
         // An outage has no phases if its run ended before a rare transaction type could confirm the recovery.
         boolean unconfirmed = symptom.effect().rto() == null;
-        return (unconfirmed || symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH))
-                        && isSlow(symptom.system())
+        return (unconfirmed || symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH)) && isSlow(symptom.system())
                 ? List.of(SystemChange.ofSetting(
                         "Let the load balancer check the application every 5 s",
                         ChangeEffort.CONFIGURATION,

@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.fault.Restore;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
@@ -8,6 +7,7 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.Restore;
 import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.scenario.Scenario;
@@ -96,7 +96,7 @@ final class FileTargets {
 
     private static RunStyle style(FileFault own, boolean answered) {
         if (own.isMistake() || own.fault().action() instanceof Restore) {
- return RunStyle.RESTORE;
+            return RunStyle.RESTORE;
         }
         if (own.fault().action() instanceof MaintenanceAction) {
             return RunStyle.MAINTENANCE;

@@ -105,8 +105,12 @@ final class MeasurementReader {
             String during = degradation != null || rto == 0 ? degradation : "down for " + Figures.duration(rto);
             rto = Math.min(rto, afterRepair());
             back = Math.min(back, rto);
-            degradation = during == null || (back > 0 && rto <= back) ? null
-                    : during + (rto == 0 ? ", only during the surge" : ", until " + Figures.duration(rto) + " after the surge");
+            degradation = during == null || (back > 0 && rto <= back)
+                    ? null
+                    : during
+                            + (rto == 0
+                                    ? ", only during the surge"
+                                    : ", until " + Figures.duration(rto) + " after the surge");
             parts = Map.of();
             // The run's objective includes the surge. An outage that began late must not use that time.
             if (rtoVerdict == Verdict.MET) {

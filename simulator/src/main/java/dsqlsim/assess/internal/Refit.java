@@ -127,7 +127,8 @@ final class Refit {
         if (architecture.family() != Family.DSQL) {
             removeResizes(file);
         }
-        ArchitectureChange.settings(system.scenario(), architecture).forEach((id, value) -> file.map("settings").put(id, value));
+        ArchitectureChange.settings(system.scenario(), architecture)
+                .forEach((id, value) -> file.map("settings").put(id, value));
         ArchitectureChange change = ArchitectureChange.of(system.scenario(), architecture);
         if (change.adapted() != null) {
             change.writeRouting(file);
@@ -160,7 +161,9 @@ final class Refit {
                 || !original.settings().text("backup.data-size").equals("auto")) {
             return Optional.of(moved);
         }
-        String size = toOwn ? Ledger.find(id).orElseThrow().low() : original.settings().text(id);
+        String size = toOwn
+                ? Ledger.find(id).orElseThrow().low()
+                : original.settings().text(id);
         return moved.edited(file -> file.map("settings").put(toOwn ? id : "backup.data-size", size));
     }
 }

@@ -14,13 +14,18 @@ final class ShorterKeepAlive implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         boolean applies = symptom.isRegional()
-                && (symptom.displaced().isEmpty() || symptom.trial().target().style() == FailureTarget.RunStyle.FAILBACK)
+                && (symptom.displaced().isEmpty()
+                        || symptom.trial().target().style() == FailureTarget.RunStyle.FAILBACK)
                 && (symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH) || symptom.isUnexplained())
-                && symptom.system().scenario().workloads().stream().anyMatch(each -> each.hosted() && each.application().standby() != null)
+                && symptom.system().scenario().workloads().stream()
+                        .anyMatch(each -> each.hosted() && each.application().standby() != null)
                 && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
         return applies
                 ? List.of(SystemChange.ofSetting(
-                        "Let the load balancer end the users' connections sooner", ChangeEffort.CONFIGURATION, ID, SECONDS + "s"))
+                        "Let the load balancer end the users' connections sooner",
+                        ChangeEffort.CONFIGURATION,
+                        ID,
+                        SECONDS + "s"))
                 : List.of();
     }
 }

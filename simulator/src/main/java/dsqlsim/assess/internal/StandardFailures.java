@@ -32,7 +32,8 @@ final class StandardFailures {
     private static final List<String> WRITER_ROLES = List.of("adjudicator-leader", "writer", "database", "replica");
 
     /** The other roles of single servers. Routers, control planes and backup stores are regional services. */
-    private static final List<String> OTHER_SERVERS = List.of("reader", "standby", "replica", "query-processor", "journal", "crossbar", "storage");
+    private static final List<String> OTHER_SERVERS =
+            List.of("reader", "standby", "replica", "query-processor", "journal", "crossbar", "storage");
 
     /** In a rolling restart, each node is down for this long, and the next follows after the same time. */
     private static final long RESTART_SECONDS = 2;
@@ -137,14 +138,24 @@ final class StandardFailures {
 
     /** Crashes one server of each kind. The writer comes first, and is shown if the others do no more harm. */
     private void addInstance() {
-        List<FailureTarget> targets = new ArrayList<>(system.is(Family.DSQL) ? shardLeaders(writerRole()) : List.of(
-                crash(writerRole(), new YamlMap().put("role", writerRole()).put("zone", places.zoneNames(home).get(0)))));
+        List<FailureTarget> targets = new ArrayList<>(
+                system.is(Family.DSQL)
+                        ? shardLeaders(writerRole())
+                        : List.of(crash(
+                                writerRole(),
+                                new YamlMap()
+                                        .put("role", writerRole())
+                                        .put("zone", places.zoneNames(home).get(0)))));
         for (String role : OTHER_SERVERS) {
-            
+
             for (String region : system.servingRegions()) {
                 if (hasServer(role, region)) {
-                    targets.add(crash(role.replace('-', ' ') + (region.equals(home) ? "" : " in " + region),
-                            new YamlMap().put("role", role).put("region", region).put("pick", 0)));
+                    targets.add(crash(
+                            role.replace('-', ' ') + (region.equals(home) ? "" : " in " + region),
+                            new YamlMap()
+                                    .put("role", role)
+                                    .put("region", region)
+                                    .put("pick", 0)));
                 }
             }
         }
@@ -152,14 +163,22 @@ final class StandardFailures {
     }
 
     /** Returns true if a region has a further server of a role, and requests can depend on it. */
-private boolean hasServer(String role, String region) {
-        return system.architecture().roles().contains(role) && switch (role) {
-            case "standby" -> !system.settings().text("self-managed.standby").equals("none");
-            case "reader" -> region.equals(home) ? system.settings().number("aurora.readers") > 0 : system.settings().text("aurora-global.headless").equals("off");
-            case "replica" -> !region.equals(home);
-            case "journal" -> true;
-            default -> system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region));
-        };
+    private boolean hasServer(String role, String region) {
+        return system.architecture().roles().contains(role)
+                && switch (role) {
+                    case "standby" ->
+                        !system.settings().text("self-managed.standby").equals("none");
+                    case "reader" ->
+                        region.equals(home)
+                                ? system.settings().number("aurora.readers") > 0
+                                : system.settings()
+                                        .text("aurora-global.headless")
+                                        .equals("off");
+                    case "replica" -> !region.equals(home);
+                    case "journal" -> true;
+                    default ->
+                        system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region));
+                };
     }
 
     private FailureTarget crash(String server, YamlMap selector) {
@@ -174,7 +193,7 @@ private boolean hasServer(String role, String region) {
                 : 1;
         List<FailureTarget> targets = new ArrayList<>();
         for (int shard = 0; shard < shards; shard++) {
-            
+
             String leader = shards == 1 ? "shard leader" : "leader of shard " + shard;
             targets.add(crash(leader, new YamlMap().put("role", role).put("shard", shard)));
         }
@@ -251,10 +270,16 @@ private boolean hasServer(String role, String region) {
         List<FailureTarget> targets = new ArrayList<>();
         for (String region : occupiedRegions()) {
             if (system.scenario().workloads().stream()
-                    .anyMatch(each -> each.hosted() && each.region().equals(region) && each.application().standby() != null)) {
-                YamlMap fault = writer.fault("app-outage", "crash", new YamlMap().put("role", Roles.APPLICATION).put("region", region));
+                    .anyMatch(each -> each.hosted()
+                            && each.region().equals(region)
+                            && each.application().standby() != null)) {
+                YamlMap fault = writer.fault(
+                        "app-outage",
+                        "crash",
+                        new YamlMap().put("role", Roles.APPLICATION).put("region", region));
                 // With regional endpoints, the standby cannot write until an operator has moved the database too.
-                boolean movesDatabase = system.is(Family.AURORA) && system.servingRegions().size() > 1
+                boolean movesDatabase = system.is(Family.AURORA)
+                        && system.servingRegions().size() > 1
                         && system.settings().text("aurora-global.endpoint").equals("regional");
                 Fault seen = writer.parsed(movesDatabase ? writer.fault("app-outage", "region-outage", region) : fault);
                 targets.add(writer.target("application in " + region + " stopped", fault, seen));

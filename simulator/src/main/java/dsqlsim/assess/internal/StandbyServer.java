@@ -24,9 +24,10 @@ final class StandbyServer implements Remedy {
         return switch (symptom.system().settings().text(ID)) {
             case "none" -> List.of(async, sync);
             case "async" -> symptom.losesData() ? List.of(sync) : List.of();
-            default -> !symptom.losesData() && (symptom.effect().rto() == null || symptom.spentOn(RecoveryPhase.SYNC_STANDBY))
-                    ? againstWaitingCommits(symptom.system().settings(), async)
-                    : List.of();
+            default ->
+                !symptom.losesData() && (symptom.effect().rto() == null || symptom.spentOn(RecoveryPhase.SYNC_STANDBY))
+                        ? againstWaitingCommits(symptom.system().settings(), async)
+                        : List.of();
         };
     }
 
@@ -37,10 +38,15 @@ final class StandbyServer implements Remedy {
             changes.add(SystemChange.ofSetting(
                     "Run a second standby in a third zone", ChangeEffort.CONFIGURATION, "self-managed.standbys", "2"));
         }
-        if (settings.on("self-managed.sync-strict") && settings.text("self-managed.failover").equals("automatic")) {
+        if (settings.on("self-managed.sync-strict")
+                && settings.text("self-managed.failover").equals("automatic")) {
             changes.add(SystemChange.ofSetting(
-                            "Let commits continue without a standby", ChangeEffort.CONFIGURATION, "self-managed.sync-strict", "off")
-                    .withCaveat("Until a standby is back, commits have one copy, and no automatic failover is possible."));
+                            "Let commits continue without a standby",
+                            ChangeEffort.CONFIGURATION,
+                            "self-managed.sync-strict",
+                            "off")
+                    .withCaveat(
+                            "Until a standby is back, commits have one copy, and no automatic failover is possible."));
         }
         changes.add(async);
         return changes;

@@ -32,7 +32,8 @@ final class SwitchFacts {
             return facts;
         }
         List<YamlMap> standbys = standbys(system.file());
-        boolean byDns = system.scenario().workloads().stream().anyMatch(each -> each.routing().by() == RoutingSpec.By.DNS);
+        boolean byDns = system.scenario().workloads().stream()
+                .anyMatch(each -> each.routing().by() == RoutingSpec.By.DNS);
         if (byDns || !standbys.isEmpty()) {
             facts.add(ofSetting(system, "health check interval", INTERVAL));
             facts.add(ofSetting(system, "health check threshold", "route53.failure-threshold"));
@@ -42,7 +43,7 @@ final class SwitchFacts {
         }
         if (!standbys.isEmpty()) {
             facts.add(ofSetting(system, "users' keep-alive", "application.keep-alive"));
-facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
+            facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
             facts.add(ofKey(standbys, "standby capacity", "capacity", "100%", "50%"));
         }
         return facts;
@@ -52,8 +53,15 @@ facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
     private static UserFact ofSetting(SystemFile system, String name, String id) {
         Settings settings = system.settings();
         String high = Ledger.find(id).orElseThrow().high();
-        OtherSetup slowest = new OtherSetup(words(settings.with(id, high), id), file -> file.map("settings").put(id, high));
-        return new UserFact(name, settings.overridden(id), words(settings, id), null, null, high.equals(settings.text(id)) ? null : slowest);
+        OtherSetup slowest = new OtherSetup(
+                words(settings.with(id, high), id), file -> file.map("settings").put(id, high));
+        return new UserFact(
+                name,
+                settings.overridden(id),
+                words(settings, id),
+                null,
+                null,
+                high.equals(settings.text(id)) ? null : slowest);
     }
 
     private static String words(Settings settings, String id) {
@@ -64,8 +72,11 @@ facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
 
     private static UserFact ofKey(List<YamlMap> standbys, String name, String key, String assumed, String other) {
         boolean stated = standbys.stream().allMatch(each -> each.has(key));
-        String value = stated ? standbys.stream().map(each -> each.text(key)).distinct().collect(Collectors.joining(", ")) : assumed;
-        OtherSetup setup = new OtherSetup("'" + key + ": " + other + "'",
+        String value = stated
+                ? standbys.stream().map(each -> each.text(key)).distinct().collect(Collectors.joining(", "))
+                : assumed;
+        OtherSetup setup = new OtherSetup(
+                "'" + key + ": " + other + "'",
                 file -> standbys(file).stream().filter(each -> !each.has(key)).forEach(each -> each.put(key, other)));
         return new UserFact(name, stated, value, null, null, setup);
     }
@@ -73,7 +84,8 @@ facts.add(ofKey(standbys, "health probe", "probe", "deep", "shallow"));
     /** Returns each {@code application} of a file that has a standby. */
     private static List<YamlMap> standbys(YamlMap file) {
         return SystemFile.maps(file, "workload").stream()
-                .filter(each -> each.get("application") instanceof YamlMap application && FasterTrafficSwitch.hasStandby(application))
+                .filter(each -> each.get("application") instanceof YamlMap application
+                        && FasterTrafficSwitch.hasStandby(application))
                 .map(each -> each.map("application"))
                 .toList();
     }

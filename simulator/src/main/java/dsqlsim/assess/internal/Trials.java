@@ -198,7 +198,9 @@ final class Trials {
                 .toList();
         RunFidelity fidelity = trial.measured().outage().dependsOnLoad() ? RunFidelity.SCALED : RunFidelity.LIGHT;
         return RangeStudy.of(
-                trial.target().style() == RunStyle.RESTORE ? scenario : OperatorPolicy.withoutFaults(scenario).answered(List.of()),
+                trial.target().style() == RunStyle.RESTORE
+                        ? scenario
+                        : OperatorPolicy.withoutFaults(scenario).answered(List.of()),
                 trial.measured().outage(),
                 seeds,
                 (variation, replication) -> varied(trial, variation, replication, fidelity));

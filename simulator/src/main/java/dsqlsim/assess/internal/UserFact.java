@@ -105,12 +105,20 @@ record UserFact(
         SystemFile system = trial.system();
         Settings settings = system.settings();
         Optional<Long> stated = OperatorPolicy.statedNanos(system.scenario(), mistake);
-        List<MonitorSpec> acting = system.scenario().around().monitors().stream().filter(each -> each.order() != null).toList();
+        List<MonitorSpec> acting = system.scenario().around().monitors().stream()
+                .filter(each -> each.order() != null)
+                .toList();
         String id = OperatorPolicy.DECISION_TIME;
         double seconds = OperatorPolicy.decisionNanos(system.scenario(), mistake) / 1e9;
         boolean isStated = stated.isPresent();
         if (!mistake && trial.measured().evidence().alarmed() && !acting.isEmpty()) {
-            return slowest(trial, "operator's time", acting.stream().map(each -> ReactionTime.of(system, each)).toList()).orElseThrow();
+            return slowest(
+                            trial,
+                            "operator's time",
+                            acting.stream()
+                                    .map(each -> ReactionTime.of(system, each))
+                                    .toList())
+                    .orElseThrow();
         }
         if (!mistake
                 && system.architecture().selfOperated()
@@ -128,7 +136,10 @@ record UserFact(
             }
         }
         // A stated response to an outage says nothing about the time to notice wrong data.
-        boolean apart = mistake && !isStated && (!acting.isEmpty() || OperatorPolicy.statedNanos(system.scenario(), false).isPresent());
+        boolean apart = mistake
+                && !isStated
+                && (!acting.isEmpty()
+                        || OperatorPolicy.statedNanos(system.scenario(), false).isPresent());
         return ofTime(
                 trial,
                 apart ? "time to order a restore" : "operator's time",
@@ -158,8 +169,12 @@ record UserFact(
                     .filter(each -> new Order(TAKE_OUT, Map.of(Order.REGION, region)).equals(each.order()))
                     .map(each -> ReactionTime.of(system, each))
                     .toList();
-            boolean stated = system.settings().overridden(REACTION) || written.get(i).map("application").has("decision-time");
-            times.addAll(monitored.isEmpty() ? List.of(new ReactionTime(application.decision().median() / 1e9, stated)) : monitored);
+            boolean stated = system.settings().overridden(REACTION)
+                    || written.get(i).map("application").has("decision-time");
+            times.addAll(
+                    monitored.isEmpty()
+                            ? List.of(new ReactionTime(application.decision().median() / 1e9, stated))
+                            : monitored);
         }
         return slowest(trial, "time to switch traffic", times);
     }
@@ -168,12 +183,20 @@ record UserFact(
     private static Optional<UserFact> slowest(TargetTrial trial, String name, List<ReactionTime> times) {
         return times.stream()
                 .min(Comparator.comparing(ReactionTime::stated).thenComparing(each -> -each.seconds))
-                .map(each -> ofTime(trial, name, each.stated, Figures.duration(each.seconds), REACTION, each.seconds, ObjectivePart.RTO));
+                .map(each -> ofTime(
+                        trial,
+                        name,
+                        each.stated,
+                        Figures.duration(each.seconds),
+                        REACTION,
+                        each.seconds,
+                        ObjectivePart.RTO));
     }
 
     static boolean statesReaction(SystemFile system, MonitorSpec monitor) {
         int index = system.scenario().around().monitors().indexOf(monitor);
-        return system.settings().overridden(REACTION) || SystemFile.maps(system.file(), "monitoring").get(index).has("reaction");
+        return system.settings().overridden(REACTION)
+                || SystemFile.maps(system.file(), "monitoring").get(index).has("reaction");
     }
 
     private static UserFact longTransaction(TargetTrial trial) {
@@ -223,7 +246,8 @@ record UserFact(
         String own = trial.system().architecture().selfOperated() ? "self-managed.data-size" : "backup.data-size";
         String group = own.substring(0, own.indexOf('.'));
         // The self-managed default applies only to the loss of a server.
-        boolean general = trial.target().style() == RunStyle.RESTORE || !settings.text("backup.data-size").equals("auto");
+        boolean general = trial.target().style() == RunStyle.RESTORE
+                || !settings.text("backup.data-size").equals("auto");
         String id = general && !settings.overridden(own) ? "backup.data-size" : own;
         boolean automatic = settings.text(id).equals("auto");
         String value = automatic ? "only the rows of the file's tables" : settings.text(id);

@@ -39,7 +39,8 @@ final class CarriedFacts {
             carry("data size", "backup.data-size", "self-managed.data-size");
             carry("backup interval", "backup.every", "self-managed.backup-every");
             operator();
-            // These pairs differ in meaning. For example, a self-managed database also repoints its clients after a failover.
+            // These pairs differ in meaning. For example, a self-managed database also repoints its clients after a
+            // failover.
             leave("backup.repoint", "self-managed.repoint");
             leave("backup.restore-bandwidth", "self-managed.restore-bandwidth");
             leave("backup.duration", "self-managed.backup-duration");
@@ -52,7 +53,8 @@ final class CarriedFacts {
         String source = to.selfOperated() ? managed : selfManaged;
         String target = to.selfOperated() ? selfManaged : managed;
         String value = stated.text(source);
-        if ((!stated.overridden(source) && !stated.overridden(managed)) || Ledger.problem(target, value).isPresent()) {
+        if ((!stated.overridden(source) && !stated.overridden(managed))
+                || Ledger.problem(target, value).isPresent()) {
             leave(managed, selfManaged);
         } else if (stated.overridden(target) && !stated.text(target).equals(value)) {
             sentences.add("has a " + fact + " of its own in the file (" + target + " = " + stated.text(target) + ")");
@@ -66,17 +68,21 @@ final class CarriedFacts {
         String source = to.selfOperated() ? managed : selfManaged;
         String target = to.selfOperated() ? selfManaged : managed;
         if (stated.overridden(source) && !stated.overridden(target)) {
-            sentences.add("uses " + target + " = " + stated.text(target) + ", because " + source + " does not apply to it");
+            sentences.add(
+                    "uses " + target + " = " + stated.text(target) + ", because " + source + " does not apply to it");
         }
     }
 
     /** A managed database has one setting for every decision, so it gets the slower of the operator's times. */
     private void operator() {
         String id = OperatorPolicy.DECISION_TIME;
-        OperatorPolicy.selfManagedNanos(scenario).filter(each -> !stated.overridden(id)).ifPresent(nanos -> {
-            settings.put(id, Durations.format((double) Math.max(nanos, OperatorPolicy.decisionNanos(scenario, true))));
-            sentences.add("has the same operator (" + id + " = " + settings.get(id) + ")");
-        });
+        OperatorPolicy.selfManagedNanos(scenario)
+                .filter(each -> !stated.overridden(id))
+                .ifPresent(nanos -> {
+                    settings.put(id, Durations.format((double)
+                            Math.max(nanos, OperatorPolicy.decisionNanos(scenario, true))));
+                    sentences.add("has the same operator (" + id + " = " + settings.get(id) + ")");
+                });
     }
 
     private void pointInTime() {
@@ -90,7 +96,9 @@ final class CarriedFacts {
             } else if (mistake) {
                 sentences.add("has point-in-time recovery, as the scenario's own architecture has");
             }
-        } else if (!had && to.family() == Family.AURORA && (stated.overridden(LOG_EVERY) || stated.overridden(POINT_IN_TIME))) {
+        } else if (!had
+                && to.family() == Family.AURORA
+                && (stated.overridden(LOG_EVERY) || stated.overridden(POINT_IN_TIME))) {
             sentences.add("always has point-in-time recovery");
         }
     }

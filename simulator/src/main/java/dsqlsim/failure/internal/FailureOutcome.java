@@ -112,7 +112,7 @@ public record FailureOutcome(
     public double downtimeAfter(double moment) {
         return last.trial().away().stream()
                 .mapToDouble(each -> Math.max(0, each.to() - Math.max(each.from(), moment)))
-.sum();
+                .sum();
     }
 
     /** Returns true if the database was restored from a backup that is older than the run. */

@@ -41,7 +41,9 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
         List<FileFault> causes = List.copyOf(all);
         for (int i = 0; i < faults.size(); i++) {
             Fault order = faults.get(i);
-            Optional<FileFault> cause = isOrder(order) ? cause(causes, order.atNanos(), order.action() instanceof Restore) : Optional.empty();
+            Optional<FileFault> cause = isOrder(order)
+                    ? cause(causes, order.atNanos(), order.action() instanceof Restore)
+                    : Optional.empty();
             if (cause.isPresent()) {
                 cause.get().responses.add(i);
             } else if (isOrder(order)) {

@@ -61,8 +61,11 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
     /** Returns the usual time of the operator of a self-managed database, if the scenario states any part of it. */
     static Optional<Long> selfManagedNanos(Scenario scenario) {
         Settings settings = scenario.settings();
-        return scenario.topology().design().selfOperated() && SELF_MANAGED_TIMES.stream().anyMatch(settings::overridden)
-                ? Optional.of(SELF_MANAGED_TIMES.stream().mapToLong(each -> settings.distribution(each).median()).sum())
+        return scenario.topology().design().selfOperated()
+                        && SELF_MANAGED_TIMES.stream().anyMatch(settings::overridden)
+                ? Optional.of(SELF_MANAGED_TIMES.stream()
+                        .mapToLong(each -> settings.distribution(each).median())
+                        .sum())
                 : Optional.empty();
     }
 
@@ -171,7 +174,8 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         String writer = home(scenario);
         for (Fault each : orders(scenario)) {
             String to = ((Operate) each.action()).to().region();
-            boolean elsewhere = scenario.topology().places().fullRegionNames().stream().anyMatch(region -> !region.equals(to) && strikes(scenario, region));
+            boolean elsewhere = scenario.topology().places().fullRegionNames().stream()
+                    .anyMatch(region -> !region.equals(to) && strikes(scenario, region));
             if (to.equals(writer) && (elsewhere || !each.kind().equals("failover"))) {
                 kept.remove(each);
             }

@@ -13,8 +13,13 @@ import java.util.function.IntFunction;
  * @param faultPeriods by fault, the nanoseconds between its occurrences, or 0 if it does not repeat
  */
 public record ScenarioTraits(
-        List<ClientTraits> clients, List<Integer> faultRegions, IntFunction<String> rowNames, boolean singleRegion, List<Long> faultPeriods) {
-    public static final ScenarioTraits UNKNOWN = new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false, List.of());
+        List<ClientTraits> clients,
+        List<Integer> faultRegions,
+        IntFunction<String> rowNames,
+        boolean singleRegion,
+        List<Long> faultPeriods) {
+    public static final ScenarioTraits UNKNOWN =
+            new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false, List.of());
 
     /**
      * The behaviour of a workload's clients.

@@ -44,7 +44,8 @@ public final class MigrationFolder {
             throw InitFile.refusal(folder, InitFile.CONVERT);
         }
         if (Files.exists(folder.resolve("sqitch.plan"))) {
-            throw InitFile.refusal(folder, "cannot order a Sqitch project. Name each deploy script in an option of its own");
+            throw InitFile.refusal(
+                    folder, "cannot order a Sqitch project. Name each deploy script in an option of its own");
         }
         List<Path> all = list();
         leaveOut(

@@ -110,7 +110,8 @@ public final class RangeStudy {
             coverParameters();
             nameSuspects(maxSuspects);
         }
-        if (demotionApart && Stream.of(RecoveryPhase.ELECT, RecoveryPhase.DNS).anyMatch(each -> each.isIn(typical.parts()))) {
+        if (demotionApart
+                && Stream.of(RecoveryPhase.ELECT, RecoveryPhase.DNS).anyMatch(each -> each.isIn(typical.parts()))) {
             coverDemotion();
         }
         if (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low) {
@@ -118,7 +119,11 @@ public final class RangeStudy {
         }
         coverSeeds();
         return new RecoveryRange(
-                low, Double.isFinite(high) ? (Double) high : null, List.copyOf(named), List.copyOf(varied), seeds.size());
+                low,
+                Double.isFinite(high) ? (Double) high : null,
+                List.copyOf(named),
+                List.copyOf(varied),
+                seeds.size());
     }
 
     private void addSeeds(int count) {
@@ -167,7 +172,8 @@ public final class RangeStudy {
     private void coverDemotion() {
         varied.add(DEMOTION);
         List<String> dns = parameters(RecoveryPhase.DNS);
-        double both = run(Stream.concat(dns.stream(), Stream.of(DEMOTION)).toList(), true, middleSeed()).seconds();
+        double both = run(Stream.concat(dns.stream(), Stream.of(DEMOTION)).toList(), true, middleSeed())
+                .seconds();
         if (both > high && differ(both, run(dns, true, middleSeed()).seconds())) {
             named.add(DEMOTION);
         }
@@ -258,8 +264,10 @@ public final class RangeStudy {
                 continue;
             }
             tried++;
-            List<String> ids = Variation.coupled(each.id).stream().filter(varied::contains).toList();
-            double alone = outage(Variation.toEnd(scenario, ids, each.slow), each.replication).seconds();
+            List<String> ids =
+                    Variation.coupled(each.id).stream().filter(varied::contains).toList();
+            double alone = outage(Variation.toEnd(scenario, ids, each.slow), each.replication)
+                    .seconds();
             cover(alone);
             // The caller's own run of this seed may have had another load.
             if (differ(alone, outage(Variation.NONE, each.replication).seconds())) {

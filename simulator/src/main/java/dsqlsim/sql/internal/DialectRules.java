@@ -99,7 +99,8 @@ public final class DialectRules {
 
     /** Returns the refusal by a rule that the caller has found broken. {@code name} completes its message. */
     public SqlRefusal refusal(String id, String name) {
-        RuleEntry entry = entries.stream().filter(each -> each.id.equals(id)).findFirst().orElseThrow();
+        RuleEntry entry =
+                entries.stream().filter(each -> each.id.equals(id)).findFirst().orElseThrow();
         return new SqlRefusal(entry, RuleEntry.withName(entry.message, name), 0, instead(id));
     }
 

@@ -14,7 +14,8 @@ public final class AssessedFacts {
     public static List<Scenario> rows(Scenario scenario, Architecture architecture) {
         SystemFile system = on(scenario, architecture);
         return system.failures().stream()
-                .map(row -> CellScenario.of(system, row, row.targets().get(0), 0).read())
+                .map(row ->
+                        CellScenario.of(system, row, row.targets().get(0), 0).read())
                 .toList();
     }
 
@@ -29,6 +30,8 @@ public final class AssessedFacts {
 
     private static SystemFile on(Scenario scenario, Architecture architecture) {
         SystemFile own = SystemFile.of(AssessmentRequest.of(scenario));
-        return architecture.equals(own.architecture()) ? own : Refit.to(own, architecture).orElseThrow();
+        return architecture.equals(own.architecture())
+                ? own
+                : Refit.to(own, architecture).orElseThrow();
     }
 }

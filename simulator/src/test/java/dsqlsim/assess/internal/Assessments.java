@@ -1,8 +1,8 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.PassStatus;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.report.Judge;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -70,7 +70,9 @@ public final class Assessments {
     /** Returns the status of one row, from few runs. */
     public static PassStatus statusOfRow(String text, String failure) {
         SystemFile system = system(text, FEW_RUNS);
-        return PassStatus.of(TargetTrial.worst(trials().row(system, row(system, failure))).measured().verdict());
+        return PassStatus.of(TargetTrial.worst(trials().row(system, row(system, failure)))
+                .measured()
+                .verdict());
     }
 
     /** Runs the first target of a row until its verdict is settled. */

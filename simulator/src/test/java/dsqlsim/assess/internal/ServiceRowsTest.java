@@ -138,7 +138,8 @@ class ServiceRowsTest {
     void aShorterKeepAliveMovesUsersAwayFromAFailedEndpoint() {
         String topology = "{architecture: active-active-lww, regions: [us-east-1, us-east-2]}";
         SystemFile system = system(topology, "timeout: 2s, application: {standby: us-east-2}", "region: {rto: 5m}", "");
-        assertThat(verdictWith(new ShorterKeepAlive(), symptom(system, "endpoint"))).isEqualTo(Verdict.MET);
+        assertThat(verdictWith(new ShorterKeepAlive(), symptom(system, "endpoint")))
+                .isEqualTo(Verdict.MET);
     }
 
     @Test

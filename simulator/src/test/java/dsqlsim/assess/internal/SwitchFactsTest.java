@@ -39,6 +39,7 @@ class SwitchFactsTest {
     void statedFactsAreNot() {
         String application = "workload.app.application={standby: us-east-2, probe: deep, capacity: 100%}";
 
-        assertThat(needs(application, "routing.dns-ttl=60s", "route53.failure-threshold=3")).isEmpty();
+        assertThat(needs(application, "routing.dns-ttl=60s", "route53.failure-threshold=3"))
+                .isEmpty();
     }
 }

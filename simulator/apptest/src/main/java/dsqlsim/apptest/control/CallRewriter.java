@@ -101,7 +101,12 @@ final class CallRewriter extends MethodVisitor {
                     return next;
                 }
                 Runnable changed = () -> affected.add(method);
-                return new MonitorRewriter(new CallRewriter(next, loader, reader.getClassName(), changed), reader, access, method, changed);
+                return new MonitorRewriter(
+                        new CallRewriter(next, loader, reader.getClassName(), changed),
+                        reader,
+                        access,
+                        method,
+                        changed);
             }
         };
     }

@@ -49,7 +49,8 @@ final class DrillFaults {
     private final Map<String, String> failures = new HashMap<>(); // Looked up, never iterated.
 
     /** {@code firstLossNanos} is the time at which the first lost commit was acknowledged. */
-    DrillFaults(DrillRequest request, InjectedCommands commands, LivePass.LiveResult live, OptionalLong firstLossNanos) {
+    DrillFaults(
+            DrillRequest request, InjectedCommands commands, LivePass.LiveResult live, OptionalLong firstLossNanos) {
         this.commands = commands;
         stalled = live.schedule().stalled();
         this.request = request;
@@ -159,7 +160,8 @@ final class DrillFaults {
                 .or(evidence::missingBaseline)
                 .or(() -> evidence.hiddenStall(fault))
                 .or(() -> unnoticed && stalled ? Optional.of(OWN_STALL) : Optional.empty())
-                .or(() -> unnoticed ? Optional.of(fault.kind().equals(INJECTION) ? UNNOTICED : STRAY) : Optional.empty());
+                .or(() ->
+                        unnoticed ? Optional.of(fault.kind().equals(INJECTION) ? UNNOTICED : STRAY) : Optional.empty());
     }
 
     List<String> warnings(List<FaultResult> all) {

@@ -132,9 +132,14 @@ final class DrillPlan {
                     + Figures.count(each.connections().pool()));
         }
         // Several hosts can be proxies of one server.
-        long hosts = endpoints.all().stream().flatMap(each -> each.hosts().stream()).distinct().count();
+        long hosts = endpoints.all().stream()
+                .flatMap(each -> each.hosts().stream())
+                .distinct()
+                .count();
         lines.add("  sessions  up to " + Figures.counted(hosts * sessions(), "connection")
-                + (hosts == 1 ? " to each server" : ": " + Figures.count(sessions()) + " to each of " + hosts + " hosts"));
+                + (hosts == 1
+                        ? " to each server"
+                        : ": " + Figures.count(sessions()) + " to each of " + hosts + " hosts"));
         lines.add("  DNS       addresses are cached for " + Figures.duration((double) dnsSeconds()));
         long rows = keyspace.tables().stream()
                 .mapToLong(each -> Math.min(each.rows(), request.loadedRows()))
@@ -154,9 +159,12 @@ final class DrillPlan {
         } else if (request.injections().size() > 1) {
             lines.add("  warning   Ctrl-C skips the later commands. If one undoes a fault, also give it as --cleanup.");
         }
-        if (request.schema().isEmpty() && (sql.onDsql || scenario.topology().design().family() == Family.AURORA)) {
+        if (request.schema().isEmpty()
+                && (sql.onDsql || scenario.topology().design().family() == Family.AURORA)) {
             lines.add("  warning   The drill's DDL "
-                    + (sql.onDsql ? "can abort transactions of other sessions with OC001" : "can break a blue/green deployment")
+                    + (sql.onDsql
+                            ? "can abort transactions of other sessions with OC001"
+                            : "can break a blue/green deployment")
                     + ". To avoid it, " + DrillSchema.WITHOUT_DDL + ".");
         }
         if (sessions() > freeConnections) {

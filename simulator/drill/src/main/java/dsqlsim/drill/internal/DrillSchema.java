@@ -3,13 +3,13 @@ package dsqlsim.drill.internal;
 import dsqlsim.cli.internal.Driller.DrillException;
 import dsqlsim.txn.Verb;
 import dsqlsim.workload.Keyspace;
-import java.util.Optional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
@@ -50,12 +50,17 @@ final class DrillSchema {
     /** Refuses to create tables that a publication would include, because a subscriber stops at a table that it lacks. */
     void requireUnpublished(RealEndpoint endpoint, Connection connection) throws DrillException {
         try {
-            if (!exists && !names(connection, "SELECT pubname FROM pg_publication WHERE puballtables").isEmpty()) {
+            if (!exists
+                    && !names(connection, "SELECT pubname FROM pg_publication WHERE puballtables")
+                            .isEmpty()) {
                 throw endpoint.problem("a publication FOR ALL TABLES would include the drill's tables, and stop its"
-                        + " subscribers. To drill without DDL, " + WITHOUT_DDL + ". Every subscriber needs the tables too");
+                        + " subscribers. To drill without DDL, " + WITHOUT_DDL
+                        + ". Every subscriber needs the tables too");
             }
         } catch (SQLException e) {
-            if (!sql.onDsql && !SqlErrors.isMissingTable(e) && !SqlErrors.state(e).equals("0A000")) {
+            if (!sql.onDsql
+                    && !SqlErrors.isMissingTable(e)
+                    && !SqlErrors.state(e).equals("0A000")) {
                 throw endpoint.problem("cannot check for publications: " + SqlErrors.describe(e) + "; " + WITHOUT_DDL);
             }
         }
@@ -67,7 +72,8 @@ final class DrillSchema {
         try {
             return !exists || names(connection, query).isEmpty()
                     ? Optional.empty()
-                    : Optional.of("The tables in " + sql.schema + " are published. A subscriber that lacks them stops replicating.");
+                    : Optional.of("The tables in " + sql.schema
+                            + " are published. A subscriber that lacks them stops replicating.");
         } catch (SQLException e) {
             return Optional.empty(); // DSQL has no publications.
         }
@@ -167,7 +173,8 @@ final class DrillSchema {
                     + ". --print-sql prints the statements that create them and grant access";
         }
         String need = switch (SqlErrors.state(failure)) {
-            case "42501" -> sql.onDsql ? "On DSQL, only admin can" : "The user needs the privilege CREATE on the database";
+            case "42501" ->
+                sql.onDsql ? "On DSQL, only admin can" : "The user needs the privilege CREATE on the database";
             case "54000" -> "DSQL allows 10 schemas, so drop one";
             default -> "";
         };

@@ -146,7 +146,8 @@ final class FaultEvidence implements Observer {
 
     /** Returns true if a fault caused an outage, a loss or several errors of a load that had none. */
     boolean wasNoticed(FaultResult fault) {
-        boolean outage = Double.isInfinite(rto(fault)) || (after(fault).disrupted && rto(fault) > Math.max(STRAY_SECONDS, ownSeconds));
+        boolean outage = Double.isInfinite(rto(fault))
+                || (after(fault).disrupted && rto(fault) > Math.max(STRAY_SECONDS, ownSeconds));
         return outage || fault.rpo().lost() > 0 || (after(fault).errors > 1 && tallies.get(0).errors == 0);
     }
 

@@ -63,7 +63,8 @@ final class InjectedCommands {
     }
 
     private CompletableFuture<Integer> start(String name, String command) {
-        return CompletableFuture.supplyAsync(() -> run(name, command), task -> Shell.daemon(task).start());
+        return CompletableFuture.supplyAsync(
+                () -> run(name, command), task -> Shell.daemon(task).start());
     }
 
     private int run(String name, String command) {

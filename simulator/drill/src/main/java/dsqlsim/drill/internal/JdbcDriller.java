@@ -72,7 +72,12 @@ public final class JdbcDriller implements Driller {
     }
 
     private record JdbcDrill(
-            DrillRequest request, DrillPlan load, RealEndpoints endpoints, DrillSql sql, DrillSchema schema, Set<String> warnings)
+            DrillRequest request,
+            DrillPlan load,
+            RealEndpoints endpoints,
+            DrillSql sql,
+            DrillSchema schema,
+            Set<String> warnings)
             implements PreparedDrill {
         @Override
         public List<String> plan() {
@@ -94,7 +99,8 @@ public final class JdbcDriller implements Driller {
             }
         }
 
-        private RunResult run(AnswerRecording recording, InjectedCommands commands, Consumer<String> log, BooleanSupplier interrupted)
+        private RunResult run(
+                AnswerRecording recording, InjectedCommands commands, Consumer<String> log, BooleanSupplier interrupted)
                 throws DrillException, InterruptedException {
             MarkAudit audit = new MarkAudit(sql, recording);
             List<String> notes = new ArrayList<>(load.caveats());
@@ -132,9 +138,8 @@ public final class JdbcDriller implements Driller {
                 }
             }
             live.otherErrors()
-                    .forEach(
-                            (error, count) -> notes.add(Figures.counted(count, "request") + " failed: " + error
-                                    + ". The table of errors shows the nearest simulated cause."));
+                    .forEach((error, count) -> notes.add(Figures.counted(count, "request") + " failed: " + error
+                            + ". The table of errors shows the nearest simulated cause."));
             if (endpoints.limit.heldBack()) {
                 notes.add("Logins waited for abandoned sessions to end, to keep within " + load.sessions()
                         + " sessions. Your application may open more, and recover sooner or exhaust the server.");

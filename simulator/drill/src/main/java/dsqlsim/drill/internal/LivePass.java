@@ -49,7 +49,8 @@ final class LivePass {
         this.endpoints = endpoints;
         this.recording = recording;
         this.commands = commands;
-        schedule = new DrillClock(Math.min(STARTUP_NANOS, DrillFaults.firstNanos(request)), DrillFaults.firstNanos(request));
+        schedule = new DrillClock(
+                Math.min(STARTUP_NANOS, DrillFaults.firstNanos(request)), DrillFaults.firstNanos(request));
         wire = new JdbcWire(endpoints, sql, schedule);
         pass = new Pass(request, wire, attempt -> false);
     }

@@ -160,9 +160,7 @@ final class MarkAudit {
             }
             count += batch.size();
             LongMap found = hasTable ? marks(connection, batch) : new LongMap();
-            batch.stream()
-                    .filter(each -> !found.contains(sql.markOf(each[0])))
-                    .forEach(missing::add);
+            batch.stream().filter(each -> !found.contains(sql.markOf(each[0]))).forEach(missing::add);
         }
         return count;
     }

@@ -45,7 +45,8 @@ final class MeasuredResult {
             RunResult replayed, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<String> notes) {
         boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
         List<FaultResult> doubted = replayed.faults().stream()
-                .map(each -> withDoubt(each, faults.whyUnverified(each, replayed.faults()).orElse(null)))
+                .map(each -> withDoubt(
+                        each, faults.whyUnverified(each, replayed.faults()).orElse(null)))
                 .toList();
         List<FaultResult> judged = doubted.stream()
                 .map(each -> judged(each, measurement, replayed.run().simulated(), hosted))
@@ -53,7 +54,8 @@ final class MeasuredResult {
         List<ExpectationResult> expectations = expectations(replayed, request, measurement, doubted, hosted);
         faults.commands
                 .cleanupFailure()
-                .ifPresent(each -> expectations.add(new ExpectationResult("clean-up", null, Verdict.UNKNOWN, 0, null, each)));
+                .ifPresent(each ->
+                        expectations.add(new ExpectationResult("clean-up", null, Verdict.UNKNOWN, 0, null, each)));
         Map<String, Double> metrics = new LinkedHashMap<>(replayed.metrics());
         metrics.keySet().removeIf(CLIENT_METRIC.asMatchPredicate().negate());
         if (measurement.audit() == null) {
@@ -83,7 +85,8 @@ final class MeasuredResult {
 
     private static FaultResult judged(FaultResult fault, DrillFacts measurement, double end, boolean hosted) {
         RecoveryPoint unknown = new RecoveryPoint(0, 0, null, false, List.of(), 0, 0, null, 0);
-        FaultResult audited = measurement.audit() == null ? fault.toBuilder().rpo(unknown).build() : fault;
+        FaultResult audited =
+                measurement.audit() == null ? fault.toBuilder().rpo(unknown).build() : fault;
         ObjectiveResult stated = fault.objective();
         if (stated == null) {
             return audited;
@@ -95,7 +98,11 @@ final class MeasuredResult {
     }
 
     private static List<ExpectationResult> expectations(
-            RunResult replayed, DrillRequest request, DrillFacts measurement, List<FaultResult> faults, boolean hosted) {
+            RunResult replayed,
+            DrillRequest request,
+            DrillFacts measurement,
+            List<FaultResult> faults,
+            boolean hosted) {
         List<Expectation> stated = request.scenario().expectations().stream()
                 .filter(MeasuredResult::canJudge)
                 .toList();
@@ -115,8 +122,12 @@ final class MeasuredResult {
                 reason = doubt;
                 result = withinError(result, expectation.value(), measurement);
             }
-            boolean ofService = expectation.metric().matches("rto|availability.*") && expectation.phase().equals(Expectation.WHOLE);
-            if (reason == null && ofService && hosted && DrillReading.stopsApplications(request.faultType().label())) {
+            boolean ofService = expectation.metric().matches("rto|availability.*")
+                    && expectation.phase().equals(Expectation.WHOLE);
+            if (reason == null
+                    && ofService
+                    && hosted
+                    && DrillReading.stopsApplications(request.faultType().label())) {
                 reason = DrillReading.DATABASE_ONLY;
             }
             judged.add(reason == null ? result : Judge.unverified(result, reason));

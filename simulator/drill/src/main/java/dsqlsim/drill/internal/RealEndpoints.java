@@ -39,7 +39,9 @@ final class RealEndpoints {
                         + Suggestion.of(region, regions) + " (known: " + String.join(", ", regions) + ")");
             }
             String label = ("--url " + region).strip();
-            if (given.put(region, new RealEndpoint(label, named.matches() ? named.group(2) : argument, environment, limit))
+            if (given.put(
+                            region,
+                            new RealEndpoint(label, named.matches() ? named.group(2) : argument, environment, limit))
                     != null) {
                 throw new DrillException(label + ": given twice; give each region one URL, as REGION=URL");
             }

@@ -50,7 +50,9 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
             return gone(statement, login.socket.pid);
         } catch (SQLException e) {
             boolean unknown = SqlErrors.isTimeout(e) || SqlErrors.ofConnect(e) == WireAnswer.TURNED_AWAY;
-            return abandoned.stream().filter(each -> !unknown && each.isClosed()).toList();
+            return abandoned.stream()
+                    .filter(each -> !unknown && each.isClosed())
+                    .toList();
         }
     }
 
@@ -80,6 +82,8 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
                 each.disconnect();
             }
         }
-        return abandoned.stream().filter(each -> !idleByPid.containsKey(each.pid)).toList();
+        return abandoned.stream()
+                .filter(each -> !idleByPid.containsKey(each.pid))
+                .toList();
     }
 }

@@ -36,7 +36,10 @@ final class Shell {
             file = Files.createTempFile("dsqlsim-drill", ".log").toFile();
         } catch (IOException e) {
             // A clean-up must also run if the disk is full.
-            return builder.inheritIO().redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+            return builder.inheritIO()
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
         }
         try (InputStream output = new FileInputStream(file)) {
             Process process = builder.redirectErrorStream(true)

@@ -14,7 +14,6 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.FullOnly;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,7 +80,8 @@ class DrillSafetyTest {
             assertThat(drill.throughLockQueue(port, () -> {})).isBetween(1, SESSIONS);
         }
         try (Relay relay = new Relay(port);
-                RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()) + "?socketTimeout=1", "workload.app.timeout=2s")) {
+                RunningDrill drill =
+                        new RunningDrill(Sandbox.url(relay.port()) + "?socketTimeout=1", "workload.app.timeout=2s")) {
             assertThat(drill.throughLockQueue(port, relay::closeConnections)).isBetween(1, SESSIONS);
         }
     }
@@ -91,7 +92,11 @@ class DrillSafetyTest {
         try (Relay relay = new Relay(port);
                 RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()))) {
             reloadWith("synchronous_standby_names = 'absent'");
-            drill.await(4, ONLY_ERRORS, () -> assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN))).isLessThanOrEqualTo(SESSIONS));
+            drill.await(
+                    4,
+                    ONLY_ERRORS,
+                    () -> assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN)))
+                            .isLessThanOrEqualTo(SESSIONS));
             reloadWith("synchronous_standby_names = ''");
             drill.await(1, COMMITS);
         }
@@ -101,7 +106,8 @@ class DrillSafetyTest {
     @FullOnly
     void theBoundHoldsWhileLoginsWait() throws Exception {
         try (RunningDrill drill = new RunningDrill(Sandbox.url(port) + "?connect_timeout=2")) {
-            try (Connection holder = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
+            try (Connection holder = DriverManager.getConnection(
+                            "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
                     Statement statement = holder.createStatement()) {
                 statement.execute("BEGIN; LOCK pg_db_role_setting; SELECT pg_terminate_backend(pid)" + OWN);
                 drill.await(7, ONLY_ERRORS);
@@ -120,18 +126,21 @@ class DrillSafetyTest {
     void theBoundHoldsBehindTwoProxiesAndWhileTheAuditWaits() throws Exception {
         try (Relay first = new Relay(port);
                 Relay second = new Relay(port);
-                RunningDrill drill = new RunningDrill(Sandbox.url(first.port()).replace("@", "@127.0.0.1:" + second.port() + ","))) {
+                RunningDrill drill =
+                        new RunningDrill(Sandbox.url(first.port()).replace("@", "@127.0.0.1:" + second.port() + ","))) {
             assertThat(drill.plan).contains("up to " + 2 * SESSIONS + " connections");
             assertThat(drill.throughLockQueue(port, () -> {})).isBetween(1, 2 * SESSIONS);
         }
         try (Relay relay = new Relay(port);
                 RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()));
-                Connection holder = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
+                Connection holder =
+                        DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
                 Statement statement = holder.createStatement()) {
             statement.execute("BEGIN; LOCK " + drill.schema() + ".mark");
             drill.await(3, ONLY_ERRORS);
             drill.end();
-            assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN + " AND wait_event_type = 'Lock'"))).isBetween(1, SESSIONS);
+            assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN + " AND wait_event_type = 'Lock'")))
+                    .isBetween(1, SESSIONS);
         }
     }
 
@@ -147,7 +156,9 @@ class DrillSafetyTest {
 
     private static void createTables(int onPort) throws SQLException {
         Sandbox.query(onPort, "CREATE USER drill_role PASSWORD 'secret'");
-        Sandbox.query(onPort, String.join("\n", new JdbcDriller().setupSql("dsqlsim_drill")).replace("-- GRANT", "GRANT"));
+        Sandbox.query(
+                onPort,
+                String.join("\n", new JdbcDriller().setupSql("dsqlsim_drill")).replace("-- GRANT", "GRANT"));
     }
 
     private RunningDrill withoutDdl() throws Exception {
@@ -157,7 +168,8 @@ class DrillSafetyTest {
 
     @Test
     void aPublicationNeedsTheUsersTablesWhichServeSeveralDrills() throws Exception {
-        Sandbox.query(port, "CREATE PUBLICATION everything FOR ALL TABLES; CREATE SCHEMA dsqlsim_drill_0123456789abcdef");
+        Sandbox.query(
+                port, "CREATE PUBLICATION everything FOR ALL TABLES; CREATE SCHEMA dsqlsim_drill_0123456789abcdef");
         assertThatThrownBy(() -> new RunningDrill(Sandbox.url(port)))
                 .isInstanceOf(DrillException.class)
                 .hasMessageContainingAll("publication", "--print-sql", "--schema");
@@ -171,7 +183,8 @@ class DrillSafetyTest {
                     .noneMatch(each -> each.contains("failed:"))
                     .anyMatch(each -> each.contains("DROP SCHEMA IF EXISTS dsqlsim_drill_0123456789abcdef"));
         }
-        assertThat(Long.parseLong(Sandbox.query(port, "SELECT count(*) FROM dsqlsim_drill.mark"))).isGreaterThanOrEqualTo(acknowledged);
+        assertThat(Long.parseLong(Sandbox.query(port, "SELECT count(*) FROM dsqlsim_drill.mark")))
+                .isGreaterThanOrEqualTo(acknowledged);
     }
 
     @Test
@@ -187,7 +200,9 @@ class DrillSafetyTest {
         Sandbox.query(copy, "CREATE SUBSCRIPTION s CONNECTION '" + Sandbox.url(port) + "' PUBLICATION everything");
         withoutDdl().end();
         Sandbox.query(port, "INSERT INTO orders VALUES (1)");
-        Sandbox.await("the order is replicated", () -> Sandbox.query(copy, "SELECT id FROM orders").equals("1"));
+        Sandbox.await(
+                "the order is replicated",
+                () -> Sandbox.query(copy, "SELECT id FROM orders").equals("1"));
         assertThat(Files.readString(sandbox.log("copy"))).doesNotContain("ERROR");
     }
 
@@ -196,17 +211,27 @@ class DrillSafetyTest {
     void aSignalToTheProcessGroupSparesTheCommandAndRunsTheCleanUp() throws Exception {
         Files.writeString(sandbox.folder.resolve("app.yaml"), APP);
         ProcessBuilder builder = Drills.command(
-                "drill", "app.yaml", "--url=" + Sandbox.url(port), "--yes", "--rows=10", "--json=result.json",
+                "drill",
+                "app.yaml",
+                "--url=" + Sandbox.url(port),
+                "--yes",
+                "--rows=10",
+                "--json=result.json",
                 "--inject=1s=kill -TERM -$PPID; sleep 1; echo undone >> steps",
                 "--inject=14m=echo late >> steps",
                 "--cleanup=echo cleaned >> steps");
         builder.command().add(0, "setsid");
-        Process drill = builder.directory(sandbox.folder.toFile()).redirectOutput(sandbox.log("drill").toFile()).start();
+        Process drill = builder.directory(sandbox.folder.toFile())
+                .redirectOutput(sandbox.log("drill").toFile())
+                .start();
         assertThat(drill.waitFor()).as(Files.readString(sandbox.log("drill"))).isOne();
         assertThat(Files.readAllLines(sandbox.folder.resolve("steps"))).containsExactly("undone", "cleaned");
         RunResult result = ResultJson.read(Files.readString(sandbox.folder.resolve("result.json")));
         assertThat(result.run().measured().commands())
-                .containsExactly("command 1 exited with status 0", "command 2 did not run", "the clean-up command exited with status 0");
+                .containsExactly(
+                        "command 1 exited with status 0",
+                        "command 2 did not run",
+                        "the clean-up command exited with status 0");
     }
 
     @Test

@@ -62,7 +62,8 @@ class DrillSetupsTest {
                 drill.await(3, ONLY_ERRORS);
                 relay.moveTo(next);
                 drill.await(2, COMMITS);
-                assertThat(Integer.parseInt(Sandbox.query(next, "SELECT count(*)" + OWN))).isLessThanOrEqualTo(SESSIONS);
+                assertThat(Integer.parseInt(Sandbox.query(next, "SELECT count(*)" + OWN)))
+                        .isLessThanOrEqualTo(SESSIONS);
             }
             assertThat(drill.end().run().measured().audit().missing()).isPositive();
         }
@@ -71,16 +72,17 @@ class DrillSetupsTest {
     /** The clients give up before a login to the first host does. */
     @ParameterizedTest
     @FullOnly
-    @ValueSource(strings = {
-        "target_session_attrs=read-write&connect_timeout=2",
-        "target_session_attrs=prefer-standby&connect_timeout=2",
-        "loginTimeout=2&connectTimeout=2&cancelSignalTimeout=2&socketTimeout=60&tcpKeepAlive=true&targetServerType=primary&loadBalanceHosts=true"
-    })
+    @ValueSource(
+            strings = {
+                "target_session_attrs=read-write&connect_timeout=2",
+                "target_session_attrs=prefer-standby&connect_timeout=2",
+                "loginTimeout=2&connectTimeout=2&cancelSignalTimeout=2&socketTimeout=60&tcpKeepAlive=true&targetServerType=primary&loadBalanceHosts=true"
+            })
     void aSilentHostIsPassedOver(String parameters) throws Exception {
         try (Relay first = new Relay(port);
                 Relay second = new Relay(port);
-                RunningDrill drill = new RunningDrill(
-                        "jdbc:postgresql://127.0.0.1:" + first.port() + ",127.0.0.1:" + second.port() + "/postgres?user=postgres&" + parameters)) {
+                RunningDrill drill = new RunningDrill("jdbc:postgresql://127.0.0.1:" + first.port() + ",127.0.0.1:"
+                        + second.port() + "/postgres?user=postgres&" + parameters)) {
             first.moveTo(0);
             second.closeConnections();
             drill.await(4, COMMITS);
@@ -93,16 +95,23 @@ class DrillSetupsTest {
     @FullOnly
     void aFailoverByDnsFollowsTheScenariosTtl() throws Exception {
         Path hosts = Files.writeString(sandbox.folder.resolve("hosts"), "127.0.0.1 localhost\n");
-        Path file = Files.writeString(sandbox.folder.resolve("app.yaml"), APP.replace("self-managed", "aurora-multi-az"));
-        ProcessBuilder builder = Drills.command("drill", file.toString(), "--url=" + Sandbox.url(port).replace("127.0.0.1", "localhost"), "--yes");
+        Path file =
+                Files.writeString(sandbox.folder.resolve("app.yaml"), APP.replace("self-managed", "aurora-multi-az"));
+        ProcessBuilder builder = Drills.command(
+                "drill", file.toString(), "--url=" + Sandbox.url(port).replace("127.0.0.1", "localhost"), "--yes");
         builder.command().addAll(1, List.of("-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=-1"));
         Process drill = builder.redirectOutput(sandbox.log("drill").toFile()).start();
         try {
-            Sandbox.await("the load runs", () -> Files.readAllLines(sandbox.log("drill")).stream().anyMatch(each -> each.matches(COMMITS)));
+            Sandbox.await(
+                    "the load runs",
+                    () -> Files.readAllLines(sandbox.log("drill")).stream().anyMatch(each -> each.matches(COMMITS)));
             sandbox.run("pg_ctl", "-D", "primary", "stop", "-t", "600");
             sandbox.startExisting("primary", "127.0.0.2", port);
             Files.writeString(hosts, "127.0.0.2 localhost\n");
-            Sandbox.await("the drill follows", () -> !Sandbox.query("127.0.0.2", port, "SELECT count(*)" + OWN).equals("0"));
+            Sandbox.await(
+                    "the drill follows",
+                    () -> !Sandbox.query("127.0.0.2", port, "SELECT count(*)" + OWN)
+                            .equals("0"));
             assertThat(Files.readString(sandbox.log("drill"))).contains("cached for 5");
         } finally {
             drill.destroyForcibly().waitFor();
@@ -112,8 +121,10 @@ class DrillSetupsTest {
     @Test
     @FullOnly
     void aStrayErrorDoesNotShowThatACommandHadAnEffect() throws Exception {
-        Scenario scenario = Drills.scenario(APP.replace(" retry: none,", ""), "workload.app.timeout=5m", "objectives.infrastructure.within=1m");
-        try (RunningDrill drill = new RunningDrill(Drills.request(scenario, List.of(Sandbox.url(port)), new FaultCommand(3 * SECOND, "true")))) {
+        Scenario scenario = Drills.scenario(
+                APP.replace(" retry: none,", ""), "workload.app.timeout=5m", "objectives.infrastructure.within=1m");
+        try (RunningDrill drill = new RunningDrill(
+                Drills.request(scenario, List.of(Sandbox.url(port)), new FaultCommand(3 * SECOND, "true")))) {
             drill.await(8, COMMITS);
             Sandbox.query(port, "SELECT pg_terminate_backend(min(pid))" + OWN);
             drill.await(7, COMMITS);
@@ -125,7 +136,8 @@ class DrillSetupsTest {
     @FullOnly
     void aCommandThatOutlastsTheLoadVerifiesNothingAlthoughServiceReturned() throws Exception {
         var command = new FaultCommand(3 * SECOND, "while [ -d " + sandbox.folder + " ]; do sleep 1; done");
-        try (RunningDrill drill = new RunningDrill(Drills.request(Drills.scenario(APP), List.of(Sandbox.url(port)), command))) {
+        try (RunningDrill drill =
+                new RunningDrill(Drills.request(Drills.scenario(APP), List.of(Sandbox.url(port)), command))) {
             drill.await(4, COMMITS);
             drill.throughLockQueue(port, () -> {});
             drill.await(4, COMMITS);
@@ -139,7 +151,8 @@ class DrillSetupsTest {
         Scenario scenario = Drills.scenario(
                 APP.replace("10m", "2s"),
                 "workload=[{name: app, clients: {count: 400, think: 10s}, transactions: {writes: 1, work: 150ms}, connections: {pool: 10}}]");
-        try (RunningDrill drill = new RunningDrill(Drills.request(scenario, List.of(Sandbox.url(port)), new FaultCommand(12 * SECOND, "true")))) {
+        try (RunningDrill drill = new RunningDrill(
+                Drills.request(scenario, List.of(Sandbox.url(port)), new FaultCommand(12 * SECOND, "true")))) {
             drill.await(13, COMMITS);
             Sandbox.query(port, "BEGIN; LOCK " + drill.schema() + ".mark; SELECT pg_sleep(9); COMMIT");
             drill.await(20, COMMITS);
@@ -156,7 +169,8 @@ class DrillSetupsTest {
     @FullOnly
     void aRegionDrillWithoutWritesPassesNeitherTheApplicationNorTheRpo() throws Exception {
         Scenario scenario = Drills.scenario(
-                APP.replace("infrastructure", "region").replace("writes: 1}", "writes: 0}, application: {standby: none}"),
+                APP.replace("infrastructure", "region")
+                        .replace("writes: 1}", "writes: 0}, application: {standby: none}"),
                 "expect=[rto < 10m, lost == 0]");
         try (RunningDrill drill = new RunningDrill(Drills.request(scenario, List.of(Sandbox.url(port))))) {
             drill.await(4, COMMITS);
@@ -171,9 +185,13 @@ class DrillSetupsTest {
 
     @Test
     void theMarkCountsTowardsTheRowLimitOfDsql() throws Exception {
-        Scenario scenario = Drills.scenario(APP.replace("self-managed", "dsql-single-region").replace("reads: 1, writes: 1", "inserts: 30"), "limits.rows=30");
+        Scenario scenario = Drills.scenario(
+                APP.replace("self-managed", "dsql-single-region").replace("reads: 1, writes: 1", "inserts: 30"),
+                "limits.rows=30");
         try (RunningDrill drill = new RunningDrill(Drills.request(scenario, List.of(Sandbox.url(port))))) {
-            String rows = "SELECT count(*) FROM %1$s.item i JOIN %1$s.mark m ON i.xmin = m.xmin GROUP BY m.id ORDER BY 1 DESC".formatted(drill.schema());
+            String rows =
+                    "SELECT count(*) FROM %1$s.item i JOIN %1$s.mark m ON i.xmin = m.xmin GROUP BY m.id ORDER BY 1 DESC"
+                            .formatted(drill.schema());
             assertThat(Sandbox.query(port, rows)).isEqualTo("29");
             assertThat(drill.plan).contains("OC001", "--schema");
         }

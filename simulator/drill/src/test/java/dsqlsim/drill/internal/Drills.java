@@ -31,12 +31,25 @@ final class Drills {
         return request(scenario, urls, "", "", injections);
     }
 
-    static DrillRequest request(Scenario scenario, List<String> urls, String schema, String cleanup, FaultCommand... injections) {
+    static DrillRequest request(
+            Scenario scenario, List<String> urls, String schema, String cleanup, FaultCommand... injections) {
         Disruption type = scenario.objectives().isEmpty()
                 ? Disruption.INFRASTRUCTURE
                 : scenario.objectives().get(0).disruption();
         return new DrillRequest(
-                scenario, 1, urls, "", scenario.durationNanos(), 1, 100, List.of(injections), false, type, false, schema, cleanup);
+                scenario,
+                1,
+                urls,
+                "",
+                scenario.durationNanos(),
+                1,
+                100,
+                List.of(injections),
+                false,
+                type,
+                false,
+                schema,
+                cleanup);
     }
 
     static RunResult drill(Scenario scenario, List<String> urls, FaultCommand... injections) throws Exception {

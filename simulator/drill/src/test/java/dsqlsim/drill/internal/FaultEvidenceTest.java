@@ -55,7 +55,8 @@ class FaultEvidenceTest {
         int isolated = 0;
         for (int at = 20; at < 24; at++) {
             String client = "workload.app.clients={count: 1, think: 3s}";
-            String fault = "faults=[{id: f, at: " + at + "s, for: 1s, connection-failure: {target: us-east-1, share: 100%, mode: drop}}]";
+            String fault = "faults=[{id: f, at: " + at
+                    + "s, for: 1s, connection-failure: {target: us-east-1, share: 100%, mode: drop}}]";
             Scenario scenario = Drills.scenario(PAUSED, client, fault);
             Observed single = observe(scenario, false);
             isolated += single.fault.rto().stream().anyMatch(each -> each.seconds() > 1) ? 1 : 0;

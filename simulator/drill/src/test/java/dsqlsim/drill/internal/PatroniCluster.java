@@ -106,7 +106,9 @@ final class PatroniCluster {
         for (int node = 0; node < agents.length; node++) {
             servers.append("  server node%d 127.0.0.1:%d check port %d\n".formatted(node, ports[node], apiPorts[node]));
         }
-        Files.writeString(sandbox.folder.resolve("haproxy.cfg"), """
+        Files.writeString(
+                sandbox.folder.resolve("haproxy.cfg"),
+                """
                 defaults
                   mode tcp
                   retries 2
@@ -157,7 +159,8 @@ final class PatroniCluster {
     private void awaitLog(int node, String text) throws Exception {
         Path log = sandbox.log("node" + node);
         int seen = Files.readString(log).length();
-        Sandbox.await("the agent logs '" + text + "'", () -> Files.readString(log).indexOf(text, seen) >= 0);
+        Sandbox.await(
+                "the agent logs '" + text + "'", () -> Files.readString(log).indexOf(text, seen) >= 0);
     }
 
     /** Restarts a killed node, and waits until it streams and the proxy uses only the primary. */
@@ -173,10 +176,13 @@ final class PatroniCluster {
             return isPrimary(ports[primary])
                     && Sandbox.query(ports[primary], streams).equals(Integer.toString(replication.standbys));
         });
-        String name = "SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync' AND current_setting('synchronous_standby_names') <> '*'";
+        String name =
+                "SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync' AND current_setting('synchronous_standby_names') <> '*'";
         standby = 1 - primary;
         if (replication.synchronous) {
-            Sandbox.await("the agent names a standby", () -> !Sandbox.query(ports[primary], name).isEmpty());
+            Sandbox.await(
+                    "the agent names a standby",
+                    () -> !Sandbox.query(ports[primary], name).isEmpty());
             standby = Integer.parseInt(Sandbox.query(ports[primary], name).substring("node".length()));
         }
         // The standby's agent must have finished its start, and be watching the lease.

@@ -82,7 +82,8 @@ class PatroniTest {
                 () -> drill(SHORT, Replication.SYNC, RealFault.STANDBY_LOSS, RealFault.STANDBY_PAUSE),
                 () -> drill(SHORT, Replication.SYNC, RealFault.MACHINE_LOSS),
                 () -> drill(SHORT, Replication.STRICT, RealFault.MACHINE_RETURN),
-                () -> drill(SHORT, Replication.STRICT_WITH_TWO_STANDBYS, RealFault.STANDBY_LOSS, RealFault.MACHINE_LOSS)));
+                () -> drill(
+                        SHORT, Replication.STRICT_WITH_TWO_STANDBYS, RealFault.STANDBY_LOSS, RealFault.MACHINE_LOSS)));
     }
 
     /** The drills mostly wait, so the clusters run at once. The simulations follow, so that they do not disturb the drills. */
@@ -103,7 +104,8 @@ class PatroniTest {
     }
 
     /** The drills of one fault. {@code restarts} holds the seconds that each restart of a crashed process took. */
-    private record Drilled(Timers timers, Replication replication, RealFault fault, List<RunResult> results, List<Double> restarts) {}
+    private record Drilled(
+            Timers timers, Replication replication, RealFault fault, List<RunResult> results, List<Double> restarts) {}
 
     private static List<Drilled> drill(Timers timers, Replication replication, RealFault... faults) throws Exception {
         List<Drilled> drilled = new ArrayList<>();
@@ -160,7 +162,8 @@ class PatroniTest {
         Scenario stated = Drills.scenario(
                 CLUSTER,
                 "faults=[{at: 15s, " + drilled.fault.simulated + "}]",
-                "duration=" + (timers.ttl() + 40 + (drilled.fault == RealFault.MACHINE_RETURN ? RETURN_SECONDS : 0)) + "s",
+                "duration=" + (timers.ttl() + 40 + (drilled.fault == RealFault.MACHINE_RETURN ? RETURN_SECONDS : 0))
+                        + "s",
                 "self-managed.standby=" + (drilled.replication.synchronous ? "sync" : "async"),
                 "self-managed.sync-strict=" + (drilled.replication.strict ? "on" : "off"),
                 "self-managed.standbys=" + drilled.replication.standbys,
@@ -171,20 +174,24 @@ class PatroniTest {
                 "self-managed.proxy-fall=" + timers.fall(),
                 "self-managed.proxy-rise=" + timers.rise());
         // Crash recovery depends on the disk and the load of this machine, so its time is an input.
-        List<Scenario> scenarios = drilled.restarts.isEmpty() ? List.of(stated) : drilled.restarts.stream()
-                .map(each -> stated.assuming("self-managed.agent-restart-time", Math.round(1000 * each) + "ms"))
-                .toList();
+        List<Scenario> scenarios = drilled.restarts.isEmpty()
+                ? List.of(stated)
+                : drilled.restarts.stream()
+                        .map(each -> stated.assuming("self-managed.agent-restart-time", Math.round(1000 * each) + "ms"))
+                        .toList();
         double[] seconds = new double[SEEDS];
         Arrays.setAll(
                 seconds,
-                seed -> Drills.writeRto(
-                        Drills.simulate(scenarios.get(seed % scenarios.size()), seed + 1).faults().get(0)));
+                seed -> Drills.writeRto(Drills.simulate(scenarios.get(seed % scenarios.size()), seed + 1)
+                        .faults()
+                        .get(0)));
         Arrays.sort(seconds);
         return seconds;
     }
 
     /** Drills without {@code --inject}, so that the drill must find the outage. It ends once service has been back for a while. */
-    private static RunResult measure(PatroniCluster cluster, RealFault fault, double secondsIntoLoop, List<Double> restarts) throws Exception {
+    private static RunResult measure(
+            PatroniCluster cluster, RealFault fault, double secondsIntoLoop, List<Double> restarts) throws Exception {
         boolean ofStandby = fault == RealFault.STANDBY_LOSS || fault == RealFault.STANDBY_PAUSE;
         AtomicInteger goodSeconds = new AtomicInteger();
         List<ProcessHandle> paused = new ArrayList<>();

@@ -40,7 +40,8 @@ class PgBouncerTest {
                     default_pool_size = %s
                     """.formatted(port, pooler, serverConnections));
             sandbox.start("pgbouncer", program.getPath(), "pgbouncer.ini");
-            Sandbox.await("PgBouncer starts", () -> Sandbox.query(pooler, "SELECT 1").equals("1"));
+            Sandbox.await(
+                    "PgBouncer starts", () -> Sandbox.query(pooler, "SELECT 1").equals("1"));
             try (Relay relay = new Relay(pooler);
                     RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()))) {
                 drill.await(3, COMMITS);
@@ -49,7 +50,8 @@ class PgBouncerTest {
                 assertThat(result.warnings()).noneMatch(each -> each.contains("failed:") || each.contains("could not"));
                 assertThat(result.run().measured().audit().missing()).isZero();
             }
-            assertThat(Sandbox.query(pooler, "SELECT count(*) FROM pg_prepared_statements")).isEqualTo("0");
+            assertThat(Sandbox.query(pooler, "SELECT count(*) FROM pg_prepared_statements"))
+                    .isEqualTo("0");
         }
     }
 }

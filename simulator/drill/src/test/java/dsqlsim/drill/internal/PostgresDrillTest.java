@@ -136,8 +136,7 @@ class PostgresDrillTest {
         RunResult result =
                 Drills.drill(Drills.scenario(SHOP), List.of(Sandbox.url(port)), new FaultCommand(SECOND, "exit 3"));
         assertThat(result.faults().get(0).objective().verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(result.faults().get(0).findings().notCompleted())
-                .contains("command 1 exited with status 3");
+        assertThat(result.faults().get(0).findings().notCompleted()).contains("command 1 exited with status 3");
         assertThat(Judge.of(result).exitStatus()).isEqualTo(1);
     }
 

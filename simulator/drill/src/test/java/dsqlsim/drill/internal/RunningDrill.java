@@ -63,7 +63,9 @@ final class RunningDrill implements AutoCloseable {
     void await(int count, String line, ThrowingCallable check) throws Exception {
         lines.clear();
         Sandbox.await(line, () -> {
-            assertThat(result.isDone() ? result.get() : null).as("an early result").isNull();
+            assertThat(result.isDone() ? result.get() : null)
+                    .as("an early result")
+                    .isNull();
             assertThatCode(check).doesNotThrowAnyException();
             return lines.stream().filter(each -> each.matches(line)).count() >= count;
         });
@@ -81,8 +83,10 @@ final class RunningDrill implements AutoCloseable {
             Sandbox.query(port, "INSERT INTO bystander DEFAULT VALUES");
             most.accumulateAndGet(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN)), Math::max);
         };
-        FutureTask<String> alter = new FutureTask<>(() -> Sandbox.query(port, "ALTER TABLE " + schema() + ".item ADD x int"));
-        try (Connection reader = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
+        FutureTask<String> alter =
+                new FutureTask<>(() -> Sandbox.query(port, "ALTER TABLE " + schema() + ".item ADD x int"));
+        try (Connection reader =
+                        DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
                 Statement statement = reader.createStatement()) {
             statement.execute("BEGIN; SELECT FROM " + schema() + ".item LIMIT 1");
             Shell.daemon(alter).start();

@@ -98,17 +98,7 @@ final class Sandbox implements AutoCloseable {
 
     /** Starts a server on an address of loopback. */
     int startExisting(String name, String host, int port) throws Exception {
-        start(
-                name,
-                postgresPrograms.resolve("postgres").toString(),
-                "-D",
-                name,
-                "-p",
-                "" + port,
-                "-h",
-                host,
-                "-k",
-                "");
+        start(name, postgresPrograms.resolve("postgres").toString(), "-D", name, "-p", "" + port, "-h", host, "-k", "");
         await("PostgreSQL starts", () -> query(host, port, "SELECT 1").equals("1"));
         return port;
     }

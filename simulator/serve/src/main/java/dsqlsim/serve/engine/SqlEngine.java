@@ -252,7 +252,8 @@ public final class SqlEngine {
         }
         List<PgMessage> checks = new ArrayList<>(StatementExchange.guard(unusable));
         checks.addAll(after);
-        Evaluation result = new StatementExchange(backend, statement, reach, view.deferredTriggers()).run(view, scope, messages, checks);
+        Evaluation result = new StatementExchange(backend, statement, reach, view.deferredTriggers())
+                .run(view, scope, messages, checks);
         if (!result.isUndone()) {
             recordChanges(result, view, reach);
             recordLocks(result);

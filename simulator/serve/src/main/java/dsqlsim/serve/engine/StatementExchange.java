@@ -23,12 +23,16 @@ final class StatementExchange {
 
     private int statementsBefore;
 
-    StatementExchange(ClientBackend backend, BoundStatement statement, StatementReach reach, List<Long> deferredTriggers) {
+    StatementExchange(
+            ClientBackend backend, BoundStatement statement, StatementReach reach, List<Long> deferredTriggers) {
         this.deferredTriggers = deferredTriggers;
         this.backend = backend;
         this.statement = statement;
         this.reach = reach;
-        block = statement.sql().mayEndTransactions() || !deferredTriggers.isEmpty() || reach.opensCursors() || reach.runsRoutine() && reach.locks();
+        block = statement.sql().mayEndTransactions()
+                || !deferredTriggers.isEmpty()
+                || reach.opensCursors()
+                || reach.runsRoutine() && reach.locks();
     }
 
     /** The statement that fails if the transaction has used a table whose move failed. */

@@ -18,14 +18,19 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the modes of deferrable constraints, and checks foreign keys. PostgreSQL cannot, because it commits after every statement. */
 final class DeferredKeys {
     /** A foreign key from the table {@code child} to the table {@code parent}, or a trigger on {@code child} if it has a {@code function}. */
-    record DeferrableKey(String name, long oid, long child, long parent, boolean initiallyDeferred, @Nullable String function) {
+    record DeferrableKey(
+            String name,
+            long oid,
+            long child,
+            long parent,
+            boolean initiallyDeferred,
+            @Nullable String function) {
         static List<DeferrableKey> readAll(SqlBackend backend) {
             return backend
-                    .query(
-                            "select conname, oid, conrelid, confrelid, condeferred, null from dsqlsim.deferrable_keys()"
-                                    + " union all select conname, k.oid, tgrelid, 0, condeferred, dsqlsim.quoted(proname)"
-                                    + " from dsqlsim.deferrable_triggers() join pg_constraint k on k.oid = tgconstraint"
-                                    + " join pg_proc p on p.oid = tgfoid order by 2")
+                    .query("select conname, oid, conrelid, confrelid, condeferred, null from dsqlsim.deferrable_keys()"
+                            + " union all select conname, k.oid, tgrelid, 0, condeferred, dsqlsim.quoted(proname)"
+                            + " from dsqlsim.deferrable_triggers() join pg_constraint k on k.oid = tgconstraint"
+                            + " join pg_proc p on p.oid = tgfoid order by 2")
                     .stream()
                     .map(row -> new DeferrableKey(
                             row.get(0),

@@ -60,7 +60,8 @@ final class StatementRunner {
         unchangedDdl = new UnchangedDdl(cluster, link, backend);
         keys = new DeferredKeys(cluster, link, backend);
         catalogCache = cluster.schema.new CatalogCache(session.id());
-        committer = new Committer(cluster, session, link, definitions, keys, then -> fireTriggers(event -> true, then), catalogCache);
+        committer = new Committer(
+                cluster, session, link, definitions, keys, then -> fireTriggers(event -> true, then), catalogCache);
         control = new ControlFunctions(cluster, enforcer, committer);
         block = new TransactionBlock(cluster, link, committer, settings, pipeline, replies);
         rows = new RowStatements(cluster, enforcer, link, backend, block, keys, settings);
@@ -297,7 +298,9 @@ final class StatementRunner {
                 enforcer.enforce("ddl-with-dml");
                 enforcer.enforce("not-simulated");
             }
-            result.replies.stream().filter(reply -> reply.type() == 'N' || reply.type() == 'S').forEach(replies::add);
+            result.replies.stream()
+                    .filter(reply -> reply.type() == 'N' || reply.type() == 'S')
+                    .forEach(replies::add);
             if (result.error != null) {
                 throw new SqlError(TriggerEvent.withoutEngineCalls(result.error));
             }

@@ -14,7 +14,8 @@ import java.util.List;
 record TriggerEvent(long constraint, String call) {
     /** Ends the context of an error at the trigger's function. */
     static PgMessage withoutEngineCalls(PgMessage error) {
-        String context = error.field('W').replaceFirst("dsqlsim\\.deferred_.*text\\[]\\)(.*)(?s).*", "of a deferred trigger,$1");
+        String context =
+                error.field('W').replaceFirst("dsqlsim\\.deferred_.*text\\[]\\)(.*)(?s).*", "of a deferred trigger,$1");
         return context.isEmpty() ? error : error.withField('W', context);
     }
 

@@ -159,7 +159,8 @@ public final class WireSession {
 
     /** Reports a client's cancel request, which DSQL would refuse. */
     public void noteCancelRequest() {
-        enforcer.report(enforcer.rules().get("cancel-requests"), null, cancelRefusal().isPresent());
+        enforcer.report(
+                enforcer.rules().get("cancel-requests"), null, cancelRefusal().isPresent());
     }
 
     /** Cancels a statement that waits for the cluster or for COPY data. A COMMIT cannot be cancelled. */

@@ -116,7 +116,8 @@ public final class ServiceGaps {
                 NavigableSet<Long> elsewhere = servedElsewhere(byRegion, region);
                 for (TimedRequest each : byRegion.get(region)) {
                     Long next = elsewhere.ceiling(each.blockedSince());
-                    boolean excused = stray.contains(each.blockedSince()) || (next != null && next - each.sentAt() <= STALL_NANOS);
+                    boolean excused = stray.contains(each.blockedSince())
+                            || (next != null && next - each.sentAt() <= STALL_NANOS);
                     if (each.served() || !excused) {
                         add(log, write, each);
                     }
@@ -135,7 +136,8 @@ public final class ServiceGaps {
         Map<Long, Integer> logins = new TreeMap<>();
         TreeMultiset<Long> unserved = TreeMultiset.create();
         for (int region = 0; region < writes.size(); region++) {
-            for (TimedRequest each : Iterables.concat(transactions.get(region).all(), writes.get(region).all())) {
+            for (TimedRequest each : Iterables.concat(
+                    transactions.get(region).all(), writes.get(region).all())) {
                 if (each.login()) {
                     logins.put(each.sentAt(), region);
                 }
@@ -151,7 +153,9 @@ public final class ServiceGaps {
             long next = Objects.requireNonNullElse(commits.higherKey(login.getKey()), Long.MAX_VALUE);
             return last == null
                     || last.getValue().equals(login.getValue())
-                    || unserved.subMultiset(last.getKey(), BoundType.CLOSED, next, BoundType.OPEN).size() > 1;
+                    || unserved.subMultiset(last.getKey(), BoundType.CLOSED, next, BoundType.OPEN)
+                                    .size()
+                            > 1;
         });
         return logins.keySet();
     }
