@@ -84,7 +84,7 @@ public record SourcePatch(List<String> changes) {
 
         private static URL[] urls(Path classes) throws IOException {
             List<URL> urls = new ArrayList<>(List.of(classes.toUri().toURL()));
-            for (String each : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            for (String each : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
                 urls.add(Path.of(each).toUri().toURL());
             }
             return urls.toArray(URL[]::new);
