@@ -30,6 +30,9 @@ public final class Connection {
     /** The application instance that opened it; null for an external client. */
     public ClientSites.ClientSite instance;
 
+    /** Until this time, its sessions stand for those that a system in service already has, and cost no processor time to open. */
+    public long initialUntilNanos;
+
     /** The attempt that is using this connection, or null. */
     public Attempt attempt;
     /** Something kept of this connection by a service in front of the design. */

@@ -323,7 +323,7 @@ public abstract class Instance extends Node implements LockingDatabase {
     long connectWork(Connection connection) {
         long total = config.connectTime.sample(draw(7, connection.id));
         long cpu = Math.min(total, config.connectCpu);
-        if (cpu == 0) {
+        if (cpu == 0 || world.now() < connection.initialUntilNanos) {
             return total;
         }
         long done = doneAt(processors, cpu);

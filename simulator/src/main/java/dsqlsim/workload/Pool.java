@@ -20,6 +20,8 @@ import java.util.List;
  * under way suffice for all. A pool that is kept full opens its connections in the background instead, and a refusal fails no transaction.
  */
 final class Pool {
+    private static final long START_NANOS = 1_000_000_000L;
+
     private final ClientSide at;
     private final ConnectionsSpec spec;
     private final TimerLane connectTimeouts;
@@ -37,6 +39,12 @@ final class Pool {
 
     /** False until a standby gets its first request. */
     private boolean started;
+
+    /** The number of closed-loop clients whose first transaction is still to come. It is 0 on a standby, and once a connection has failed. */
+    private int newClients;
+
+    /** The end of the pool's initial growth, which only the start of the run causes. */
+    private long initialUntilNanos;
 
     private int opening;
     private int endpoint;
@@ -64,6 +72,8 @@ final class Pool {
     }
 
     void start() {
+        newClients = at.spec().arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
+        initialUntilNanos = at.now() + START_NANOS;
         started = true;
         if (spec.policy().keptFull()) {
             open(endpoint, false);
@@ -79,6 +89,10 @@ final class Pool {
     /** Gives the transaction a connection, now or later. */
     void acquire(Transaction transaction) {
         started = true;
+        if (newClients > 0) {
+            newClients--;
+            initialUntilNanos = at.now() + START_NANOS;
+        }
         waiting.addLast(transaction);
         if (router.triesHome(at.now())) {
             open(router.home(), true);
@@ -286,6 +300,7 @@ final class Pool {
         }
         slot.connection.deadAfterNanos = spec.policy().deadAfterNanos();
         slot.connection.keptWhenReadOnly = spec.policy().keepsReadOnly();
+        slot.connection.initialUntilNanos = initialUntilNanos;
         slot.askedAt = at.now();
         slot.trial = trial;
         slot.open = false;
@@ -375,6 +390,7 @@ final class Pool {
     }
 
     void failedToOpen(Slot slot) {
+        newClients = 0;
         router.failed(slot.connection.endpoint, at.now());
         turnedAway(slot);
     }
@@ -394,6 +410,7 @@ final class Pool {
 
     /** An open connection is gone. An attempt that cannot have committed ends with {@code outcome}. */
     void lost(Slot slot, Outcome outcome) {
+        newClients = 0;
         Transaction transaction = slot.transaction;
         stale.broken(slot);
         slot.connection.attempt = null;

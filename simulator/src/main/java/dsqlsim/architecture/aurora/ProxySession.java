@@ -66,6 +66,7 @@ final class ProxySession implements Client {
                 front.id, front.workload, front.clientRegion, front.clientZone, front.endpoint, front.readers, this);
         opening.siteRegion = front.siteRegion;
         opening.instance = front.instance;
+        opening.initialUntilNanos = front.initialUntilNanos;
         backend = opening;
         proxy.database.connect(opening);
         proxy.after(CONNECT_TIMEOUT_NANOS + 2 * proxy.world.nominalDelay(site, proxy.writer(site)), () -> {
