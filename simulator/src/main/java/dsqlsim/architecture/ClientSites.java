@@ -48,6 +48,9 @@ public final class ClientSites {
     public static final class ClientSite extends Node {
         private final boolean instance;
 
+        /** True if a workload or its standby has instances on this host. */
+        public boolean runsApplication;
+
         public ClientSite(World world, String name, int region, int zone) {
             this(world, name, region, zone, false);
         }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /** The links between two sets of nodes, which a fault cuts or impairs. */
 final class FaultyLinks implements LinkRule {
-    static final String CLIENT = "client";
+    private static final String CLIENT = "client";
 
     private final Predicate<Node> side;
     private final Predicate<Node> other;

@@ -74,7 +74,9 @@ public record Partition(
 
     @Override
     public Healing begin(RunningSystem system) {
-        if (clientsOnly) {
+        // Isolating an application cuts no link of the database anyway.
+        boolean isolatesApplication = other == null && side.stream().allMatch(each -> Roles.APPLICATION.equals(each.role()));
+        if (clientsOnly && !isolatesApplication) {
             return system.cutClients(side, other, direction);
         }
         Healing cut = system.links(side, other, direction, clients, null);

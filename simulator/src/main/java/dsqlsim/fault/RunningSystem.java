@@ -241,7 +241,7 @@ public final class RunningSystem {
         boolean[] side = new boolean[world.nodes().size()];
         int[] zonesNamed = new int[geography.regions().size()];
         for (Target target : targets) {
-            for (Node node : world.nodes()) {
+            for (Node node : target.selectsAll() ? world.nodes() : target.among(this)) {
                 side[node.id] |= target.means(node, this);
             }
             if (target.isPlace() && target.zone() != null) {
@@ -258,7 +258,8 @@ public final class RunningSystem {
     }
 
     private boolean meansNewNode(Target target, Node node) {
-        return target.contains(node, world.geography())
+        return target.selectsAll()
+                && target.contains(node, world.geography())
                 && (target.isPlace() || target.role().equals(node.role))
                 && (target.shard() < 0 || target.shard() == node.shard);
     }

@@ -1,5 +1,6 @@
 package dsqlsim.fault;
 
+import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.world.Geography;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
@@ -72,6 +73,11 @@ public record Target(String region, String zone, String role, int shard, int pic
         return role == null;
     }
 
+    /** Returns true unless {@code pick} or {@code share} leaves some of the matching nodes out. */
+    boolean selectsAll() {
+        return pick < 0 && share == 1;
+    }
+
     /** True if a node stands in its place. */
     public boolean contains(Node node, Geography places) {
         boolean inRegion = region == null || places.regionIndex(region) == node.region;
@@ -84,7 +90,7 @@ public record Target(String region, String zone, String role, int shard, int pic
     boolean means(Node node, RunningSystem system) {
         boolean plays = role == null
                 || Roles.AROUND.contains(role) && node.role.equals(role)
-                || (Roles.APPLICATION.equals(role) && node.role.equals(FaultyLinks.CLIENT) && node.failsWithPlace())
+                || (Roles.APPLICATION.equals(role) && node instanceof ClientSite site && site.runsApplication)
                 || system.deployment().plays(node, role);
         return contains(node, system.world().geography()) && plays && (shard < 0 || shard == node.shard);
     }

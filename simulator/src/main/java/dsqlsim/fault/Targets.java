@@ -180,7 +180,7 @@ public final class Targets {
         static Disruption disruption(List<Target> targets) {
             Disruption widest = Disruption.INFRASTRUCTURE;
             for (Target target : targets) {
-                boolean wholeApplication = Roles.APPLICATION.equals(target.role()) && target.pick() < 0 && target.share() == 1;
+                boolean wholeApplication = Roles.APPLICATION.equals(target.role()) && target.selectsAll();
                 Disruption own = !target.isPlace() && !wholeApplication
                         ? Disruption.INFRASTRUCTURE
                         : target.zone() == null ? Disruption.REGION : Disruption.ZONE;

@@ -237,6 +237,9 @@ final class FaultTimeline {
         String why = knowsRoles(fault)
                 ? "no such component existed at that time"
                 : architecture.name() + " has no such component";
+        if (fault.action().targets().stream().anyMatch(each -> Roles.APPLICATION.equals(each.role()))) {
+            why += "; only a workload with a key such as 'application: {standby: none}' has instances";
+        }
         return Optional.of(fault.kind() + " (" + fault.action().describe() + ") had no effect: " + why);
     }
 

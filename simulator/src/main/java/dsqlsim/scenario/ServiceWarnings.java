@@ -48,6 +48,11 @@ final class ServiceWarnings {
             warnings.add("bulk.keys has no effect, because a stated number of partitions always shares a bulk load."
                     + " For a load into one key range, set topology.partitions to auto");
         }
+        if (!dsql
+                && settings.overridden("engine.connect-cpu")
+                && settings.nanos("engine.connect-cpu") > settings.distribution("engine.connect-time").median()) {
+            warnings.add("engine.connect-cpu is limited by engine.connect-time, which is usually shorter. Raise that too");
+        }
         FLAT_RATES.stream()
                 .filter(id -> dsql && settings.overridden(id))
                 .forEach(id -> warnings.add(id + " is deprecated; it replaces AWS's billing formula with flat rates."
@@ -63,6 +68,12 @@ final class ServiceWarnings {
     private static void agents(Settings settings, Set<String> warnings) {
         String standby = settings.text("self-managed.standby");
         boolean automatic = settings.text("self-managed.failover").equals("automatic") && !standby.equals("none");
+        if (standby.equals("none") && settings.overridden("self-managed.standbys")) {
+            warnings.add("self-managed.standbys has no effect. Set self-managed.standby to async or sync");
+        }
+        if (!standby.equals("sync") && settings.overridden("self-managed.sync-strict")) {
+            warnings.add("self-managed.sync-strict has no effect. Set self-managed.standby to sync");
+        }
         if (!automatic && standby.equals("sync") && !settings.on("self-managed.sync-strict")) {
             warnings.add("self-managed.sync-strict has no effect, because only an agent drops a failed standby."
                     + " Set self-managed.failover to automatic");

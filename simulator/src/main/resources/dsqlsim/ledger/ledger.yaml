@@ -819,7 +819,7 @@ self-managed.sync-strict:
   documented: Patroni documentation, replication modes
 
 self-managed.sender-timeout:
-  note: Time after which the primary ends the replication to a silent standby (wal_sender_timeout).
+  note: Time after which the primary ends the replication to a silent standby (wal_sender_timeout). 0s disables it.
   duration: 60s
   plausible: 5s to 120s
   documented: <postgresql>

@@ -214,6 +214,8 @@ class AutomaticFailoverTest {
         "'crash: {role: database}', off, 1, 22, 40",
         "'crash: {role: standby, pick: 0}', on, 2, 0, 10.5",
         "'pause: {role: standby, pick: 0}', on, 2, 19, 41",
+        "'partition: {isolate: [{role: standby, pick: 0}]}', on, 2, 19, 41",
+        "'partition: {isolate: [{role: standby, share: 50%}]}', on, 2, 19, 41",
         "'zone-outage: us-east-1c', on, 2, 0, 0",
         "'crash: {role: database}', on, 2, 22, 40",
         "'for: 60s, crash: {role: database}', on, 1, 60, 85",
@@ -257,5 +259,23 @@ class AutomaticFailoverTest {
         assertThat(Told.run(CLUSTER, lease).warnings())
                 .anyMatch(each -> each.contains("failover-after 20s, loop-wait 1s and retry-timeout 9s"));
         assertWithin(downtimes(lease, "self-managed.timer-limits=off"), 7.5, 20);
+    }
+
+    @Test
+    void aSenderTimeoutOfZeroNeverDropsAStandbyThatReachesTheStore() {
+        RunResult result = Told.run(
+                CLUSTER,
+                "self-managed.standby=sync",
+                "self-managed.sync-strict=off",
+                "self-managed.sender-timeout=0s",
+                "faults=[{id: f, at: 20s, partition: {between: [[us-east-1a], [us-east-1b]]}}]");
+        assertThat(VerdictCases.writes(result, "f").recovered()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, standbys, 2", "async, sync-strict, on"})
+    void aSettingWithoutItsStandbyGetsAWarning(String standby, String key, String value) {
+        assertThat(Told.run(CLUSTER, "self-managed.standby=" + standby, "self-managed." + key + "=" + value).warnings())
+                .anyMatch(each -> each.contains(key + " has no effect"));
     }
 }

@@ -3,6 +3,8 @@ package dsqlsim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** New PostgreSQL connections compete with statements for the processors. */
 class ConnectionCostTest {
@@ -22,5 +24,18 @@ class ConnectionCostTest {
     void aReconnectionStormLengthensAnOutage() {
         assertThat(Told.rto(Told.run(PAUSE, "engine.connect-cpu=0ms"), "us-east-1", "write")).isBetween(8.0, 10.0);
         assertThat(Told.rto(Told.run(PAUSE), "us-east-1", "write")).isBetween(11.0, 18.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clients: {count: 2000, think: 10s}", "clients: {count: 600, think: 1s}", "arrivals: 2000/s"})
+    void theStartOfARunIsNoStorm(String load) {
+        String workload = "workload=[{name: app, " + load + ", transactions: {reads: 1}, timeout: 1s, connections: {pool: 2000}}]";
+        assertThat(Told.run(PAUSE, workload, "faults=[]", "duration=12s").metrics().get("availability")).isEqualTo(1);
+    }
+
+    @Test
+    void aCostAboveTheConnectTimeGetsAWarning() {
+        assertThat(Told.run(PAUSE, "engine.connect-cpu=100ms", "faults=[]", "duration=2s").warnings())
+                .anyMatch(each -> each.contains("engine.connect-time"));
     }
 }

@@ -20,7 +20,7 @@ workload:
     retry: {attempts: 4, base: 5ms, cap: 1s, jitter: equal}
     connections: {pool: 39}
 faults:
-  - {id: f1, at: 1910ms, for: 150ms, partition: {isolate: [{role: crossbar, share: 50%}]}}
+  - {id: f1, at: 1910ms, for: 150ms, partition: {isolate: [{role: crossbar}]}}
   - {id: f2, at: 2064ms, for: 6ms, crash: {role: control-plane, region: us-west-2}, every: 120ms, count: 12}
   - id: f3
     at: 2124ms

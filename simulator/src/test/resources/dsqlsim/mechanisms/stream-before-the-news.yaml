@@ -34,7 +34,7 @@ workload:
     routing: {home: us-east-2, failover: [us-east-1]}
 faults:
   - {id: f1, at: 3237ms, for: 2863ms, partition: {isolate: [us-east-1]}}
-  - {id: f2, at: 5070ms, for: 1190ms, partition: {isolate: [{role: storage, share: 50%}]}}
+  - {id: f2, at: 5070ms, for: 1190ms, partition: {isolate: [{role: storage}]}}
 settings:
   adjudicator.promise-interval: 50ms
   adjudicator.keepalive-interval: 50ms

@@ -34,7 +34,8 @@ final class AgentConfig {
         loopWait = settings.nanos("self-managed.loop-wait");
         retryTimeout = settings.nanos("self-managed.retry-timeout");
         limitsTimers = settings.on("self-managed.timer-limits");
-        senderTimeout = settings.nanos("self-managed.sender-timeout");
+        long senderNanos = settings.nanos("self-managed.sender-timeout");
+        senderTimeout = senderNanos == 0 ? Long.MAX_VALUE : senderNanos;
         startTimeout = settings.nanos("self-managed.start-timeout");
         electionTime = settings.distribution("self-managed.election-time");
         peerTimeout = settings.nanos("self-managed.peer-timeout");
