@@ -47,9 +47,7 @@ public final class ClientSites {
     /** The place of a zone's clients. No fault of a place affects it, unless it is an application instance. */
     public static final class ClientSite extends Node {
         private final boolean instance;
-
-        /** True if a workload or its standby has instances on this host. */
-        public boolean runsApplication;
+        private boolean runsApplication;
 
         public ClientSite(World world, String name, int region, int zone) {
             this(world, name, region, zone, false);
@@ -64,6 +62,16 @@ public final class ClientSites {
         @Override
         public boolean failsWithPlace() {
             return instance;
+        }
+
+        /** Places a workload's instances on this host. */
+        public void deployApplication() {
+            runsApplication = true;
+        }
+
+        @Override
+        public boolean runsApplication() {
+            return runsApplication;
         }
 
         /** True if this is the place of a connection's client. */

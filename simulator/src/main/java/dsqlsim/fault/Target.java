@@ -1,6 +1,5 @@
 package dsqlsim.fault;
 
-import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.world.Geography;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
@@ -90,7 +89,7 @@ public record Target(String region, String zone, String role, int shard, int pic
     boolean means(Node node, RunningSystem system) {
         boolean plays = role == null
                 || Roles.AROUND.contains(role) && node.role.equals(role)
-                || (Roles.APPLICATION.equals(role) && node instanceof ClientSite site && site.runsApplication)
+                || (Roles.APPLICATION.equals(role) && node.runsApplication())
                 || system.deployment().plays(node, role);
         return contains(node, system.world().geography()) && plays && (shard < 0 || shard == node.shard);
     }

@@ -111,6 +111,11 @@ public abstract class Node {
         return !outside();
     }
 
+    /** Returns true if a workload or its standby has instances on this node. */
+    public boolean runsApplication() {
+        return false;
+    }
+
     public final int incarnation() {
         return incarnation;
     }

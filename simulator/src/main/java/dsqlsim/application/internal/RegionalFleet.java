@@ -60,7 +60,7 @@ final class RegionalFleet implements Hosting.Fleet {
         for (int zone = 0; zone < places.zones(region); zone++) {
             if (spec.zone() == null || spec.zone().equals(places.zoneName(region, zone))) {
                 targets.add(new ZoneTarget(zone));
-                grid.host(region, zone).runsApplication = true;
+                grid.host(region, zone).deployApplication();
             }
         }
         balanced = targets;
@@ -71,7 +71,7 @@ final class RegionalFleet implements Hosting.Fleet {
     boolean refresh() {
         boolean changed = false;
         for (ZoneTarget target : targets) {
-            grid.host(region, target.zone).runsApplication = true; // A restore into another region changes the host.
+            grid.host(region, target.zone).deployApplication(); // A restore into another region changes the host.
             if (target.serving != grid.serves(region, target.zone, userRegion)) {
                 changed = true;
                 target.serving = !target.serving;
