@@ -75,7 +75,8 @@ public record Partition(
     @Override
     public Healing begin(RunningSystem system) {
         // Isolating an application cuts no link of the database anyway.
-        boolean isolatesApplication = other == null && side.stream().allMatch(each -> Roles.APPLICATION.equals(each.role()));
+        boolean isolatesApplication =
+                other == null && side.stream().allMatch(each -> Roles.APPLICATION.equals(each.role()));
         if (clientsOnly && !isolatesApplication) {
             return system.cutClients(side, other, direction);
         }

@@ -140,8 +140,8 @@ final class StallFinder {
             } else if (gap.nanos() > withinNanos + gap.serviceNanos + 2 * normalNanos
                     && !(slow.overlaps(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 long injected = windows.last(gap.from);
-                boolean sinceFault =
-                        injected >= gap.startNanos - withinNanos && gap.from - injected < RULES.lastingNanos();
+                boolean sinceFault = injected >= Math.max(0, gap.startNanos - withinNanos)
+                        && gap.from - injected < RULES.lastingNanos();
                 stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() ? FaultWindows.NEVER : to));
             }
         }

@@ -50,8 +50,10 @@ final class ServiceWarnings {
         }
         if (!dsql
                 && settings.overridden("engine.connect-cpu")
-                && settings.nanos("engine.connect-cpu") > settings.distribution("engine.connect-time").median()) {
-            warnings.add("engine.connect-cpu is limited by engine.connect-time, which is usually shorter. Raise that too");
+                && settings.nanos("engine.connect-cpu")
+                        > settings.distribution("engine.connect-time").median()) {
+            warnings.add(
+                    "engine.connect-cpu is limited by engine.connect-time, which is usually shorter. Raise that too");
         }
         FLAT_RATES.stream()
                 .filter(id -> dsql && settings.overridden(id))

@@ -63,7 +63,7 @@ class StatedFactsTest implements AnswerProperty {
                         .isEqualTo(gigabytes + "GB");
                 assertThat(settings.nanos(own ? "self-managed.backup-every" : "backup.every"))
                         .as("backups on %s", name)
-                        .isEqualTo(hours * 3_600 * SECOND);
+                        .isEqualTo(hours * 3_600L * SECOND);
                 assertThat(own || settings.nanos("compare.decision-time") == seconds * SECOND)
                         .as("operator on %s", name)
                         .isTrue();

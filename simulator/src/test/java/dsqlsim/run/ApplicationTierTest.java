@@ -293,13 +293,24 @@ class ApplicationTierTest {
 
     @Test
     void everyKindOfFaultSelectsTheSameInstances() throws InvalidScenario {
-        for (String kind : List.of("crash: NODES", "pause: NODES", "partition: {isolate: [NODES]}", "partition: {isolate: [NODES], clients: only}")) {
+        for (String kind : List.of(
+                "crash: NODES",
+                "pause: NODES",
+                "partition: {isolate: [NODES]}",
+                "partition: {isolate: [NODES], clients: only}")) {
             String faults = "faults=[{at: 20s, " + kind + "}]";
             String first = faults.replace("NODES", "{role: application, pick: 0}");
             String absent = faults.replace("NODES", "{role: application, region: us-east-2}");
-            assertThat(writes(run("{standby: none}", "duration=60s", first)).seconds()).as(kind).isBetween(6.0, 12.0);
-            assertThat(writes(run("{standby: none}", "duration=60s", first, "workload.web.zone=us-east-1b")).recovered()).as(kind).isFalse();
-            assertThat(run("{standby: none}", "duration=30s", absent).warnings()).as(kind).anyMatch(each -> each.contains("had no effect"));
+            assertThat(writes(run("{standby: none}", "duration=60s", first)).seconds())
+                    .as(kind)
+                    .isBetween(6.0, 12.0);
+            assertThat(writes(run("{standby: none}", "duration=60s", first, "workload.web.zone=us-east-1b"))
+                            .recovered())
+                    .as(kind)
+                    .isFalse();
+            assertThat(run("{standby: none}", "duration=30s", absent).warnings())
+                    .as(kind)
+                    .anyMatch(each -> each.contains("had no effect"));
         }
     }
 

@@ -277,7 +277,8 @@ class AutomaticFailoverTest {
     @ParameterizedTest
     @CsvSource({"none, standbys, 2", "async, sync-strict, on"})
     void aSettingWithoutItsStandbyGetsAWarning(String standby, String key, String value) {
-        assertThat(Told.run(CLUSTER, "self-managed.standby=" + standby, "self-managed." + key + "=" + value).warnings())
+        assertThat(Told.run(CLUSTER, "self-managed.standby=" + standby, "self-managed." + key + "=" + value)
+                        .warnings())
                 .anyMatch(each -> each.contains(key + " has no effect"));
     }
 }

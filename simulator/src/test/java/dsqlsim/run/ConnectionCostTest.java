@@ -28,15 +28,21 @@ class ConnectionCostTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"clients: {count: 2000, think: 10s}", "clients: {count: 600, think: 1s}", "arrivals: 2000/s"})
+    @ValueSource(
+            strings = {"clients: {count: 2000, think: 10s}", "clients: {count: 600, think: 1s}", "arrivals: 2000/s"})
     void theStartOfARunIsNoStorm(String load) {
-        String workload = "workload=[{name: app, " + load + ", transactions: {reads: 1}, timeout: 1s, connections: {pool: 2000}}]";
-        assertThat(Told.run(PAUSE, workload, "faults=[]", "duration=12s").metrics().get("availability")).isEqualTo(1);
+        String workload = "workload=[{name: app, " + load
+                + ", transactions: {reads: 1}, timeout: 1s, connections: {pool: 2000}}]";
+        assertThat(Told.run(PAUSE, workload, "faults=[]", "duration=12s")
+                        .metrics()
+                        .get("availability"))
+                .isEqualTo(1);
     }
 
     @Test
     void aCostAboveTheConnectTimeGetsAWarning() {
-        assertThat(Told.run(PAUSE, "engine.connect-cpu=100ms", "faults=[]", "duration=2s").warnings())
+        assertThat(Told.run(PAUSE, "engine.connect-cpu=100ms", "faults=[]", "duration=2s")
+                        .warnings())
                 .anyMatch(each -> each.contains("engine.connect-time"));
     }
 }

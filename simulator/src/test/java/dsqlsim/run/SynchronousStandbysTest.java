@@ -24,7 +24,13 @@ class SynchronousStandbysTest {
             """;
 
     private static final List<String> NODES = List.of(
-            "{role: database}", "{role: database}", "{role: standby}", "{role: standby, pick: 0}", "us-east-1a", "us-east-1b", "us-east-1c");
+            "{role: database}",
+            "{role: database}",
+            "{role: standby}",
+            "{role: standby, pick: 0}",
+            "us-east-1a",
+            "us-east-1b",
+            "us-east-1c");
 
     private static final List<String> FAULTS = List.of(
             "crash: NODES",
@@ -59,8 +65,12 @@ class SynchronousStandbysTest {
                 "self-managed.standbys=" + (1 + seed % 2),
                 "self-managed.sync-strict=" + (seed % 4 < 2 ? "on" : "off"));
         assertThat(Told.check(result, "durability").examined()).isPositive();
-        assertThat(Told.check(result, "durability").anomalies()).as("%s", faults).isEmpty();
-        assertThat(result.faults().stream().mapToLong(each -> each.rpo().lost()).sum()).as("%s", faults).isZero();
+        assertThat(Told.check(result, "durability").anomalies())
+                .as("%s", faults)
+                .isEmpty();
+        assertThat(result.faults().stream().mapToLong(each -> each.rpo().lost()).sum())
+                .as("%s", faults)
+                .isZero();
         assertThat(result.faults().stream().flatMap(each -> each.rto().stream()).allMatch(each -> each.recovered()))
                 .as("seed %d recovers from %s", seed, faults)
                 .isTrue();

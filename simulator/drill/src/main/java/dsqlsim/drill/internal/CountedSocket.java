@@ -47,7 +47,8 @@ final class CountedSocket extends Socket {
     }
 
     @Override
-    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // The flag admits one caller, who takes the lock of the limit.
+    @SuppressWarnings(
+            "UnsynchronizedOverridesSynchronized") // The flag admits one caller, who takes the lock of the limit.
     public void close() {
         if (closing.getAndSet(true)) {
             return;
