@@ -66,6 +66,9 @@ final class MeasuredOptions {
 
     private AssessmentDrills drills;
 
+/** The drills of the folder's document. Its runs do not store them. */
+private List<CellDrill> documented = List.of();
+
     /** Reads and checks the files before anything is run. */
     void read(AssessmentRequest request) throws InvalidScenario {
         drills = new AssessmentDrills(request);
@@ -105,7 +108,8 @@ final class MeasuredOptions {
             Stream.of(stored).forEach(each -> kept.put(each.drill.failure(), each));
         } else if (Files.exists(document)) {
             try {
-                ResultJson.readAssessment(InputFiles.data(document.toString())).drills().stream()
+                documented = ResultJson.readAssessment(InputFiles.data(document.toString())).drills();
+documented.stream()
                         .map(each -> new KeptMeasurement("", each))
                         .filter(MeasuredOptions::isComplete)
                         .forEach(each -> kept.put(each.drill.failure(), each));
@@ -133,7 +137,7 @@ final class MeasuredOptions {
             warnOfSharedTags(folder);
         }
         if (isEmpty() && !ModelId.current().equals(files.result().model())) {
-            return files.result(); // A folder of another version is shown as it was stored.
+            return files.result().withDrills(documented, ""); // A folder of another version is shown as it was stored.
         }
         AssessmentFiles added = drills.addTo(files, results);
         Map<String, CellDrill> rows = new LinkedHashMap<>();

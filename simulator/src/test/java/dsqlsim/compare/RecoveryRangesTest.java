@@ -98,14 +98,14 @@ class RecoveryRangesTest {
     }
 
     @Test
-    void aRegionalSwitchDoesNotRestOnTheLoadBalancer() throws InvalidScenario {
+    void aDnsSwitchDoesNotRestOnTheLoadBalancer() throws InvalidScenario {
         SampleFailure loss = new SampleFailure(
                 "active-active-lww, regions: [us-east-1, us-east-2]",
                 "region-outage: us-east-1",
                 "route53.interval: 10s");
 
         RecoveryRange range =
-                range(scenario(loss, "workload.app.application={standby: us-east-2, switch: accelerator}"));
+                range(scenario(loss, "workload.app.application={standby: us-east-2, switch: dns}"));
 
         assertThat(range.restsOn()).containsExactly("route53.propagation");
     }

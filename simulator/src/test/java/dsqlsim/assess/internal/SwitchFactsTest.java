@@ -14,7 +14,7 @@ class SwitchFactsTest {
             duration: 30s
             topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
             workload: [{name: app, arrivals: 2/s, timeout: 2s, transactions: {reads: 1}, application: {standby: us-east-2}}]
-            settings: {measure.pass-share: 75%}
+            settings: {measure.pass-share: 75%, application.keep-alive: 0s}
             objectives: {region: {rto: 4m}}
             """;
 
