@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "2dc5ebd4b878adb9";
+    static final String REFERENCE_RUNS = "2b5bca6e64709a93";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
