@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import java.util.stream.IntStream;
 import static dsqlsim.measure.FaultWindows.NEVER;
 import static dsqlsim.measure.OutageRules.RULES;
 
@@ -371,9 +372,9 @@ final class OutageFinder {
         double chanceGapNanos = (double) RULES.fewestUnserved() * (last - first) / sample.unserved();
         long injected = windows.last(first);
         boolean fromInjection = injected >= 0 && first - injected < chanceGapNanos && !excluded[grid.index(injected)];
-        // Clients that hung and were all answered leave no doubt about the end, however few they were.
-        boolean answered = isHang(cells) && grid.failedOfUnserved(new Period(first, last)) == 0;
-        boolean open = runEnd - last < (answered ? 0 : chanceGapNanos) + withinNanos + grid.from(1) - grid.from(0)
+        // A wait has no gaps that are due to chance, so the end of the last one is certain.
+        boolean waited = IntStream.range(cells.first() + 1, cells.last()).allMatch(grid::hasWaitingClient) && cells.last() > cells.first() + 1;
+        boolean open = runEnd - last < (waited ? 0 : chanceGapNanos) + withinNanos + grid.from(1) - grid.from(0)
                 && !windows.healedWithin(last - withinNanos, runEnd);
         return new ServiceOutage(fromInjection ? injected : first, open ? NEVER : last, open ? runEnd : last, sample);
     }

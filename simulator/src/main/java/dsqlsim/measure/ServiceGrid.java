@@ -173,7 +173,12 @@ final class ServiceGrid {
         return clients == 0 ? 0 : Math.min(1, cells[cell].waiting / clients);
     }
 
-    /** The largest number of clients that waited throughout a cell. */
+    /** True if, on average, at least one client waited in a cell. */
+boolean hasWaitingClient(int cell) {
+return cells[cell].waiting >= 1;
+}
+
+/** The largest number of clients that waited throughout a cell. */
     int hungClients(Period period) {
         double most = 0;
         for (int i = index(period.from()); i <= index(period.to()); i++) {

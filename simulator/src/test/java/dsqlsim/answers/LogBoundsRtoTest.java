@@ -64,7 +64,7 @@ class LogBoundsRtoTest implements AnswerProperty {
         }
     }
 
-    /** Returns the lengths of the times after the fault in which requests waited or failed, and none succeeded. */
+    /** Returns the lengths of the times after the fault in which requests waited or failed, and none succeeded. A lost conflict is an answer. */
     private static List<Double> stops(List<LoggedRequest> requests, double runEnd) {
         List<Double> successes = new ArrayList<>(List.of(runEnd));
         requests.stream()
@@ -77,7 +77,7 @@ class LogBoundsRtoTest implements AnswerProperty {
             double from = next;
             double to = previous;
             for (LoggedRequest each : next - previous > 2 * MARGIN ? requests : List.<LoggedRequest>of()) {
-                if (each.start() < next && each.end() > previous && !each.isPrompt()) {
+                if (each.start() < next && each.end() > previous && !each.isPrompt() && !each.conflict()) {
                     from = Math.min(from, Math.max(previous, each.start()));
                     to = Math.max(to, Math.min(next, each.end()));
                 }

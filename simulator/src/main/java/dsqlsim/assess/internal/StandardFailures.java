@@ -31,7 +31,7 @@ final class StandardFailures {
     /** The roles that order the writes of an architecture. The first one that it has is crashed. */
     private static final List<String> WRITER_ROLES = List.of("adjudicator-leader", "writer", "database", "replica");
 
-    /** The other roles of single servers. Routers, control planes and backup stores are regional services. */
+    /** The other roles of single servers. Routers, control planes, backup stores and the journal of a multi-region peer are regional services. */
     private static final List<String> OTHER_SERVERS =
             List.of("reader", "standby", "replica", "query-processor", "journal", "crossbar", "storage");
 
@@ -175,7 +175,7 @@ final class StandardFailures {
                                         .text("aurora-global.headless")
                                         .equals("off");
                     case "replica" -> !region.equals(home);
-                    case "journal" -> true;
+                    case "journal" -> system.servingRegions().size() == 1;
                     default ->
                         system.scenario().workloads().stream().anyMatch(each -> usesInNormalOperation(each, region));
                 };
