@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.RunFidelity;
@@ -71,7 +72,11 @@ public record CellRun(
         if (style == RunStyle.OPERATED) {
             run.awaitingOperator();
         }
-        return new MeasurementReader(scenario, style, model.factor(fidelity), run.simulate()).read();
+        FailureOutcome outcome = run.simulate();
+        // With some seeds, a random fault never occurs.
+        return outcome.result().faults().stream().noneMatch(each -> each.id().equals(scenario.faults().get(0).id()))
+                ? MeasurementReader.withoutEffect(scenario, outcome.result())
+                : new MeasurementReader(scenario, style, model.factor(fidelity), outcome).read();
     }
 
     CellRun on(ScaleModel other, RunFidelity form, boolean verified) {

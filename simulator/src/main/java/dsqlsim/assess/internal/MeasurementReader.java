@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
@@ -85,10 +86,17 @@ final class MeasurementReader {
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 
-    CellMeasurement read() {
+    /** A run without an effect ends the test of a fault, unless the fault is random and can strike with another seed. */
+static CellMeasurement withoutEffect(Scenario scenario, RunResult result) {
+boolean lucky = scenario.faults().get(0).action() instanceof RandomFaults && !scenario.objectives().isEmpty();
+RunSample sample = lucky ? new RunSample(Verdict.MET, 0, CauseKind.OTHER, false, false, null) : RunSample.UNJUDGED;
+return new CellMeasurement(null, null, null, null, null, result.run().simulated(), null, sample);
+}
+
+CellMeasurement read() {
         double simulated = result.run().simulated();
         if (fault.noEffect() != null) {
-            return new CellMeasurement(null, null, null, null, null, simulated, null, RunSample.UNJUDGED);
+            return withoutEffect(scenario, result);
         }
         LongestOutage cause = LongestOutage.of(result, fault, outcome.last().down());
         RecoveryTime longest = cause.longest();

@@ -26,9 +26,9 @@ record TargetTrial(
     record TargetRun(int number, CellRun run, CellMeasurement measured) {}
 
     static TargetTrial of(SystemTarget place, ShareVerdict<TargetRun> tested) {
-        List<TargetRun> eligible = tested.runs().stream()
-                .filter(each -> tested.verdict() != Verdict.MET || each.measured.verdict() == Verdict.MET)
-                .toList();
+        boolean anyMet = tested.runs().stream().anyMatch(each -> each.measured.verdict() == Verdict.MET);
+List<TargetRun> eligible = tested.runs().stream()
+.filter(each -> tested.verdict() != Verdict.MET || each.measured.verdict() == (anyMet ? Verdict.MET : null)).toList();
         RunFidelity highest = eligible.stream()
                 .map(each -> each.run.fidelity())
                 .max(Comparator.naturalOrder())
