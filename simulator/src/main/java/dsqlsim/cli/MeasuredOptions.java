@@ -66,8 +66,8 @@ final class MeasuredOptions {
 
     private AssessmentDrills drills;
 
-/** The drills of the folder's document. Its runs do not store them. */
-private List<CellDrill> documented = List.of();
+    /** The drills of the folder's document. Its runs do not store them. */
+    private List<CellDrill> documented = List.of();
 
     /** Reads and checks the files before anything is run. */
     void read(AssessmentRequest request) throws InvalidScenario {
@@ -108,8 +108,9 @@ private List<CellDrill> documented = List.of();
             Stream.of(stored).forEach(each -> kept.put(each.drill.failure(), each));
         } else if (Files.exists(document)) {
             try {
-                documented = ResultJson.readAssessment(InputFiles.data(document.toString())).drills();
-documented.stream()
+                documented = ResultJson.readAssessment(InputFiles.data(document.toString()))
+                        .drills();
+                documented.stream()
                         .map(each -> new KeptMeasurement("", each))
                         .filter(MeasuredOptions::isComplete)
                         .forEach(each -> kept.put(each.drill.failure(), each));

@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import java.util.stream.IntStream;
 import static dsqlsim.measure.FaultWindows.NEVER;
 import static dsqlsim.measure.OutageRules.RULES;
 
@@ -8,6 +7,7 @@ import dsqlsim.measure.ServiceGrid.Cells;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The definition of an outage: a period in which the unserved share of a series exceeds a limit by more than chance.
@@ -373,7 +373,8 @@ final class OutageFinder {
         long injected = windows.last(first);
         boolean fromInjection = injected >= 0 && first - injected < chanceGapNanos && !excluded[grid.index(injected)];
         // A wait has no gaps that are due to chance, so the end of the last one is certain.
-        boolean waited = IntStream.range(cells.first() + 1, cells.last()).allMatch(grid::hasWaitingClient) && cells.last() > cells.first() + 1;
+        boolean waited = IntStream.range(cells.first() + 1, cells.last()).allMatch(grid::hasWaitingClient)
+                && cells.last() > cells.first() + 1;
         boolean open = runEnd - last < (waited ? 0 : chanceGapNanos) + withinNanos + grid.from(1) - grid.from(0)
                 && !windows.healedWithin(last - withinNanos, runEnd);
         return new ServiceOutage(fromInjection ? injected : first, open ? NEVER : last, open ? runEnd : last, sample);

@@ -174,11 +174,11 @@ final class ServiceGrid {
     }
 
     /** True if, on average, at least one client waited in a cell. */
-boolean hasWaitingClient(int cell) {
-return cells[cell].waiting >= 1;
-}
+    boolean hasWaitingClient(int cell) {
+        return cells[cell].waiting >= 1;
+    }
 
-/** The largest number of clients that waited throughout a cell. */
+    /** The largest number of clients that waited throughout a cell. */
     int hungClients(Period period) {
         double most = 0;
         for (int i = index(period.from()); i <= index(period.to()); i++) {

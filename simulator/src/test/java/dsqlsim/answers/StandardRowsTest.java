@@ -34,8 +34,8 @@ class StandardRowsTest implements AnswerProperty {
                 system,
                 "instance",
                 system.faults().servers().stream()
-// The journal replica of a peer is a regional service.
-.filter(each -> !(system.twoRegions && each.equals("journal")))
+                        // The journal replica of a peer is a regional service.
+                        .filter(each -> !(system.twoRegions && each.equals("journal")))
                         .map(each -> "crash: {role: " + each + ", region: " + region + ", pick: 0}"));
         check(system, "zone", Stream.of("a", "b", "c").map(each -> "zone-outage: " + region + each));
     }

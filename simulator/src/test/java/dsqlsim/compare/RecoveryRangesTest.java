@@ -104,8 +104,7 @@ class RecoveryRangesTest {
                 "region-outage: us-east-1",
                 "route53.interval: 10s");
 
-        RecoveryRange range =
-                range(scenario(loss, "workload.app.application={standby: us-east-2, switch: dns}"));
+        RecoveryRange range = range(scenario(loss, "workload.app.application={standby: us-east-2, switch: dns}"));
 
         assertThat(range.restsOn()).containsExactly("route53.propagation");
     }

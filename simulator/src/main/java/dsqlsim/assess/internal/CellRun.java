@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ScaleModel;
@@ -74,7 +74,9 @@ public record CellRun(
         }
         FailureOutcome outcome = run.simulate();
         // With some seeds, a random fault never occurs.
-        return outcome.result().faults().stream().noneMatch(each -> each.id().equals(scenario.faults().get(0).id()))
+        return outcome.result().faults().stream()
+                        .noneMatch(each ->
+                                each.id().equals(scenario.faults().get(0).id()))
                 ? MeasurementReader.withoutEffect(scenario, outcome.result())
                 : new MeasurementReader(scenario, style, model.factor(fidelity), outcome).read();
     }

@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.fault.RandomFaults;
 import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
@@ -13,6 +12,7 @@ import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.Contention;
@@ -87,13 +87,15 @@ final class MeasurementReader {
     }
 
     /** A run without an effect ends the test of a fault, unless the fault is random and can strike with another seed. */
-static CellMeasurement withoutEffect(Scenario scenario, RunResult result) {
-boolean lucky = scenario.faults().get(0).action() instanceof RandomFaults && !scenario.objectives().isEmpty();
-RunSample sample = lucky ? new RunSample(Verdict.MET, 0, CauseKind.OTHER, false, false, null) : RunSample.UNJUDGED;
-return new CellMeasurement(null, null, null, null, null, result.run().simulated(), null, sample);
-}
+    static CellMeasurement withoutEffect(Scenario scenario, RunResult result) {
+        boolean lucky = scenario.faults().get(0).action() instanceof RandomFaults
+                && !scenario.objectives().isEmpty();
+        RunSample sample =
+                lucky ? new RunSample(Verdict.MET, 0, CauseKind.OTHER, false, false, null) : RunSample.UNJUDGED;
+        return new CellMeasurement(null, null, null, null, null, result.run().simulated(), null, sample);
+    }
 
-CellMeasurement read() {
+    CellMeasurement read() {
         double simulated = result.run().simulated();
         if (fault.noEffect() != null) {
             return withoutEffect(scenario, result);

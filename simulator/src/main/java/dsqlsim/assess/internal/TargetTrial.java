@@ -27,8 +27,10 @@ record TargetTrial(
 
     static TargetTrial of(SystemTarget place, ShareVerdict<TargetRun> tested) {
         boolean anyMet = tested.runs().stream().anyMatch(each -> each.measured.verdict() == Verdict.MET);
-List<TargetRun> eligible = tested.runs().stream()
-.filter(each -> tested.verdict() != Verdict.MET || each.measured.verdict() == (anyMet ? Verdict.MET : null)).toList();
+        List<TargetRun> eligible = tested.runs().stream()
+                .filter(each ->
+                        tested.verdict() != Verdict.MET || each.measured.verdict() == (anyMet ? Verdict.MET : null))
+                .toList();
         RunFidelity highest = eligible.stream()
                 .map(each -> each.run.fidelity())
                 .max(Comparator.naturalOrder())

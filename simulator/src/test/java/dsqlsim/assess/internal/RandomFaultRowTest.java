@@ -1,8 +1,10 @@
 package dsqlsim.assess.internal;
 
-import org.junit.jupiter.api.Test;
-import dsqlsim.report.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Verdict;
+import org.junit.jupiter.api.Test;
+
 class RandomFaultRowTest {
     @Test
     void aSeedWithoutAnOccurrenceDoesNotDecideTheRow() {
