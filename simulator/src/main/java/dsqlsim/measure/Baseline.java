@@ -62,7 +62,12 @@ final class Baseline {
 
     /** The median latency of a kind, or of all kinds if that kind never succeeded. */
     long medianNanos(int kind) {
-        return kind < kinds.length && kinds[kind] != null ? kinds[kind].quantile(50) : median;
+        if (kind >= kinds.length || kinds[kind] == null) {
+            return median;
+        }
+        // The few requests of a rare kind may have come before a queue formed.
+        long own = kinds[kind].quantile(50);
+        return kinds[kind].total() < FEWEST && median - own > RULES.windowNanos() ? median : own;
     }
 
     /** The median latency of all kinds; 0 without a success. */

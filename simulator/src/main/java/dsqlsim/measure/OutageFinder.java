@@ -67,12 +67,13 @@ final class OutageFinder {
         outages.addAll(joined(counted));
     }
 
-    /** Adds the stalls that the outages do not already cover, apart from the latency margin. */
+    /** Adds the stalls that the outages do not already cover, apart from the latency margin. A minor degradation covers none. */
     void include(List<Period> stalls) {
         List<ServiceOutage> all = new ArrayList<>(outages);
         for (Period whole : stalls) {
             Period stall = new Period(whole.from(), Math.min(whole.to(), runEnd));
             long covered = outages.stream()
+.filter(each -> each.unserved() >= RULES.overloadShare() || !down(each).isEmpty())
                     .mapToLong(
                             each -> Math.max(0, Math.min(each.to(), stall.to()) - Math.max(each.from(), stall.from())))
                     .sum();

@@ -175,8 +175,8 @@ final class RecoverySeries {
     }
 
     private RequestJudge outages(MeasurePlan plan, FaultEntry fault, Consumer<ServiceOutage> listener) {
-        // A transaction type that never ran before the fault has no usual latency.
-        boolean lenient = transaction != null && before.medianNanos() == 0 && fault.slowIsServed();
+        // A transaction type that hardly ran before the fault has no usual latency.
+        boolean lenient = transaction != null && !before.known() && fault.slowIsServed();
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
         LatencyLimits limits = new LatencyLimits(fault.withinNanos(), margin, before, plan.kinds());
         // A longer window would hide the few failures of a rare workload.

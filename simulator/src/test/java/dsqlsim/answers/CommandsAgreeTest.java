@@ -37,7 +37,7 @@ class CommandsAgreeTest implements AnswerProperty {
             return; // A faulty clock can do that, and the logged runs have no checks.
         }
         requireAgreement("compare", comparison.badge(), text, limit);
-        requireAgreement("assess", Assessments.statusOfRow(text, "first"), text, limit);
+        requireAgreement("assess", Assessments.statusOfRow(text, "first", FEW_RUNS), text, limit);
     }
 
     /** Fails if every run clearly contradicts a status. */

@@ -21,6 +21,9 @@ class StandardRowsTest implements AnswerProperty {
     private static final int SEEDS = 4;
     private static final double SHORTEST_SECONDS = 6;
 
+/** The objective must end before the operator of {@code assess} acts. */
+private static final double LONGEST_SECONDS = 80;
+
     @Test
     @Tag("campaign")
     void holds() throws Exception {
@@ -45,7 +48,7 @@ class StandardRowsTest implements AnswerProperty {
         double longest = SHORTEST_SECONDS;
         for (String each : failures.toList()) {
             String text = system.withoutFaults() + "faults: [{at: " + FAULT_AT + "s, " + each + "}]";
-            double least = UserSystem.DURATION - FAULT_AT;
+            double least = LONGEST_SECONDS;
             for (int seed = 1; seed <= SEEDS && least > longest; seed++) {
                 // Chance decides whether a share near the tolerated 1 % is an outage.
                 List<RecoveryTime> clear = new LoggedRun(text, "seed=" + seed)
@@ -62,7 +65,7 @@ class StandardRowsTest implements AnswerProperty {
         }
         if (worst != null) {
             assertThat(Assessments.statusOfRow(
-                            system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"), row))
+                            system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"), row, "measure.pass-share=95%"))
                     .as("%s, although %s takes %s s", row, worst, longest)
                     .isNotEqualTo(PassStatus.PASS);
         }

@@ -110,7 +110,7 @@ public final class UserFaults {
     private String entries(String id, int atMillis, String timing, String kind) {
         String argument = argument(kind);
         String text = "  - {id: %s, at: %dms%s, %s: %s}\n".formatted(id, atMillis, timing, kind, argument);
-        String response = "  - {id: %s-response, at: %dms, ".formatted(id, atMillis + 2000);
+        String response = "  - {id: %s-response, at: %dms, ".formatted(id, atMillis + 1900);
         if (architecture.equals("aurora-global") && kind.equals("region-outage") && argument.equals(HOME)) {
             return text + choices.any("", response + "failover: {to: " + OTHER + ", decision-time: 3s}}\n");
         }

@@ -35,7 +35,7 @@ public final class RangeStudy {
     /** An outage below this many times {@code measure.served-within} may go unnoticed. */
     private static final double UNNOTICED_LIMITS = 1.5;
 
-    /** The seeds of a range beside a verdict. They are doubled if they, and not the parameters, make most of the range. */
+    /** The seeds of a range beside a verdict. They are doubled if they, and not the parameters, make most of the range, or if none had an outage. */
     private static final int BRIEF_SEEDS = 6;
 
     /** The seeds of a range that a user has asked for. So many show an outcome of one run in seven 95 times in 100. */
@@ -114,7 +114,8 @@ public final class RangeStudy {
                 && Stream.of(RecoveryPhase.ELECT, RecoveryPhase.DNS).anyMatch(each -> each.isIn(typical.parts()))) {
             coverDemotion();
         }
-        if (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low) {
+        boolean noOutage = high == 0 && Collections.max(seeds) == 0;
+if (noOutage || (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low)) {
             addSeeds(2 * BRIEF_SEEDS);
         }
         coverSeeds();

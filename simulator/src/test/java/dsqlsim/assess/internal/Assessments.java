@@ -67,9 +67,9 @@ public final class Assessments {
         return new Trials(CellRun::simulate, Tasks.IN_TURN, () -> {});
     }
 
-    /** Returns the status of one row, from few runs. */
-    public static PassStatus statusOfRow(String text, String failure) {
-        SystemFile system = system(text, FEW_RUNS);
+    /** Returns the status of one row, with an override of the required share. */
+    public static PassStatus statusOfRow(String text, String failure, String share) {
+SystemFile system = system(text, share);
         return PassStatus.of(TargetTrial.worst(trials().row(system, row(system, failure)))
                 .measured()
                 .verdict());
