@@ -73,7 +73,8 @@ final class OutageFinder {
         for (Period whole : stalls) {
             Period stall = new Period(whole.from(), Math.min(whole.to(), runEnd));
             long covered = outages.stream()
-.filter(each -> each.unserved() >= RULES.overloadShare() || !down(each).isEmpty())
+                    .filter(each -> each.unserved() >= RULES.overloadShare()
+                            || !down(each).isEmpty())
                     .mapToLong(
                             each -> Math.max(0, Math.min(each.to(), stall.to()) - Math.max(each.from(), stall.from())))
                     .sum();

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "2b5bca6e64709a93";
+    static final String REFERENCE_RUNS = "56127d779a100398";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 

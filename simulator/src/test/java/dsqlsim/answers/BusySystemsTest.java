@@ -1,10 +1,10 @@
 package dsqlsim.answers;
 
-import dsqlsim.report.FaultResult;
-import dsqlsim.report.ServiceReturn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
+import dsqlsim.report.ServiceReturn;
 import dsqlsim.testing.Campaign;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -35,9 +35,9 @@ class BusySystemsTest {
 
             String paused = system + "faults: [{at: 30s, for: " + stop + "s, pause: {role: database}}]";
             FaultResult pause = new LoggedRun(paused).result.faults().get(0);
-assertThat(ServiceReturn.of(pause).after()).as(paused).isGreaterThan(stop - 1.5);
-// A late request can still wait for the whole queue of a saturated pool.
-assertThat(LoggedRun.rto(pause.rto())).as(paused).isBetween(stop - 1.5, stop + (seed % 2 == 0 ? 8 : 1.5));
+            assertThat(ServiceReturn.of(pause).after()).as(paused).isGreaterThan(stop - 1.5);
+            // A late request can still wait for the whole queue of a saturated pool.
+            assertThat(LoggedRun.rto(pause.rto())).as(paused).isBetween(stop - 1.5, stop + (seed % 2 == 0 ? 8 : 1.5));
 
             // DSQL still commits while its storage is paused.
             String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, "

@@ -21,8 +21,8 @@ class StandardRowsTest implements AnswerProperty {
     private static final int SEEDS = 4;
     private static final double SHORTEST_SECONDS = 6;
 
-/** The objective must end before the operator of {@code assess} acts. */
-private static final double LONGEST_SECONDS = 80;
+    /** The objective must end before the operator of {@code assess} acts. */
+    private static final double LONGEST_SECONDS = 80;
 
     @Test
     @Tag("campaign")
@@ -65,7 +65,9 @@ private static final double LONGEST_SECONDS = 80;
         }
         if (worst != null) {
             assertThat(Assessments.statusOfRow(
-                            system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"), row, "measure.pass-share=95%"))
+                            system.withoutFaults() + UserSystem.objectives("rto: " + (int) (0.7 * longest) + "s"),
+                            row,
+                            "measure.pass-share=95%"))
                     .as("%s, although %s takes %s s", row, worst, longest)
                     .isNotEqualTo(PassStatus.PASS);
         }

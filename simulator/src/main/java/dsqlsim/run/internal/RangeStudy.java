@@ -115,7 +115,7 @@ public final class RangeStudy {
             coverDemotion();
         }
         boolean noOutage = high == 0 && Collections.max(seeds) == 0;
-if (noOutage || (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low)) {
+        if (noOutage || (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low)) {
             addSeeds(2 * BRIEF_SEEDS);
         }
         coverSeeds();

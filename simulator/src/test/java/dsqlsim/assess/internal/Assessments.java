@@ -69,7 +69,7 @@ public final class Assessments {
 
     /** Returns the status of one row, with an override of the required share. */
     public static PassStatus statusOfRow(String text, String failure, String share) {
-SystemFile system = system(text, share);
+        SystemFile system = system(text, share);
         return PassStatus.of(TargetTrial.worst(trials().row(system, row(system, failure)))
                 .measured()
                 .verdict());
