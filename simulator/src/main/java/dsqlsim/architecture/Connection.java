@@ -30,7 +30,7 @@ public final class Connection {
     /** The application instance that opened it; null for an external client. */
     public ClientSites.ClientSite instance;
 
-    /** Until this time, its sessions stand for those that a system in service already has, and cost no processor time to open. */
+    /** Until this time, its sessions stand for those that a system in service already has, and cost no CPU time to open. */
     public long initialUntilNanos;
 
     /** The attempt that is using this connection, or null. */
