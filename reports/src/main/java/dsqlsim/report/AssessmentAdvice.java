@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
@@ -51,13 +52,20 @@ public record AssessmentAdvice(
      * @param edits every difference from the user's file
      * @param caveats the consequences that the simulation does not show
      * @param changed the changed system, with every row
+     * @param screened true if each target had one run. A row that met its objective then has the verdict {@code unknown}.
      */
     public record RemedyOption(
             @JsonProperty(required = true) List<OptionMerit> merits,
             @JsonProperty(required = true) List<String> summary,
             @JsonProperty(required = true) List<String> edits,
             @JsonProperty(required = true) List<String> caveats,
-            @JsonProperty(required = true) RecommendedChanges changed) {
+            @JsonProperty(required = true) RecommendedChanges changed,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean screened) {
+        /** Creates an option that has a verdict. */
+        public RemedyOption(List<OptionMerit> merits, List<String> summary, List<String> edits, List<String> caveats, RecommendedChanges changed) {
+            this(merits, summary, edits, caveats, changed, false);
+        }
+
         public RemedyOption {
             merits = Frozen.list(merits);
             summary = Frozen.list(summary);

@@ -19,7 +19,7 @@ import java.util.Map;
  * @param architectures the file's own architecture first
  * @param cells by architecture, then by failure
  * @param findings those of the file's own architecture first, and the most harmful first
- * @param recommendation null if the file's own architecture needs no remedy, or if none helps
+ * @param recommendation null if the file's own architecture needs no remedy, or if every option still fails
  * @param margins of the objectives that the architectures meet as they are
  * @param assumptions the decisions that the assessment made where the file is silent, a sentence each
  * @param runs the number of simulations behind the result
@@ -28,6 +28,7 @@ import java.util.Map;
  * @param advice the options, attainable objectives and unjudged risks; left out of older results
  * @param cover the owner and date that the user gave; left out without either
  * @param baseline the changes since an earlier assessment; left out without one
+ * @param partial what {@code --until} or {@code --only} left out; left out of a complete assessment
  */
 @JsonPropertyOrder({
     "dsqlsim-assessment",
@@ -36,6 +37,7 @@ import java.util.Map;
     "version",
     "model",
     "verdict",
+    "partial",
     "qualifications",
     "objectives",
     "architectures",
@@ -75,7 +77,8 @@ public record AssessmentResult(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CellDrill> drills,
         @JsonInclude(JsonInclude.Include.NON_NULL) AssessmentAdvice advice,
         @JsonInclude(JsonInclude.Include.NON_NULL) AssessmentCover cover,
-        @JsonInclude(JsonInclude.Include.NON_NULL) BaselineChanges baseline) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) BaselineChanges baseline,
+        @JsonInclude(JsonInclude.Include.NON_NULL) PartialAssessment partial) {
 
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
@@ -90,6 +93,11 @@ public record AssessmentResult(
         notTested = Frozen.list(notTested);
         qualifications = qualifications == null ? List.of() : Frozen.list(qualifications);
         drills = Frozen.list(drills);
+    }
+
+    /** Creates the result of a complete assessment. */
+    public AssessmentResult(int format, ScenarioSource scenario, long seed, String version, String model, Verdict verdict, List<StatedObjective> objectives, List<AssessedArchitecture> architectures, List<MatrixCell> cells, List<AssessmentFinding> findings, RecommendedChanges recommendation, List<ParameterMargin> margins, List<String> assumptions, List<String> notTested, int runs, String reproduce, List<String> qualifications, List<CellDrill> drills, AssessmentAdvice advice, AssessmentCover cover, BaselineChanges baseline) {
+        this(format, scenario, seed, version, model, verdict, objectives, architectures, cells, findings, recommendation, margins, assumptions, notTested, runs, reproduce, qualifications, drills, advice, cover, baseline, null);
     }
 
     /** Creates a result without qualifications and drills. */
@@ -174,7 +182,8 @@ public record AssessmentResult(
                 others,
                 advice,
                 cover,
-                baseline);
+                baseline,
+                partial);
     }
 
     /** Returns this result with a cover and the changes since a baseline. Either may be null. */
@@ -200,7 +209,8 @@ public record AssessmentResult(
                 drills,
                 advice,
                 itsCover,
-                changes);
+                changes,
+                partial);
     }
 
     /**
@@ -210,6 +220,23 @@ public record AssessmentResult(
      * @param date as the user wrote it; null if not given
      */
     public record AssessmentCover(String owner, String date) {}
+
+    /**
+     * The extent of an assessment that is not complete.
+     *
+     * @param stage the last stage that has ended
+     * @param omitted the rows that {@code --only} left out
+     */
+    public record PartialAssessment(@JsonProperty(required = true) AssessmentStage stage, @JsonProperty(required = true) List<String> omitted) {
+        public PartialAssessment {
+            omitted = Frozen.list(omitted);
+        }
+    }
+
+    /** Returns the last stage that has ended. */
+    public AssessmentStage stage() {
+        return partial == null ? AssessmentStage.END : partial.stage();
+    }
 
     /** Returns the file's own architecture. */
     public AssessedArchitecture own() {
@@ -262,7 +289,8 @@ public record AssessmentResult(
                 drills,
                 advice,
                 cover,
-                baseline);
+                baseline,
+                partial);
     }
 
     /**
@@ -608,12 +636,13 @@ public record AssessmentResult(
      *
      * @param verdict {@code met} only if the changed system passes every failure; {@code unknown} if its other failures were only screened
      * @param scenario the path of the run that decides the verdict
-     * @param fixes true if the change removes this finding
+     * @param fixes true if the change removes this finding, and breaks no other objective
      * @param stillFails the target of a run that does not pass; null if all pass
      * @param effect the effect of the finding's worst target after the change, or of the target in which the finding remains
      * @param costChange US dollars per month; null unless the change fixes the finding
      * @param latencyChange of the median commit in normal operation; null unless the change fixes the finding
      * @param caveats the consequences that the simulation does not show
+     * @param breaks the objective that only the changed system misses, such as {@code the data loss objective for 'Zone lost'}; left out if there is none
      */
     @JsonPropertyOrder({
         "change",
@@ -625,7 +654,8 @@ public record AssessmentResult(
         "effect",
         "cost-change",
         "latency-change",
-        "caveats"
+        "caveats",
+        "breaks"
     })
     public record TestedRemedy(
             @JsonProperty(required = true) String change,
@@ -637,7 +667,13 @@ public record AssessmentResult(
             FailureEffect effect,
             @JsonProperty("cost-change") Double costChange,
             @JsonProperty("latency-change") Double latencyChange,
-            @JsonProperty(required = true) List<String> caveats) {
+            @JsonProperty(required = true) List<String> caveats,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String breaks) {
+        /** Creates a change that breaks no objective. */
+        public TestedRemedy(String change, Verdict verdict, String scenario, boolean recommended, boolean fixes, String stillFails, FailureEffect effect, Double costChange, Double latencyChange, List<String> caveats) {
+            this(change, verdict, scenario, recommended, fixes, stillFails, effect, costChange, latencyChange, caveats, null);
+        }
+
 
         public TestedRemedy {
             caveats = Frozen.list(caveats);
@@ -647,7 +683,7 @@ public record AssessmentResult(
     /**
      * The recommended changes to the file's own architecture.
      *
-     * @param verdict {@code missed} if the changes fix only some findings
+     * @param verdict {@code missed} if the changes fix only some findings; {@code unknown} if a screening found no miss
      * @param scenario the path of the user's file with these changes
      * @param cells the failures of the changed system; in older results only the judged ones
      * @param margins of the objectives that only the changed system meets
@@ -676,6 +712,7 @@ public record AssessmentResult(
      * @param reversed true if a value just above the limit missed the objective; false if the search ended without a miss
      * @param plausible the upper end of the parameter's plausible range
      * @param scenario the path of the run at the limit
+     * @param estimated true if the limit rests on a few runs; false if it passed as many runs as a verdict needs
      */
     public record ParameterMargin(
             @JsonProperty(required = true) String architecture,
@@ -687,7 +724,13 @@ public record AssessmentResult(
             @JsonProperty(required = true) double limit,
             boolean reversed,
             double plausible,
-            @JsonProperty(required = true) String scenario) {
+            @JsonProperty(required = true) String scenario,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean estimated) {
+        /** Creates a confirmed margin. */
+        public ParameterMargin(String architecture, String failure, String parameter, List<String> coupled, String description, double assumed, double limit, boolean reversed, double plausible, String scenario) {
+            this(architecture, failure, parameter, coupled, description, assumed, limit, reversed, plausible, scenario, false);
+        }
+
 
         public ParameterMargin {
             coupled = Frozen.list(coupled);

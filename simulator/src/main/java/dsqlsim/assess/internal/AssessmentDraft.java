@@ -79,98 +79,17 @@ final class AssessmentDraft {
     }
 
     private MatrixCell cell(RowTrial row, String prefix) {
-        TargetTrial worst = row.worst();
-        return new MatrixCell(
-                worst.row().name(),
-                worst.system().architecture().name(),
-                worst.row().disruption().label(),
-                worst.measured().verdict(),
-                store("cells", prefix + "-" + worst.row().name(), worst),
-                worst.target().label(),
-                row.targets().stream().map(each -> each.target().label()).toList(),
-                counted(row),
-                worst.share().runs(),
-                worst.share().met(),
-                worst.measured().verdict() == null ? null : worst.share(),
-                row.range(),
-                row.needs());
-    }
-
-    /** Returns the effect of a row with its transactions at the real load. */
-    private FailureEffect counted(RowTrial row) {
-        FailureEffect effect = row.effect();
-        if (effect == null) {
-            return null;
-        }
-        SystemFile system = row.worst().system();
-        FailedWork work = row.worst().measured().evidence().failed();
-        Iterator<TransactionType> measured = trials.normal(system).types().iterator();
-        double failed = 0;
-        double writes = 0;
-        int index = 0;
-        for (WorkloadSpec workload : CellScenario.baseline(system).read().workloads()) {
-            for (TransactionSpec type : workload.transactions()) {
-                double rate = measured.next().rate();
-                failed += rate * work.seconds().get(index);
-                writes += type.writes() > 0 ? rate : 0;
-            }
-            index++;
-        }
-        boolean open = effect.rto() == null && (effect.back() == null || effect.degradation() != null);
-        TransactionToll toll = new TransactionToll(
-                open ? null : (Long) (failed > 0 ? Math.round(failed) : work.errors()),
-                effect.rpo() == null ? null : (Long) (long) Math.ceil(writes * effect.rpo()),
-                work.inDoubt());
-        return effect.with(effect.rpo(), effect.unknown(), effect.detail().ofCell(row.application(), toll));
+        return new ColumnRecords(trials).cell(row, store("cells", prefix + "-" + row.worst().row().name(), row.worst()));
     }
 
     /** Adds an architecture whose cells are complete. */
     void addArchitecture(SystemFile system, List<RowTrial> rows, List<String> changes) {
         String name = system.architecture().name();
-        architectures.add(architecture(
+        architectures.add(new ColumnRecords(trials).architecture(
                 system,
                 rows,
                 changes,
                 cells.stream().filter(each -> each.architecture().equals(name)).toList()));
-    }
-
-    private AssessedArchitecture architecture(
-            SystemFile system, List<RowTrial> rows, List<String> changes, List<MatrixCell> column) {
-        NormalOperation normal = trials.normal(system);
-        return new AssessedArchitecture(
-                system.architecture().name(),
-                ImportedFacts.verdict(system, worst(column)),
-                system.servingRegions(),
-                system.witness(),
-                changes,
-                system.scenario().workloads().stream()
-                        .map(AssessmentDraft::clients)
-                        .toList(),
-                normal.types(),
-                normal.cost(),
-                normal.commitP50(),
-                null,
-                RowTrial.facts(rows));
-    }
-
-    private static Verdict worst(List<MatrixCell> column) {
-        return Judge.worst(column.stream()
-                .map(MatrixCell::verdict)
-                .filter(Objects::nonNull)
-                .toList());
-    }
-
-    private static ClientGroup clients(WorkloadSpec workload) {
-        List<String> endpoints = new ArrayList<>(List.of(workload.routing().home()));
-        endpoints.addAll(workload.routing().failover());
-        return new ClientGroup(
-                workload.name(),
-                workload.region(),
-                endpoints,
-                workload.client().libraries(),
-                workload.timeoutNanos() == WorkloadSpec.NONE ? null : (Double) (workload.timeoutNanos() / 1e9),
-                workload.retry().attempts(),
-                workload.connections().pool());
     }
 
     /** Adds findings with their tested remedies. {@code recommended} is the text of the recommended changes, or empty. */
@@ -270,9 +189,9 @@ final class AssessmentDraft {
         scenarios.put(path, file.toString());
         RecommendedChanges changes = new RecommendedChanges(
                 set.changes().stream().map(SystemChange::text).toList(),
-                worst(after) == null ? Verdict.MET : worst(after),
+                ColumnRecords.worst(after) == null ? Verdict.MET : ColumnRecords.worst(after),
                 path,
-                architecture(set.system(), column, List.of(), after),
+                new ColumnRecords(trials).architecture(set.system(), column, List.of(), after),
                 after,
                 written(found, name + "-"));
         options.add(new RemedyOption(

@@ -175,7 +175,7 @@ public final class Assessor {
         Map<Integer, RowTrial> waiting = new TreeMap<>();
         List<RowTrial> column = new ArrayList<>();
         trials.each(IntStream.range(0, rows.size()).boxed().toList(), index -> {
-            RowTrial targets = RowTrial.of(trials, system, rows.get(index));
+            RowTrial targets = RowTrial.of(trials, system, rows.get(index)).ranged(trials);
             synchronized (waiting) {
                 waiting.put(index, targets);
                 while (waiting.containsKey(column.size())) {

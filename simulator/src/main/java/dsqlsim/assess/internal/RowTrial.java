@@ -58,8 +58,13 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         return new RowTrial(
                 targets,
                 application(trials, worst),
-                trials.range(worst),
+                null,
                 trials.each(List.copyOf(tests.values()), Supplier::get));
+    }
+
+    /** Returns this row with the range of its RTO. */
+    RowTrial ranged(Trials trials) {
+        return new RowTrial(targets, application, trials.range(worst()), facts);
     }
 
     /** Runs a row for its verdict and figures alone. */
