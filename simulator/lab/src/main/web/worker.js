@@ -9,7 +9,8 @@ const calls = {
   run: (on, {path, text, overrides = []}, progress) => on.run(path, text, overrides, progress),
   ranges: (on, {path, text, overrides = []}, progress) => on.ranges(path, text, overrides, progress),
   compare: (on, {path, text, overrides = []}, progress) => on.compare(path, text, overrides, progress),
-  assess: (on, {path, text, overrides = [], alternative = ''}, progress, event) => on.assess(path, text, overrides, alternative, progress, event),
+  assess: (on, {path, text, overrides = [], alternative = '', until = ''}, progress, event) =>
+    on.assess(path, text, overrides, alternative, progress, event, until),
   step: (on, {path, text, overrides = [], breakpoint, event, transaction, every}, progress) =>
     on.step(path, text, overrides, breakpoint, event, transaction, !!every, progress),
   breakpoints: on => on.breakpoints(),

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentFolder;
@@ -9,6 +10,7 @@ import dsqlsim.assess.internal.Assessor;
 import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.cli.Terminal.Progress;
+import dsqlsim.cli.AssessmentOutputs.DocumentFile;
 import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentReport;
@@ -56,6 +58,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  dsqlsim assess shop --html shop.html",
+            "  dsqlsim assess mine.yaml --until matrix --junit junit.xml",
             "  dsqlsim assess mine.yaml --rto 60s --rpo 0s --out assessment",
             "  dsqlsim assess mine.yaml --architectures global --risk --out assessment",
             "",
@@ -93,6 +96,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             description = "RPO objective for the same failures. Default: the scenario's objectives.")
     private String rpo;
 
+    @Option(names = "--until", paramLabel = "STAGE", description = "Stop after the 'matrix' or after the screened 'advice'. The exit status is the same. Default: end.")
+    private String until = AssessmentStage.END.label();
+
+    @Option(names = "--only", paramLabel = "ROW", split = ",", description = "Assess only these rows, such as zone,region. Default: all.")
+    private List<String> only;
+
     @Option(names = "--risk", description = "Also estimate the annual downtime of each architecture.")
     private boolean risk;
 
@@ -110,17 +119,8 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                             + " interruption.")
     private Path folder;
 
-    @Option(names = "--html", paramLabel = "F", description = "Write the document as a self-contained HTML page.")
-    private Path html;
-
-    @Option(names = "--markdown", paramLabel = "F", description = "Write the document as Markdown.")
-    private Path markdown;
-
-    @Option(names = "--junit", paramLabel = "F", description = "Write JUnit XML with a test case for each cell.")
-    private Path junit;
-
-    @Option(names = "--json", paramLabel = "F", description = "Write the result as JSON.")
-    private Path json;
+    @Mixin
+    private AssessmentOutputs outputs;
 
     @Mixin
     private ScenarioOptions options;
@@ -151,8 +151,10 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                         .fits(scenario, architectures).stream()
                                 .map(Fit::architecture)
                                 .toList();
-        AssessmentRequest request = new AssessmentRequest(
-                scenario, options.seed(scenario), alternatives, objective("--rto", rto), objective("--rpo", rpo));
+        Optional<AssessmentStage> last = AssessmentRequest.stage(until);
+        options.require(last.isPresent(), "--until: expected matrix, advice or end, not '" + until + "'");
+        options.require(only == null || !only.isEmpty(), "--only: expected at least one row");
+        AssessmentRequest request = new AssessmentRequest(scenario, options.seed(scenario), alternatives, objective("--rto", rto), objective("--rpo", rpo), last.orElseThrow(), only == null ? List.of() : only.stream().map(String::strip).toList());
         request.refusal().ifPresent(reason -> options.require(false, reason));
         if (folder == null || !Files.exists(folder.resolve("assessment.json"))) {
             Optional<String> error = request.errorWithoutFault();
@@ -165,13 +167,14 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 "--risk needs a failure rate above 0, and a scenario without 'stop'");
         measured.read(request);
         review.read(scenario);
-        List<OutputFile> outputs = outputs();
+        options.require(!review.hasAnyRow(request.omitted()) || outputs.files(folder).stream().noneMatch(each -> review.isBaseline(each.path())),
+                "--only leaves out rows of the baseline, so its result cannot replace that file");
         AssessmentFolder store = folder == null ? null : open(request);
-        for (OutputFile each : outputs) {
-            FileOutput.requireWritable(each.path);
+        for (DocumentFile each : outputs.files(folder)) {
+ FileOutput.requireWritable(each.path());
         }
 
-        if (workers == null && (store == null || store.finished().isEmpty())) {
+        if (workers == null && (store == null || store.finished(request).isEmpty())) {
             OptionalInt handedOn = LongRun.prepare(spec, options, Assessor.estimatedSeconds(request), true);
             if (handedOn.isPresent()) {
                 return handedOn.getAsInt();
@@ -190,7 +193,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             throw UnwritableOutputException.of(folder, e);
         }
         result = review.addTo(result);
-        report(scenario, result, outputs, out);
+        report(scenario, result, out);
         boolean regressed =
                 result.baseline() != null && !result.baseline().regressions().isEmpty();
         return result.verdict() == Verdict.MET && !regressed ? 0 : 1;
@@ -205,25 +208,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         return nanos.orElseThrow();
     }
 
-    private record OutputFile(Path path, Function<AssessmentResult, String> content) {}
-
-    private List<OutputFile> outputs() {
-        List<OutputFile> files = new ArrayList<>();
-        files.add(new OutputFile(html, AssessmentReport::html));
-        files.add(new OutputFile(markdown, AssessmentReport::markdown));
-        files.add(new OutputFile(junit, AssessmentReport::junit));
-        files.add(new OutputFile(json, ResultJson::text));
-        files.removeIf(each -> each.path == null);
-        if (folder != null) {
-            List<OutputFile> inFolder = List.of(
-                    new OutputFile(folder.resolve("assessment.html"), AssessmentReport::html),
-                    new OutputFile(folder.resolve("assessment.md"), AssessmentReport::markdown),
-                    new OutputFile(folder.resolve("junit.xml"), AssessmentReport::junit),
-                    new OutputFile(folder.resolve("assessment.json"), ResultJson::text));
-            files.addAll(inFolder);
-        }
-        return files;
-    }
+    
 
     private AssessmentFolder open(AssessmentRequest request) throws InvalidScenario, UnwritableOutputException {
         refuse(AssessmentFolder.refusal(folder, request));
@@ -246,8 +231,8 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store, Output out)
             throws IOException, InterruptedException, InvalidScenario {
         Progress progress = options.progress(request.scenario().name());
-        CellPrinter printer = new CellPrinter(out, progress);
-        AssessmentFiles files = store == null ? null : store.finished().orElse(null);
+        CellPrinter printer = new CellPrinter(out, progress, store);
+        AssessmentFiles files = store == null ? null : store.finished(request).orElse(null);
         if (files != null) {
             store.otherModel(request)
                     .ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each + "."));
@@ -263,15 +248,20 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 progress.close();
             }
         }
-        if (store != null) {
-            store.finish(files);
-        }
-        AssessmentResult result = measured.addDrills(files, folder);
+        AssessmentResult result = stored(files, store);
         if (!measured.isEmpty()) {
             result.cells()
                     .forEach(each -> printer.print(each, missedInDrill(result, each) ? "; missed in a drill" : ""));
         }
         return result;
+    }
+
+    /** Writes a stage to the folder, if there is one, and returns its result with the drills. */
+    private AssessmentResult stored(AssessmentFiles files, AssessmentFolder store) throws IOException, InvalidScenario {
+        if (store != null) {
+            store.finish(files).forEach(each -> Output.error(spec.commandLine().getErr(), "warning: " + each));
+        }
+        return measured.addDrills(files, folder);
     }
 
     private static boolean missedInDrill(AssessmentResult result, MatrixCell cell) {
@@ -280,13 +270,15 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                         .anyMatch(each -> each.missed() && each.failure().equals(cell.failure()));
     }
 
-    /** Prints each cell as it arrives, below the name of its architecture. */
+    /** Prints each cell as it arrives, below the name of its architecture. Writes the document of each stage. */
     private final class CellPrinter implements AssessmentListener {
         private final Output out;
         private final Progress progress;
-        private String architecture;
+        private final AssessmentFolder store;
+ private String architecture;
 
-        CellPrinter(Output out, Progress progress) {
+ CellPrinter(Output out, Progress progress, AssessmentFolder store) {
+ this.store = store;
             this.out = out;
             this.progress = progress;
         }
@@ -302,6 +294,28 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         public void cell(MatrixCell cell, String scenario) {
             if (measured.isEmpty()) { // Otherwise the verdict is not final yet.
                 print(cell, "");
+            }
+        }
+
+        @Override
+        public void stageEnded(AssessmentFiles files) {
+            List<DocumentFile> replaceable = outputs.files(folder).stream().filter(each -> !outputs.isStream(each.path()) && !review.isBaseline(each.path())).toList();
+            if (replaceable.isEmpty()) {
+                return;
+            }
+            try {
+                AssessmentResult result = review.addTo(stored(store == null ? files : store.latest(files), store));
+                for (DocumentFile each : replaceable) {
+                    each.write(result);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InvalidScenario e) {
+                throw new IllegalStateException("the assessment wrote an invalid scenario", e);
+            }
+            if (!options.quiet()) {
+                progress.close();
+                Output.error(spec.commandLine().getErr(), "saved the " + files.result().stage().label() + "; Ctrl-C keeps this document");
             }
         }
 
@@ -347,14 +361,15 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
     }
 
-    private void report(Scenario scenario, AssessmentResult result, List<OutputFile> outputs, Output out)
+    private void report(Scenario scenario, AssessmentResult result, Output out)
             throws UnwritableOutputException {
         if (!options.quiet()) {
             out.line("");
             out.report(AssessmentReport.summary(result), scenario);
         }
-        for (OutputFile each : outputs) {
-            ReportFiles.write(each.path, each.content.apply(result), out);
+        for (DocumentFile each : outputs.files(folder)) {
+            each.write(result);
+            out.wrote(each.path());
         }
         if (result.recommendation() == null) {
             return;

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import java.util.Set;
 import dsqlsim.assess.internal.AssessmentDrills;
 import dsqlsim.assess.internal.AssessmentDrills.RowMeasurement;
 import dsqlsim.assess.internal.AssessmentFiles;
@@ -64,6 +65,7 @@ final class MeasuredOptions {
     private final Map<String, String> given = new TreeMap<>();
     private final Map<String, KeptMeasurement> kept = new TreeMap<>();
 
+    private final Set<String> warned = new TreeSet<>();
     private AssessmentDrills drills;
 
     /** The drills of the folder's document. Its runs do not store them. */
@@ -216,6 +218,8 @@ final class MeasuredOptions {
     }
 
     private void warn(String text) {
-        Output.error(spec.commandLine().getErr(), "warning: " + text);
+        if (warned.add(text)) { // Each stage adds the drills again.
+ Output.error(spec.commandLine().getErr(), "warning: " + text);
+}
     }
 }

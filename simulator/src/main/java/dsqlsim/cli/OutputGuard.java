@@ -224,7 +224,7 @@ final class OutputGuard {
     }
 
     /** True if two paths lead to one file, also through links. A device such as {@code /dev/null} can be shared. */
-    private static boolean isSame(Path a, Path b) {
+    static boolean isSame(Path a, Path b) {
         if (!Files.exists(a) || !Files.exists(b)) {
             return resolved(a).equals(resolved(b));
         }

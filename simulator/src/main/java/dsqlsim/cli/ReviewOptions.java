@@ -38,7 +38,7 @@ final class ReviewOptions {
         if (file == null) {
             return;
         }
-        String path = (Files.isDirectory(file) ? file.resolve("assessment.json") : file).toString();
+        String path = resultFile().toString();
         try {
             baseline = ResultJson.readAssessment(InputFiles.data(path));
         } catch (UnreadableResultException e) {
@@ -54,6 +54,18 @@ final class ReviewOptions {
                     "expected an assessment of " + scenario.name() + ", found one of "
                             + baseline.scenario().name());
         }
+    }
+
+    private Path resultFile() {
+        return Files.isDirectory(file) ? file.resolve("assessment.json") : file;
+    }
+
+    boolean isBaseline(Path output) {
+        return file != null && OutputGuard.isSame(resultFile(), output);
+    }
+
+    boolean hasAnyRow(List<String> rows) {
+        return baseline != null && baseline.column(baseline.own().name()).stream().anyMatch(each -> rows.contains(each.failure()));
     }
 
     /** The reader requires these keys, but accepts null as their value. */

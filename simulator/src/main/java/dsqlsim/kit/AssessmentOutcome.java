@@ -1,5 +1,6 @@
 package dsqlsim.kit;
 
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
@@ -37,7 +38,7 @@ public final class AssessmentOutcome {
         return Dsqlsim.yaml(text);
     }
 
-    /** Returns the scenario with the recommended changes; empty if it needs none, or if none helps. */
+    /** Returns the scenario with the recommended changes; empty if it needs none, or if no option passes. */
     public Optional<Dsqlsim> remedied() {
         return Optional.ofNullable(result().recommendation()).map(each -> scenario(each.scenario()));
     }
@@ -76,6 +77,9 @@ public final class AssessmentOutcome {
 
     /** Asserts that no pass depends on an unpublished value whose plausible range reverses it. */
     public AssessmentOutcome hasSafeMargins() {
+        if (result().stage() != AssessmentStage.END) {
+            throw failure("the assessment stopped before its margins", List.of());
+        }
         for (ParameterMargin each : result().margins()) {
             if (each.architecture().equals(result().own().name()) && each.insidePlausibleRange()) {
                 throw failure(

@@ -32,6 +32,8 @@ final class RestoreGate implements Gateway {
     /** The region that the nodes of the first region stand for. */
     private int home;
 
+    private boolean readOnly;
+
     /** {@code errorNanos} is the time that a statement on a dropped table takes. */
     RestoreGate(World world, Gateway behind, IntUnaryOperator tableOfRow, long errorNanos) {
         this.world = world;
@@ -55,9 +57,15 @@ final class RestoreGate implements Gateway {
         home = region;
     }
 
+    /** Refuses commits that write, until the clients move to another cluster. */
+    void stopWrites() {
+        readOnly = true;
+    }
+
     /** Moves the clients to another cluster. They lose their open connections, and with them their running attempts. */
     void repoint(ClusterCopy restored) {
         current = restored;
+        readOnly = false;
         List<Connection> open = new ArrayList<>();
         for (Connection each : new ArrayList<>(connections.keySet())) {
             if (each.openedAt < 0) {
@@ -109,7 +117,9 @@ final class RestoreGate implements Gateway {
     /** A table can be dropped between a transaction's last statement and its COMMIT. */
     @Override
     public void commit(Connection connection) {
-        if (!failsOnMistake(connection, 0, connection.attempt.plan.accesses())) {
+        if (readOnly && connection.attempt.plan.writes() > 0) {
+            reject(connection, Outcome.FAILED_UNAVAILABLE);
+        } else if (!failsOnMistake(connection, 0, connection.attempt.plan.accesses())) {
             behind.commit(connection);
         }
     }
@@ -122,14 +132,19 @@ final class RestoreGate implements Gateway {
                 continue;
             }
             if (each.mistake().dropsTable()) {
-                behind.rollback(connection);
-                Runnable error = () -> connection.client.rejected(connection, attempt, Outcome.FAILED_UNDEFINED_TABLE);
-                world.simulation().after(errorNanos, new Deferred(ERROR_EVENT, error));
+                reject(connection, Outcome.FAILED_UNDEFINED_TABLE);
                 return true;
             }
             attempt.wrongData = true;
         }
         return false;
+    }
+
+    private void reject(Connection connection, Outcome outcome) {
+        Attempt attempt = connection.attempt;
+        behind.rollback(connection);
+        Runnable error = () -> connection.client.rejected(connection, attempt, outcome);
+        world.simulation().after(errorNanos, new Deferred(ERROR_EVENT, error));
     }
 
     private boolean uses(Plan plan, int from, int to, int table) {

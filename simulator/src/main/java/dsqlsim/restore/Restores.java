@@ -36,6 +36,7 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
     private final World world;
     private final BackupPolicy policy;
     private final RestoreGate gate;
+    private final boolean stopsWrites;
     private final List<Fault> faults;
     private final List<String> faultIds;
     private final List<String> tables;
@@ -64,6 +65,7 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
         policy = new BackupPolicy(settings, architecture, deployment, keyspace.rows());
         long errorNanos = Math.max(MIN_ERROR_NANOS, settings.nanos("lifecycle.refusal-time"));
         gate = new RestoreGate(world, database, keyspace::tableOf, errorNanos);
+        stopsWrites = settings.on("backup.stop-writes");
         this.faults = List.copyOf(faults);
         faultIds = faults.stream().map(Fault::id).toList();
         tables = keyspace.specs().stream().map(TableSpec::name).toList();
@@ -176,7 +178,10 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
         if (copies != null) {
             move = running();
         }
-        running().begin();
+        if (stopsWrites) {
+ gate.stopWrites();
+ }
+ running().begin();
         return Optional.empty();
     }
 
@@ -269,7 +274,7 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
                 : policy.greatestAgeSeconds(job.orderedNanos - mistake.atNanos());
         // The restore also discards what clients committed after the mistake.
         boolean committedSince = job.isDone() && lostSeconds > (mistake.atNanos() - job.point.nanos()) / 1e9;
-        double since = committedSince ? (job.stepEndNanos() - mistake.atNanos()) / 1e9 : 0;
+        double since = committedSince ? ((stopsWrites ? job.orderedNanos : job.stepEndNanos()) - mistake.atNanos()) / 1e9 : 0;
         return new RpoExposure(age + since, RpoExposure.BACKUP_AGE, policy.intervalSetting);
     }
 

@@ -2,6 +2,13 @@
 import {$, make, unbroken} from './dom.js';
 import {framed, scrolled, showBadge} from './results.js';
 
+/** What an assessment lacks after each stage. */
+const MISSING = {
+  matrix: 'The verdict is final. Remedies, options, ranges and margins are missing.',
+  advice: 'The verdict is final. The options are only screened, and ranges and margins are missing.',
+  end: '',
+};
+
 export class Assessment {
   #link;
   /** The cells of each column, by its title. */
@@ -36,8 +43,8 @@ export class Assessment {
     $('assessment-note').textContent = 'The assessment did not finish, so it has no verdict.';
   }
 
-  /** Shows a finished assessment. `alternative` is the name of its second architecture, or empty. */
-  show({name, status, answer, cells, options, reason, alternatives, report}, alternative) {
+  /** Shows the result of a stage. `alternative` is the name of its second architecture, or empty. */
+  show({name, status, answer, stage, cells, options, reason, remedied, alternatives, report}, alternative) {
     for (const id of ['assessment', 'assessment-verdict', 'document']) $(id).hidden = false;
     const own = cells[0]?.architecture;
     this.#columns.clear();
@@ -45,10 +52,11 @@ export class Assessment {
     options.forEach((option, i) => option.cells.forEach(each => this.add(each, `Option ${i + 1}`)));
     for (const each of cells.filter(one => one.architecture !== own)) this.add(each);
 
-    $('assessment-note').textContent = '';
+    $('assessment-note').textContent = MISSING[stage];
     showBadge($('assessment-badge'), status);
     $('assessment-answer').replaceChildren(...unbroken(answer));
     $('advice').hidden = !options.length;
+    $('advice-lead').textContent = !remedied ? 'No option meets every objective.' : stage === 'end' ? 'Recommended: option 1.' : 'Option 1 leads the screening.';
     $('advice-reason').textContent = reason;
     for (const each of $('options').querySelectorAll('a[download]')) URL.revokeObjectURL(each.href);
     $('options').replaceChildren(...options.map(each => this.#option(each)));

@@ -275,14 +275,18 @@ const assessment = new Assessment(linkTo);
 
 /** `alternative` names a second architecture to assess. */
 async function assess(alternative = '') {
-  const request = {...asked(), alternative};
+  const request = {...asked(), alternative, until: $('until').value};
   const found = await work('assess', request, false, {
     begin: () => {
       assessed = request;
       assessment.begin();
       showStaleness();
     },
-    event: ({stage, cell}) => cell ? assessment.add(cell) : $('state').textContent = `Simulating: ${stage}`,
+    event: ({stage, cell, partial}) => {
+      if (cell) assessment.add(cell);
+      else if (partial) assessment.show(JSON.parse(partial), alternative);
+      else $('state').textContent = `Simulating: ${stage}`;
+    },
     stop: () => assessment.stop(),
   });
   if (found) assessment.show(found, alternative);

@@ -1944,6 +1944,11 @@ backup.point-in-time:
   choice: off, on
   documented: "Aurora DSQL user guide, point-in-time recovery: off by default"
 
+backup.stop-writes:
+  note: Makes the database read-only from the order of a restore until the clients use the new cluster.
+  choice: off, on
+  inferred: a step of the user's runbook; a restore does not affect the old cluster
+
 backup.point-in-time-window:
   note: Age of the earliest restorable time.
   duration: 24h

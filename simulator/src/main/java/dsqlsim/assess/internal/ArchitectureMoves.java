@@ -22,8 +22,8 @@ final class ArchitectureMoves {
      */
     static Map<String, SystemChange> of(SystemFile system) {
         Map<String, SystemChange> moves = new LinkedHashMap<>();
-        boolean judged = system.objective(Disruption.REGION).isPresent();
         boolean regional = system.servingRegions().size() > 1;
+        boolean judged = system.judgedFailures().stream().anyMatch(row -> regional ? row.name().equals("region") : row.disruption() == Disruption.REGION);
         for (Architecture each : Architectures.all()) {
             boolean several = each.span().several();
             if (!each.equals(system.architecture())

@@ -1,5 +1,7 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.compare.Fit;
 import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
@@ -15,6 +17,7 @@ import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
+import dsqlsim.report.AssessmentResult.PartialAssessment;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -51,6 +54,7 @@ final class AssessmentDraft {
     private final List<ParameterMargin> margins = new ArrayList<>();
     private final List<RemedyOption> options = new ArrayList<>();
     private RecommendedChanges recommendation;
+    private String recommendedText;
 
     AssessmentDraft(AssessmentRequest request, Trials trials) {
         this.request = request;
@@ -83,7 +87,8 @@ final class AssessmentDraft {
     }
 
     /** Adds an architecture whose cells are complete. */
-    void addArchitecture(SystemFile system, List<RowTrial> rows, List<String> changes) {
+    void addArchitecture(SystemFile own, SystemFile system, List<RowTrial> rows) {
+        List<String> changes = system == own ? List.of() : Fit.of(own.scenario(), system.architecture()).changes();
         String name = system.architecture().name();
         architectures.add(new ColumnRecords(trials).architecture(
                 system,
@@ -92,8 +97,8 @@ final class AssessmentDraft {
                 cells.stream().filter(each -> each.architecture().equals(name)).toList()));
     }
 
-    /** Adds findings with their tested remedies. {@code recommended} is the text of the recommended changes, or empty. */
-    void addFindings(List<SymptomGroup> groups, List<List<RemedyTrial>> tried, String recommended) {
+    /** Adds findings with their tested remedies. The options must have been added. */
+    void addFindings(List<SymptomGroup> groups, List<List<RemedyTrial>> tried) {
         for (int i = 0; i < groups.size(); i++) {
             SymptomGroup group = groups.get(i);
             SystemFile system = group.worst().system();
@@ -102,8 +107,7 @@ final class AssessmentDraft {
             for (RemedyTrial each : tried.get(i)) {
                 String path =
                         store("remedies", "finding-" + number + "-remedy-" + (remedies.size() + 1), each.deciding());
-                remedies.add(
-                        remedy(system, each, path, each.fixes() && each.text().equals(recommended)));
+                remedies.add(remedy(system, each, path, each.fixes() && each.system().text().equals(recommendedText) && system.architecture().name().equals(architectures.get(0).name())));
             }
             findings.add(new AssessmentFinding(
                     number,
@@ -132,18 +136,14 @@ final class AssessmentDraft {
                 trial.shown().measured().effect(),
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
-                caveats(before, trial.changes(), trial.system()));
+                caveats(before, trial.changes(), trial.system()), trial.breaks());
     }
 
     private static List<String> caveats(SystemFile before, List<SystemChange> changes, SystemFile after) {
         Set<String> caveats = new LinkedHashSet<>();
         changes.stream().map(SystemChange::caveat).filter(Objects::nonNull).forEach(caveats::add);
         Refit.omissions(before, after).ifPresent(caveats::add);
-        if (!before.architecture().equals(after.architecture())
-                && (after.settings().overridden("backup.data-size")
-                        || after.settings().overridden("self-managed.data-size"))) {
-            caveats.add("The costs include storage only for the rows that the file lists.");
-        }
+        
         List<String> added = new ArrayList<>(after.regions());
         if (after.witness() != null) {
             added.add(after.witness());
@@ -175,17 +175,21 @@ final class AssessmentDraft {
         return all;
     }
 
-    /** Adds an option with every row of its system. The first one is the recommendation. */
+    /** Adds an option with every row of its system. The first one is the recommendation, unless it still fails. */
     void addOption(
-            SystemFile own, ChangeSet set, List<OptionMerit> merits, List<RowTrial> column, List<FoundMargin> found) {
-        boolean recommended = options.isEmpty();
-        String name = recommended ? "remedied" : "option-" + (options.size() + 1);
-        List<MatrixCell> after = column.stream().map(row -> cell(row, name)).toList();
+            SystemFile own, ChangeSet set, List<OptionMerit> merits, List<RowTrial> column, List<FoundMargin> found, boolean screened) {
+        boolean first = options.isEmpty();
+        boolean fails = !Symptom.ofColumn(column).isEmpty();
+        String name = first ? "remedied" : "option-" + (options.size() + 1);
+        List<MatrixCell> after = column.stream().map(row -> cell(row, name)).map(each -> screened ? withoutPass(each) : each).toList();
         YamlMap file = set.system().file().footer("Changed by dsqlsim assess:");
         set.changes().forEach(each -> file.footer("- " + each.text() + "."));
         Refit.omissions(own, set.system()).ifPresent(file::footer);
+        if (fails || screened) {
+            file.footer(fails ? "This system still misses an objective." : "These changes were only screened. Assess this file for a verdict.");
+        }
         file.quoteLostComments(Document.editable(request.scenario().source().text()));
-        String path = recommended ? AssessmentFiles.REMEDIED : "remedies/" + name + ".yaml";
+        String path = first ? AssessmentFiles.REMEDIED : "remedies/" + name + ".yaml";
         scenarios.put(path, file.toString());
         RecommendedChanges changes = new RecommendedChanges(
                 set.changes().stream().map(SystemChange::text).toList(),
@@ -199,18 +203,24 @@ final class AssessmentDraft {
                 set.changes().stream().map(SystemChange::words).toList(),
                 FileEdits.between(own.file(), set.system().file()),
                 caveats(own, set.changes(), set.system()),
-                changes));
-        if (recommended) {
+                changes, screened));
+        if (first && !fails) {
             recommendation = changes;
+            recommendedText = set.system().text();
         }
+    }
+
+    private static MatrixCell withoutPass(MatrixCell cell) {
+        return cell.verdict() != Verdict.MET ? cell : new MatrixCell(cell.failure(), cell.architecture(), cell.disruption(), Verdict.UNKNOWN, cell.scenario(), cell.target(), cell.targets(), cell.effect(), cell.runs(), cell.runsMet());
     }
 
     List<RemedyOption> options() {
         return options;
     }
 
-    /** Returns the finished assessment of these systems, of which the first is the file's own. */
-    AssessmentFiles finish(List<SystemFile> systems, AssessmentAdvice advice) {
+    /** Returns the result of a stage for these systems, of which the first is the file's own. */
+    AssessmentFiles finish(List<SystemFile> systems, AssessmentAdvice advice, AssessmentStage stage) {
+        List<String> omitted = request.omitted();
         Scenario given = request.scenario();
         Verdict own = architectures.get(0).verdict();
         AssessmentResult result = new AssessmentResult(
@@ -230,12 +240,11 @@ final class AssessmentDraft {
                 AssessmentScope.assumptions(systems),
                 AssessmentScope.notTested(systems.get(0)),
                 trials.runs(),
-                request.command(),
+                request.command(stage),
                 ImportedFacts.qualifications(systems),
                 List.of(),
                 advice,
-                null,
-                null);
+                null, null, stage == AssessmentStage.END && omitted.isEmpty() ? null : new PartialAssessment(stage, omitted));
         return new AssessmentFiles(result, scenarios);
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
@@ -54,6 +55,9 @@ public final class AssessmentDrills {
     /** Returns the reason why a result is no measurement of a row, if there is one. */
     public Optional<String> refusal(String failure, RowMeasurement measurement) {
         FailureRow row = row(failure).orElse(null);
+        if (request.omitted().contains(failure)) {
+            return Optional.of("--only leaves out this row");
+        }
         if (row == null) {
             return unknown(
                     "failure",
@@ -86,7 +90,7 @@ public final class AssessmentDrills {
                         "expected a drill with --fault-type " + type + ", found the fault type " + each.disruption());
     }
 
-    private static Optional<String> unknown(String kind, String name, List<String> known) {
+    static Optional<String> unknown(String kind, String name, List<String> known) {
         return Optional.of("unknown " + kind + " '" + name + "'" + Suggestion.of(name, known) + " (known: "
                 + String.join(", ", known) + ")");
     }
@@ -115,7 +119,7 @@ public final class AssessmentDrills {
                 // The document of another model gets no prediction of this one.
                 boolean current = ModelId.current().equals(result.model());
                 if (current) {
-                    predicted = ofDrilledTarget(row(cell.failure()).orElseThrow(), predicted, drilled, notes);
+                    predicted = ofDrilledTarget(row(cell.failure()).orElseThrow(), predicted, result.stage() == AssessmentStage.END, drilled, notes);
                 }
                 boolean comparable = current || !longest(drilled.result).applicationFails();
                 outcome = outcome(result, cell, predicted, comparable, drilled.result, notes);
@@ -163,7 +167,7 @@ public final class AssessmentDrills {
 
     /** Returns the prediction for the named target. Without a name it is the first that agrees, and otherwise the worst. */
     private DrillPrediction ofDrilledTarget(
-            FailureRow row, DrillPrediction worst, RowMeasurement drilled, List<String> notes) {
+            FailureRow row, DrillPrediction worst, boolean ranged, RowMeasurement drilled, List<String> notes) {
         DrillReading reading = longest(drilled.result);
         List<FailureTarget> candidates = row.targets().stream()
                 .filter(each -> drilled.target.isEmpty() || each.label().equals(drilled.target))
@@ -171,7 +175,7 @@ public final class AssessmentDrills {
                 .toList();
         DrillPrediction chosen = null;
         for (FailureTarget target : candidates) {
-            DrillPrediction each = target.label().equals(worst.target()) && !reading.applicationFails()
+            DrillPrediction each = ranged && target.label().equals(worst.target()) && !reading.applicationFails()
                     ? worst
                     : DrillPrediction.simulated(new SystemTarget(system, row, target), reading.applicationFails());
             if (!each.contradictsRto(reading)) {

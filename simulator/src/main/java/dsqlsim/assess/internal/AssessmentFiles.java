@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A finished assessment, with the scenarios to which it refers.
+ * The result of a stage of an assessment, with the scenarios to which it refers.
  *
  * @param scenarios the text of every scenario, by its path in the result
  */
 public record AssessmentFiles(AssessmentResult result, Map<String, String> scenarios) {
-    /** The path of the user's file with the recommended changes. */
+    /** The path of the user's file with the first option. */
     public static final String REMEDIED = "remedied.yaml";
 
     public AssessmentFiles {

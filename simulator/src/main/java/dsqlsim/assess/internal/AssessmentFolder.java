@@ -1,5 +1,7 @@
 package dsqlsim.assess.internal;
 
+import java.util.Arrays;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.failure.internal.RunFolder;
 import dsqlsim.report.FileOutput;
@@ -29,7 +31,7 @@ public final class AssessmentFolder implements StudyStore {
     private static final String PLAN = "plan.json";
     private static final String RUNS = "runs";
 
-    /** The finished assessment with its scenarios. It spares a repeated command the replay of the search. */
+    /** The last finished stage with its scenarios. It spares a repeated command the replay of the search. */
     private static final String FINISHED = RUNS + "/finished.json";
 
     /** The files and folders that an assessment writes beside {@link #PLAN}. */
@@ -72,7 +74,7 @@ public final class AssessmentFolder implements StudyStore {
         }
         AssessmentPlan asked = AssessmentPlan.of(request);
         Map<String, Function<AssessmentPlan, Object>> parts = new LinkedHashMap<>();
-        if (stored.finished().isEmpty()) {
+        if (stored.finished(request).isEmpty()) {
             parts.put("it is unfinished, and from " + kept.model, AssessmentPlan::model);
         }
         if (asked.model.equals(kept.model) || !stored.isOfBundled(request.scenario())) {
@@ -84,6 +86,9 @@ public final class AssessmentFolder implements StudyStore {
         parts.put("its --rto differs", AssessmentPlan::rto);
         parts.put("its --rpo differs", AssessmentPlan::rpo);
         List<String> differences = new ArrayList<>();
+        if (stored.lastStage().filter(each -> !omitted(each).containsAll(request.omitted())).isPresent()) {
+            differences.add("it has rows that --only leaves out");
+        }
         for (Map.Entry<String, Function<AssessmentPlan, Object>> part : parts.entrySet()) {
             if (!part.getValue().apply(asked).equals(part.getValue().apply(kept))) {
                 differences.add(part.getKey());
@@ -98,7 +103,7 @@ public final class AssessmentFolder implements StudyStore {
     /** Returns true if the finished assessment is of this bundled scenario, whose text may change between releases. */
     private boolean isOfBundled(Scenario scenario) {
         return Reproduction.bundledName(scenario)
-                .flatMap(name -> finished()
+                .flatMap(name -> lastStage()
                         .map(each -> each.result().reproduce())
                         .filter(command -> command.startsWith("dsqlsim assess " + name + " --seed ")))
                 .isPresent();
@@ -132,11 +137,28 @@ public final class AssessmentFolder implements StudyStore {
         return folder.countRuns("[0-9a-f]{8}[.]json");
     }
 
-    /** Returns the assessment if it has been finished in this folder. */
-    public Optional<AssessmentFiles> finished() {
+    /** Returns the stored result if it has the rows of a request, and its last stage or a later one. */
+    public Optional<AssessmentFiles> finished(AssessmentRequest request) {
+        return reached(request.until(), request.omitted());
+    }
+
+    /** Returns the result of a stage, or the stored one if that is of a later stage. */
+    public AssessmentFiles latest(AssessmentFiles files) {
+        return reached(files.result().stage(), omitted(files)).orElse(files);
+    }
+
+    private Optional<AssessmentFiles> reached(AssessmentStage stage, List<String> omitted) {
+        return lastStage().filter(each -> each.result().stage().compareTo(stage) >= 0 && omitted(each).equals(omitted));
+    }
+
+    private static List<String> omitted(AssessmentFiles files) {
+        return files.result().partial() == null ? List.of() : files.result().partial().omitted();
+    }
+
+    private Optional<AssessmentFiles> lastStage() {
         try {
             return folder.read(FINISHED, AssessmentFiles.class)
-                    .filter(each -> each.result() != null && hasOnlyOwnPaths(each));
+                    .filter(each -> each.result() != null && each.result().stage() != null && hasOnlyOwnPaths(each));
         } catch (IOException e) {
             return Optional.empty(); // The stored runs give the same result again.
         }
@@ -149,14 +171,36 @@ public final class AssessmentFolder implements StudyStore {
                         || each.matches("(cells|remedies|margins)/[a-z0-9_-]+\\.yaml"));
     }
 
-    /** Writes the scenarios of a finished assessment. A scenario that exists is kept, because the user may have edited it. */
-    public void finish(AssessmentFiles files) throws IOException {
+    /**
+     * Writes the scenarios of a stage, and removes those of the stage before. A file that the user has edited is kept. If its scenario has
+     * changed, the new text is written beside it.
+     *
+     * @return a warning for each such file
+     */
+    public List<String> finish(AssessmentFiles files) throws IOException {
+        Map<String, String> before = lastStage().map(AssessmentFiles::scenarios).orElse(Map.of());
+        for (Map.Entry<String, String> each : before.entrySet()) {
+            if (!each.getValue().equals(files.scenarios().get(each.getKey())) && holds(each)) {
+                Files.deleteIfExists(folder.path().resolve(each.getKey()));
+            }
+        }
+        List<String> warnings = new ArrayList<>();
         for (Map.Entry<String, String> each : files.scenarios().entrySet()) {
-            if (!Files.exists(folder.path().resolve(each.getKey()))) {
+            Path file = folder.path().resolve(each.getKey());
+            if (!Files.exists(file)) {
                 write(each.getKey(), each.getValue());
+            } else if (!each.getValue().equals(before.get(each.getKey())) && !holds(each)) {
+                write(each.getKey() + ".new", each.getValue());
+                warnings.add(file + " was edited, so it is kept. The document describes " + file + ".new.");
             }
         }
         write(FINISHED, ResultJson.text(files));
+        return warnings;
+    }
+
+    private boolean holds(Map.Entry<String, String> scenario) throws IOException {
+        Path file = folder.path().resolve(scenario.getKey());
+        return Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), scenario.getValue().getBytes(StandardCharsets.UTF_8));
     }
 
     private void write(String path, String text) throws IOException {

@@ -9,4 +9,7 @@ public interface AssessmentListener {
 
     /** Reports a finished cell and the text of its scenario. Cells arrive in the order of the result. */
     default void cell(MatrixCell cell, String scenario) {}
+
+    /** Reports the result of a stage that another one follows. */
+    default void stageEnded(AssessmentFiles files) {}
 }

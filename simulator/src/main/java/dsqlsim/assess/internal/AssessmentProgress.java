@@ -31,6 +31,10 @@ final class AssessmentProgress {
         listener.progress(stageStart + share * (stageEnd - stageStart), stage);
     }
 
+    synchronized void stageEnded(AssessmentFiles files) {
+        listener.stageEnded(files);
+    }
+
     synchronized void cell(MatrixCell cell, String scenario) {
         listener.cell(cell, scenario);
     }

@@ -103,7 +103,7 @@ final class AssessmentScope {
                     + (StandardFailures.ignoresIsolation(own) ? " or an isolated region" : "")
                     + ". The model's operator replaces only a failed machine, so that failure is not judged.");
         }
-        boolean failsBack = own.failures().stream()
+        boolean failsBack = own.allFailures().stream()
                 .flatMap(row -> row.targets().stream())
                 .anyMatch(each -> each.style() == RunStyle.FAILBACK);
         if (!failsBack && own.regions().size() > 1) {
@@ -116,7 +116,8 @@ final class AssessmentScope {
         sentences.add("The application's own code and capacity, and the other services that it uses.");
         sentences.add("Overlapping failures. The command 'risk' covers them.");
         sentences.add("Corruption that is noticed late, and deleted backups.");
-        sentences.add("Packet loss and clock faults, unless the file lists them as faults.");
+        sentences.add("Degraded, flapping and one-way links, and a failure during a surge or a recovery. The command 'explore --objectives' searches them.");
+        sentences.add("Clock faults, unless the file lists them.");
         if (FileFault.of(own.scenario()).stream()
                 .anyMatch(each -> each.needsSplit(own.scenario().topology()))) {
             sentences.add(

@@ -1,5 +1,7 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.AssessmentStage;
+import java.util.Collections;
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
 import dsqlsim.assess.internal.OptionSearch.OptionCandidate;
 import dsqlsim.assess.internal.OptionSearch.OptionChoice;
@@ -22,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Assesses one system: the matrix of each architecture, then remedies, then margins. To cancel it, interrupt its thread, or throw from the
+ * Assesses one system: the matrix of each architecture, then the screened advice, then its verdict with the ranges and margins. To cancel it, interrupt its thread, or throw from the
  * listener. An instance runs once.
  */
 public final class Assessor {
@@ -32,7 +34,9 @@ public final class Assessor {
     private final AssessmentRequest request;
     private final AssessmentProgress progress;
     private final Trials trials;
-    private final AssessmentDraft draft;
+    private final List<SystemFile> systems;
+    /** The rows of each system. */
+    private final List<List<RowTrial>> columns = new ArrayList<>();
 
     /**
      * Creates an assessment.
@@ -48,64 +52,75 @@ public final class Assessor {
         this.request = request;
         this.progress = new AssessmentProgress(listener);
         this.trials = new Trials(runner, tasks, progress::runEnded);
-        this.draft = new AssessmentDraft(request, trials);
+        this.systems = request.systems();
     }
 
-    /** Runs the assessment. The request must have no {@link AssessmentRequest#refusal}. */
+    /** Runs the assessment up to the requested stage. The request must have no {@link AssessmentRequest#refusal}. */
     public AssessmentFiles run() {
-        List<SystemFile> systems = systems(request);
         SystemFile own = systems.get(0);
-
-        List<List<RowTrial>> columns = new ArrayList<>();
-        for (SystemFile system : systems) {
-
-            progress.begin(
-                    "failures of " + system.architecture().name(),
-                    share(0, 0.4, columns, systems),
-                    RUNS_PER_TARGET * targets(system));
-            columns.add(column(system));
-            draft.addArchitecture(
-                    system,
-                    columns.get(columns.size() - 1),
-                    system == own
-                            ? List.of()
-                            : Fit.of(own.scenario(), system.architecture()).changes());
-        }
-
-        progress.begin("remedies for " + own.architecture().name(), 0.85, 2 * RUNS_PER_TARGET * targets(own));
-        AssessmentAdvice advice = advise(own, columns.get(0));
-        for (int i = 1; i < systems.size(); i++) {
-            List<SymptomGroup> findings = findings(columns.get(i));
-            RemedySearch search = new RemedySearch(trials, systems.get(i), symptoms(findings));
-            draft.addFindings(findings, trials.each(findings, search::brief), "");
-        }
-        progress.begin("margins", 1, 6 * RUNS_PER_TARGET * systems.size());
-        for (List<RowTrial> column : columns) {
-            draft.addMargins(margins(column, ofPassingRows(column)));
+        AssessmentFiles files = matrix();
+        if (request.until() != AssessmentStage.MATRIX) {
+            progress.stageEnded(files);
+            progress.begin("remedies for " + own.architecture().name(), share(AssessmentStage.ADVICE), RUNS_PER_TARGET * targets(own));
+            Advisor advisor = new Advisor(trials, own, columns.get(0));
+            files = advice(advisor, AssessmentStage.ADVICE);
+            if (request.until() == AssessmentStage.END) {
+                progress.stageEnded(files);
+                progress.begin("ranges, margins and the recommended option", 1, RUNS_PER_TARGET * (targets(own) + systems.size()));
+                columns.replaceAll(column -> trials.each(column, row -> row.ranged(trials)));
+                files = advice(advisor, AssessmentStage.END);
+            }
         }
         progress.begin("done", 1, 0);
-        return draft.finish(systems, advice);
+        return files;
     }
 
-    /** Returns an estimate of the CPU time of the matrix and the margins, in seconds. It leaves out remedies. */
+    private AssessmentFiles matrix() {
+        AssessmentDraft draft = new AssessmentDraft(request, trials);
+        for (SystemFile system : systems) {
+            progress.begin("failures of " + system.architecture().name(), share(AssessmentStage.MATRIX) * (columns.size() + 1) / systems.size(), RUNS_PER_TARGET * targets(system));
+            List<RowTrial> column = column(system, draft);
+            columns.add(column);
+            draft.addArchitecture(systems.get(0), system, column);
+            List<SymptomGroup> findings = SymptomGroup.suspected(Symptom.ofColumn(column));
+            draft.addFindings(findings, Collections.nCopies(findings.size(), List.of()));
+        }
+        AssessmentAdvice advice = new AssessmentAdvice(AssessmentScope.rule(systems.get(0)), List.of(), "", List.of(), List.of(), UnjudgedRisks.suspected(columns.get(0)));
+        return draft.finish(systems, advice, AssessmentStage.MATRIX);
+    }
+
+    /** Writes the result of a later stage anew. The trials remember the runs of the earlier stages. */
+    private AssessmentFiles advice(Advisor advisor, AssessmentStage stage) {
+        AssessmentDraft draft = new AssessmentDraft(request, trials);
+        for (int i = 0; i < systems.size(); i++) {
+            columns.get(i).forEach(draft::addCell);
+            draft.addArchitecture(systems.get(0), systems.get(i), columns.get(i));
+        }
+        AssessmentAdvice advice = advisor.addTo(draft, stage == AssessmentStage.END);
+        for (int i = 1; i < systems.size(); i++) {
+            List<Symptom> symptoms = Symptom.ofColumn(columns.get(i));
+            List<SymptomGroup> findings = CauseExperiment.findings(trials, symptoms);
+            draft.addFindings(findings, trials.each(findings, new RemedySearch(trials, systems.get(i), symptoms)::brief));
+        }
+        if (stage == AssessmentStage.END) {
+            columns.forEach(column -> draft.addMargins(Advisor.margins(trials, column, List.of())));
+        }
+        return draft.finish(systems, advice, stage);
+    }
+
+    /** Returns an estimate of the CPU time of the matrix, the ranges and the margins, in seconds. It leaves out remedies. */
     public static double estimatedSeconds(AssessmentRequest request) {
         double seconds = 0;
-        for (SystemFile system : systems(request)) {
+        for (SystemFile system : request.systems()) {
             WorkEstimate work = new WorkEstimate(system.scenario(), system.model());
             for (FailureRow row : system.failures()) {
-                seconds += work.range()
-                        + row.targets().size() * (row.isJudged() ? work.verdict() : work.run(RunFidelity.SCALED));
+                seconds += row.targets().size() * (row.isJudged() ? work.verdict() : work.run(RunFidelity.SCALED));
             }
-            seconds += 2 * system.scenario().objectives().size() * work.verdict();
+            if (request.until() == AssessmentStage.END) {
+                seconds += system.failures().size() * work.range() + system.scenario().objectives().size() * work.verdict();
+            }
         }
         return seconds;
-    }
-
-    private static List<SystemFile> systems(AssessmentRequest request) {
-        SystemFile own = SystemFile.of(request);
-        List<SystemFile> systems = new ArrayList<>(List.of(own));
-        request.alternatives().forEach(each -> systems.add(Refit.to(own, each).orElseThrow()));
-        return systems;
     }
 
     private static int targets(SystemFile system) {
@@ -114,68 +129,19 @@ public final class Assessor {
                 .sum();
     }
 
-    private static List<SymptomGroup> findings(List<RowTrial> column) {
-        return SymptomGroup.of(
-                column.stream().flatMap(row -> row.targets().stream()).toList());
-    }
-
-    private static List<Symptom> symptoms(List<SymptomGroup> findings) {
-        return findings.stream().flatMap(each -> each.symptoms().stream()).toList();
-    }
-
-    /** Tests remedies for the file's own architecture, and adds its findings and options. */
-    private AssessmentAdvice advise(SystemFile own, List<RowTrial> column) {
-        List<SymptomGroup> findings = findings(column);
-        List<Symptom> symptoms = symptoms(findings);
-        RemedySearch search = new RemedySearch(trials, own, symptoms);
-        List<List<RemedyTrial>> remedies = search.singles(findings);
-        OptionChoice choice = findings.isEmpty()
-                ? new OptionChoice(Map.of(), "", List.of())
-                : new OptionSearch(trials, own, symptoms)
-                        .search(remedies.stream()
-                                .flatMap(List::stream)
-                                .filter(RemedyTrial::isPromising)
-                                .map(RemedyTrial::changes)
-                                .toList());
-        List<OptionCandidate> options = List.copyOf(choice.options().keySet());
-        for (int i = 0; i < findings.size(); i++) {
-            int position = 0;
-            for (OptionCandidate option : options) {
-                Optional<RemedyTrial> trial = search.test(
-                                findings.get(i), option.set().changes(), true)
-                        .filter(RemedyTrial::fixes);
-                if (trial.isPresent()) {
-                    remedies.get(i)
-                            .removeIf(each -> each.text().equals(trial.get().text()));
-                    remedies.get(i).add(position++, trial.get());
-                }
-            }
-        }
-        draft.addFindings(
-                findings,
-                remedies,
-                options.isEmpty() ? "" : RemedyTrial.text(options.get(0).set().changes()));
-        choice.options().forEach((option, merits) -> addOption(own, option.set(), merits, column));
-        return new AssessmentAdvice(
-                AssessmentScope.rule(own),
-                draft.options(),
-                choice.reason(),
-                choice.considered(),
-                AttainableObjectives.of(trials, symptoms),
-                UnjudgedRisks.of(trials, column));
-    }
-
-    private static double share(double from, double to, List<?> done, List<?> all) {
-        return from + (to - from) * (done.size() + 1) / all.size();
+    /** Returns the share of the progress at the end of a stage. Each stage gets an equal part. */
+    private double share(AssessmentStage stage) {
+        List<AssessmentStage> stages = List.of(AssessmentStage.values());
+        return (stages.indexOf(stage) + 1.0) / (stages.indexOf(request.until()) + 1);
     }
 
     /** Runs every row of a system. Rows finish in any order, and are reported in the order of the matrix. */
-    private List<RowTrial> column(SystemFile system) {
+    private List<RowTrial> column(SystemFile system, AssessmentDraft draft) {
         List<FailureRow> rows = system.failures();
         Map<Integer, RowTrial> waiting = new TreeMap<>();
         List<RowTrial> column = new ArrayList<>();
         trials.each(IntStream.range(0, rows.size()).boxed().toList(), index -> {
-            RowTrial targets = RowTrial.of(trials, system, rows.get(index)).ranged(trials);
+            RowTrial targets = RowTrial.of(trials, system, rows.get(index));
             synchronized (waiting) {
                 waiting.put(index, targets);
                 while (waiting.containsKey(column.size())) {
@@ -190,32 +156,5 @@ public final class Assessor {
         return column;
     }
 
-    private List<FoundMargin> margins(List<RowTrial> column, List<TargetTrial> passing) {
-        List<FoundMargin> all = new ArrayList<>(TimerMargins.of(trials, passing));
-        column.forEach(row -> all.addAll(row.margins()));
-        return all;
-    }
-
-    private static List<TargetTrial> ofPassingRows(List<RowTrial> column) {
-        return column.stream()
-                .filter(RowTrial::passes)
-                .flatMap(row -> row.targets().stream())
-                .toList();
-    }
-
-    /** Measures every row of an option. The recommended one also gets ranges, and margins for the rows that it fixes. */
-    private void addOption(SystemFile own, ChangeSet set, List<OptionMerit> merits, List<RowTrial> before) {
-        boolean recommended = draft.options().isEmpty();
-        List<RowTrial> column = trials.each(
-                set.system().failures(),
-                row -> recommended && row.isJudged()
-                        ? RowTrial.of(trials, set.system(), row)
-                        : RowTrial.plain(trials, set.system(), row));
-        Set<String> passedBefore = new LinkedHashSet<>();
-        ofPassingRows(before).forEach(each -> passedBefore.add(each.row().name()));
-        List<TargetTrial> newlyPassing = ofPassingRows(column).stream()
-                .filter(each -> recommended && !passedBefore.contains(each.row().name()))
-                .toList();
-        draft.addOption(own, set, merits, column, margins(column, newlyPassing));
-    }
+    
 }

@@ -19,7 +19,7 @@ final class BackupInterval implements Remedy {
         boolean fromBackup = symptom.lostOnlyRegion()
                 ? symptom.effect().rpo() != null
                 : selfManaged || symptom.followsMistake() && !hasLog;
-        if (!symptom.losesData() || !fromBackup) {
+        if (!(symptom.losesData() || symptom.lacksBackup()) || !fromBackup) {
             return List.of();
         }
         String id = selfManaged ? "self-managed.backup-every" : "backup.every";

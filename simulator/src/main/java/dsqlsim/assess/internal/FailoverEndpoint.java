@@ -12,13 +12,14 @@ import java.util.Set;
 
 /** Gives clients the other regions as failover endpoints. The clients of a global database follow its writer without them. */
 final class FailoverEndpoint implements Remedy {
+    /** Clients that fail with their region cannot use another endpoint. */
     static boolean isMissing(Symptom symptom) {
         return !symptom.losesData()
                 && symptom.isRegional()
                 && !symptom.system().is(Family.AURORA)
                 && symptom.system().servingRegions().size() > 1
                 && symptom.system().scenario().workloads().stream()
-                        .anyMatch(each -> each.routing().failover().isEmpty());
+                        .anyMatch(each -> each.routing().failover().isEmpty() && !(symptom.diagnosed() && symptom.displaced().contains(each)));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.workload.ApplicationSpec;
+import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.yaml.internal.YamlMap;
@@ -12,16 +14,22 @@ final class FasterTrafficSwitch implements Remedy {
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        if (symptom.displaced().isEmpty()
-                || ApplicationStandby.isMissing(symptom)
-                || !symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH, RecoveryPhase.DNS)) {
+        boolean matters = symptom.isUnexplained() || symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH, RecoveryPhase.DNS);
+        if (!hasStandby(symptom) || !matters) {
             return List.of();
         }
         SystemChange checks = SystemChange.ofFile(
                 "Check the application's health every 10 s (route53.interval)",
                 ChangeEffort.CONFIGURATION,
                 FasterTrafficSwitch::speedUpChecks);
-        List<SystemChange> steps = new ArrayList<>(List.of(checks, accelerator(false)));
+        SystemChange dns = SystemChange.ofWorkloads(
+                "Switch users automatically, by DNS failover (application.switch: dns)",
+                ChangeEffort.CONFIGURATION,
+                FasterTrafficSwitch::isManual,
+                workload -> workload.map("application").put("switch", "dns").remove("decision-time"))
+                .withCaveat("A short disturbance can then move all users.");
+        boolean manual = symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::isManual);
+        List<SystemChange> steps = new ArrayList<>(List.of(manual ? dns : checks, accelerator(false)));
         if (symptom.displaced().stream().anyMatch(each -> each.application().deepProbe())) {
             steps.add(accelerator(true));
         }
@@ -51,8 +59,21 @@ final class FasterTrafficSwitch implements Remedy {
                 "A short disturbance can then move all users. The accelerator's cost is not included.");
     }
 
+    /** Returns true if the failure is regional, and users have a standby application to move to. */
+    static boolean hasStandby(Symptom symptom) {
+        return symptom.isRegional() && !ApplicationStandby.isMissing(symptom) && symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::hasStandby);
+    }
+
+    static boolean hasStandby(WorkloadSpec workload) {
+        return workload.hosted() && workload.application().standby() != null;
+    }
+
     static boolean hasStandby(YamlMap application) {
         return application.has("standby") && !"none".equals(application.text("standby"));
+    }
+
+    private static boolean isManual(WorkloadSpec workload) {
+        return hasStandby(workload) && workload.application().switchKind() == ApplicationSpec.SwitchKind.OPERATOR;
     }
 
     /** An accelerator also waits for the checks of the load balancer. */

@@ -19,7 +19,7 @@ final class LargerPool implements Remedy {
         if (!symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.CATCH_UP)) {
             return List.of();
         }
-        if (LargerInstance.isSaturated(symptom)) {
+        if (symptom.diagnosed() && LargerInstance.isSaturated(symptom)) {
             return List.of();
         }
         // A pool that holds all requests of the longest usual attempt cannot be the limit.

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds up to three options for a system that misses: the least change, the lowest cost and the best recovery. Candidates start from the
- * system itself and from every other architecture. They are screened with one run of each target. Only the winners get a verdict, and one
- * that loses its lead by that makes room for the next.
+ * system itself and from every other architecture. They are screened with one run of each target. Only the recommended one gets a verdict.
+ * If it loses its lead by that, the next one takes its place.
  */
 final class OptionSearch {
     /** Costs within this share or one dollar are equal. */
@@ -52,7 +52,11 @@ final class OptionSearch {
      * @param recovery the worst downtime and data at risk under each objective, summed, in seconds
      * @param settled true if the changed system has a verdict
      */
-    record OptionCandidate(ChangeSet set, double cost, double recovery, boolean settled) {}
+    record OptionCandidate(ChangeSet set, double cost, double recovery, boolean settled) {
+        boolean isProved() {
+            return settled && set.remaining().isEmpty();
+        }
+    }
 
     /**
      * The end of a search.
@@ -61,7 +65,11 @@ final class OptionSearch {
      * @param reason the reason for the recommendation, in a sentence
      * @param considered a sentence on each architecture that is no option
      */
-    record OptionChoice(Map<OptionCandidate, List<OptionMerit>> options, String reason, List<String> considered) {}
+    record OptionChoice(Map<OptionCandidate, List<OptionMerit>> options, String reason, List<String> considered) {
+        boolean hasPassingOption() {
+            return options.keySet().stream().anyMatch(each -> each.set.remaining().isEmpty());
+        }
+    }
 
     private final Trials trials;
     private final Trials screening;
@@ -72,66 +80,104 @@ final class OptionSearch {
     /** By architecture: the row key of a miss that no change removed. */
     private final Map<String, String> obstacles = new LinkedHashMap<>();
 
-    OptionSearch(Trials trials, SystemFile system, List<Symptom> symptoms) {
+    /** The starts that have not been searched. */
+    private final List<List<SystemChange>> starts = new ArrayList<>();
+
+    private final Set<String> architectures = new LinkedHashSet<>();
+    /** The row keys of the symptoms. */
+    private final Set<String> missed = new LinkedHashSet<>();
+    /** The row keys of the misses that an option may leave. */
+    private final Set<String> tolerated = new LinkedHashSet<>();
+    /** The texts of the systems that passed their screening, but not their verdict. */
+    private final Set<String> refuted = new LinkedHashSet<>();
+
+    /** Screens the light changes. {@code singles} are changes that fix a finding and missed nothing else. */
+    OptionSearch(Trials trials, SystemFile system, List<Symptom> symptoms, List<List<SystemChange>> singles) {
         this.trials = trials;
         this.screening = trials.screening(symptoms);
         this.system = system;
         this.symptoms = symptoms;
-    }
-
-    /** Searches. {@code singles} are changes that fix a finding and missed nothing else. */
-    OptionChoice search(List<List<SystemChange>> singles) {
-        Set<String> missed = new LinkedHashSet<>();
+        if (symptoms.isEmpty()) {
+            return;
+        }
         symptoms.forEach(each -> missed.add(each.rowKey()));
-        // An application that gets a place can have new misses. They are no harm, because its verdict was unknown
-        // before.
-        boolean unplaced = system.scenario().workloads().stream().anyMatch(each -> each.application() == null);
         ChangeSet own = new RemedyCombination(screening, system, symptoms, List.of()).search(key -> true);
-        Predicate<String> tolerated = key -> own.remaining().contains(key) && (unplaced || missed.contains(key));
-        List<List<SystemChange>> starts = new ArrayList<>(singles);
-        Map<String, SystemChange> moves = symptoms.stream().allMatch(each -> each.part() == ObjectivePart.PLACEMENT)
-                        && own.remaining().isEmpty()
-                ? Map.of()
-                : ArchitectureMoves.of(system);
-        moves.values().forEach(each -> starts.add(List.of(each)));
+        // An application that gets a place can have new misses, because its verdict was unknown before.
+        own.remaining().stream().filter(key -> missed.contains(key) || (system.hasUnplacedClients() && !own.system().hasUnplacedClients())).forEach(tolerated::add);
+        add(own, false);
+
+        starts.addAll(singles);
+        if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
+            ArchitectureMoves.of(system).forEach((name, move) -> {
+                architectures.add(name);
+                starts.add(List.of(move));
+            });
+        }
         for (Remedy remedy : List.of(new NearerWitness(), new ThirdPeer())) {
-            symptoms.stream()
-                    .map(remedy::propose)
-                    .filter(each -> !each.isEmpty())
-                    .limit(1)
-                    .forEach(starts::add);
+            symptoms.stream().map(remedy::propose).filter(each -> !each.isEmpty()).limit(1).forEach(starts::add);
         }
         starts.removeIf(each -> SystemChange.apply(system, each).isEmpty());
-        add(own, tolerated, false);
-        trials.each(starts, each -> new RemedyCombination(screening, system, symptoms, each).search(tolerated))
-                .forEach(each -> add(each, tolerated, false));
+    }
 
-        Map<OptionCandidate, List<OptionMerit>> winners = winners(missed);
-        for (Optional<OptionCandidate> open = unsettled(winners); open.isPresent(); open = unsettled(winners)) {
-            candidates.remove(open.get());
-            add(
-                    new RemedyCombination(
-                                    trials, system, symptoms, open.get().set.changes())
-                            .search(tolerated),
-                    tolerated,
-                    true);
-            winners = winners(missed);
+    /** Searches from every start that can still lead, the smallest change first. */
+    OptionChoice screened() {
+        for (ChangeEffort effort : ChangeEffort.values()) {
+            List<List<SystemChange>> wanted = starts.stream().filter(each -> SystemChange.effort(each) == effort && !isDominated(each)).toList();
+            starts.removeAll(wanted);
+            trials.each(wanted, each -> new RemedyCombination(screening, system, symptoms, each).search(tolerated::contains))
+                    .forEach(each -> add(each, false));
         }
-        return choice(winners, moves.keySet());
+        return choice(winners());
     }
 
-    private static Optional<OptionCandidate> unsettled(Map<OptionCandidate, List<OptionMerit>> winners) {
-        return winners.keySet().stream().filter(each -> !each.settled).findFirst();
+    /** Also gives the leading option its verdict, unless it has failed its screening. */
+    OptionChoice settled() {
+        while (true) {
+            OptionChoice choice = screened();
+            OptionCandidate leader = choice.options.keySet().stream().findFirst().orElse(null);
+            if (!choice.hasPassingOption() || leader.settled) {
+                return choice;
+            }
+            candidates.remove(leader);
+            ChangeSet tested = new RemedyCombination(trials, system, symptoms, leader.set.changes()).search(missed::contains);
+            tested.remaining().stream().filter(missed::contains).forEach(tolerated::add);
+            if (!tested.remaining().isEmpty() || !tested.changes().equals(leader.set.changes())) {
+                refuted.add(leader.set.system().text());
+            }
+            candidates.removeIf(each -> each.set.system().text().equals(tested.system().text()));
+            add(tested, true);
+        }
     }
 
-    private void add(ChangeSet set, Predicate<String> tolerated, boolean settled) {
+    boolean wasRefuted(SystemFile changed) {
+        return refuted.contains(changed.text());
+    }
+
+    /** Returns true if a candidate without a miss is a smaller change than a move, and costs no more. */
+    private boolean isDominated(List<SystemChange> start) {
+        ChangeEffort effort = SystemChange.effort(start);
+        return !effort.isLight() && candidates.stream()
+                .filter(each -> each.set.remaining().isEmpty() && SystemChange.effort(each.set.changes()).compareTo(effort) < 0)
+                .anyMatch(each -> costsAtMost(each, cost(SystemChange.apply(system, start).orElseThrow())));
+    }
+
+    private double cost(SystemFile changed) {
+        Double cost = trials.normal(changed).cost();
+        return cost == null ? Double.POSITIVE_INFINITY : cost;
+    }
+
+    private static boolean costsAtMost(OptionCandidate candidate, double cost) {
+        return candidate.cost <= cost + Math.max(1, SAME_COST * cost);
+    }
+
+    private void add(ChangeSet set, boolean settled) {
         set.remaining().stream()
                 .findFirst()
                 .ifPresent(
                         key -> obstacles.putIfAbsent(set.system().architecture().name(), key));
         boolean known = candidates.stream()
                 .anyMatch(each -> each.set.system().text().equals(set.system().text()));
-        if (set.changes().isEmpty() || known || !set.remaining().stream().allMatch(tolerated)) {
+        if (set.changes().isEmpty() || known || !tolerated.containsAll(set.remaining()) || set.system().judgedFailures().isEmpty()) {
             return;
         }
         // The same single runs rank settled and screened candidates, because the worst of many runs is longer.
@@ -152,12 +198,11 @@ final class OptionSearch {
         for (double each : worst.values()) {
             recovery += each;
         }
-        Double cost = trials.normal(set.system()).cost();
-        candidates.add(new OptionCandidate(set, cost == null ? Double.POSITIVE_INFINITY : cost, recovery, settled));
+        candidates.add(new OptionCandidate(set, cost(set.system()), recovery, settled));
     }
 
     /** Returns the best candidate by each criterion, among those that leave the fewest misses. The other criteria break a tie. */
-    private Map<OptionCandidate, List<OptionMerit>> winners(Set<String> missed) {
+    private Map<OptionCandidate, List<OptionMerit>> winners() {
         int fewest = candidates.stream()
                 .mapToInt(each -> each.set.remaining().size())
                 .min()
@@ -188,7 +233,7 @@ final class OptionSearch {
     private static List<OptionCandidate> cheapest(List<OptionCandidate> some) {
         double lowest = some.stream().mapToDouble(OptionCandidate::cost).min().orElseThrow();
         return some.stream()
-                .filter(each -> each.cost <= lowest + Math.max(1, SAME_COST * lowest))
+                .filter(each -> costsAtMost(each, lowest))
                 .toList();
     }
 
@@ -201,9 +246,18 @@ final class OptionSearch {
                 .toList();
     }
 
-    private OptionChoice choice(Map<OptionCandidate, List<OptionMerit>> winners, Set<String> architectures) {
+    private OptionChoice choice(Map<OptionCandidate, List<OptionMerit>> winners) {
         List<String> considered = new ArrayList<>();
-        for (String name : architectures) {
+        Set<String> searched = new LinkedHashSet<>(architectures);
+        for (List<SystemChange> start : starts) {
+            SystemFile moved = SystemChange.apply(system, start).orElseThrow();
+            String name = moved.architecture().name();
+            String reason = " was not searched: it is a larger change than an option, and is no cheaper at " + Figures.value(cost(moved), "USD") + " a month.";
+            considered.add(searched.remove(name)
+                    ? ArchitectureNames.capitalized(name) + reason + (system.regions().equals(moved.regions()) ? " To assess it, add" : " To assess it, list its regions and add") + " --architectures " + name + "."
+                    : "The change '" + start.get(0).words() + "'" + reason);
+        }
+        for (String name : searched) {
             if (winners.keySet().stream()
                     .noneMatch(each -> each.set.system().architecture().name().equals(name))) {
                 considered.add(ArchitectureNames.capitalized(name) + whyNot(name));
@@ -234,7 +288,7 @@ final class OptionSearch {
                                 : "It needs the least change. The cheapest option saves "
                                         + Figures.value(least.cost - cheapest.cost, "USD")
                                         + " a month, but is a larger project.";
-        return new OptionChoice(ordered, reason, considered);
+        return new OptionChoice(ordered, recommended.set.remaining().isEmpty() ? reason : "", considered);
     }
 
     private String whyNot(String architecture) {
@@ -247,16 +301,14 @@ final class OptionSearch {
                         && each.set.remaining().size() == fewest)
                 .findFirst();
         if (passing.isPresent()) {
-            return " did as well in a first test, at " + Figures.value(passing.get().cost, "USD")
+            return " did as well in its screening, at " + Figures.value(passing.get().cost, "USD")
                     + " a month, but leads by no criterion.";
         }
         String key = obstacles.get(architecture);
         if (key == null) {
             return " cannot run this file.";
         }
-        int split = key.lastIndexOf('/');
-        return " misses the " + (key.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime") + " objective for '"
-                + FailureNames.of(key.substring(0, split)) + "' with every tested change.";
+        return " misses " + Symptom.objectiveOf(key) + " with every tested change.";
     }
 
     private static OptionCandidate winner(Map<OptionCandidate, List<OptionMerit>> winners, OptionMerit merit) {

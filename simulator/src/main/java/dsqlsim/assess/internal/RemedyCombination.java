@@ -14,13 +14,12 @@ import java.util.function.Predicate;
 
 /**
  * Adds light changes to a start until a system passes every failure. Each step takes the first remaining symptom, diagnoses it on the
- * system as changed so far, and adds what helps. Changes that turn out to be unnecessary are then removed or softened.
+ * system as changed so far, and adds what helps. If nothing does, a search without a start screens the whole catalogue. Changes that turn out to be unnecessary are then removed or softened.
  */
 final class RemedyCombination {
     private static final int MAX_STEPS = 16;
 
-    /** A change helps if it reduces the outage or the loss to this share. */
-    private static final double IMPROVEMENT = 0.9;
+    
 
     private final Trials trials;
     private final SystemFile original;
@@ -66,6 +65,9 @@ final class RemedyCombination {
             }
             seen.putIfAbsent(next.get().key(), next.get());
             List<SystemChange> helpful = step < MAX_STEPS ? helpful(next.get()) : List.of();
+            if (helpful.isEmpty() && step < MAX_STEPS && start.isEmpty()) {
+                helpful = helpful(next.get().undiagnosed());
+            }
             if (helpful.isEmpty()) {
                 hopeless.add(next.get().rowKey());
                 if (!tolerated.test(next.get().rowKey())) {
@@ -85,7 +87,7 @@ final class RemedyCombination {
                 .forEach(each -> each.ifPresent(probes::add));
         Optional<ChangeProbe> passing = probes.stream()
                 .filter(each -> symptom.isGoneIn(each.measured))
-                .min(Comparator.comparing(each -> each.changes.get(0).effort()));
+                .min(Comparator.comparing((ChangeProbe each) -> symptom.isWorseIn(each.measured)).thenComparing(each -> each.changes.get(0).effort()));
         if (passing.isPresent()) {
             return passing.get().changes;
         }
@@ -95,8 +97,7 @@ final class RemedyCombination {
                     .ifPresent(probes::add);
         }
         return probes.stream()
-                .filter(each -> each.measured.passes(symptom.part())
-                        || (each.measured.harm(symptom.part()) <= IMPROVEMENT * symptom.harm() && symptom.harm() > 0))
+                .filter(each -> symptom.isReducedIn(each.measured))
                 .min(Comparator.comparingDouble(each -> each.measured.harm(symptom.part())))
                 .map(ChangeProbe::changes)
                 .orElse(List.of());
@@ -120,9 +121,7 @@ final class RemedyCombination {
     }
 
     private Optional<ChangeProbe> probe(Symptom symptom, List<SystemChange> changes) {
-        return SystemChange.apply(symptom.system(), changes)
-                .filter(changed -> !changed.text().equals(symptom.system().text()))
-                .flatMap(changed -> new Retest(trials, changed).of(symptom))
+        return SystemChange.changed(symptom.system(), changes).flatMap(changed -> new Retest(trials, changed).of(symptom))
                 .map(trial -> new ChangeProbe(changes, trial.measured()));
     }
 

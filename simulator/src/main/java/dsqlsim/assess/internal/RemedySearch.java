@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import java.util.TreeSet;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,12 @@ final class RemedySearch {
         return tried;
     }
 
-    /** Does the same for an alternative architecture. It adds all changes together if none is enough, and settles the verdict of the best. */
+    /** Does the same with the changes that the diagnosis did not select. */
+    List<RemedyTrial> wholeCatalogue(SymptomGroup finding) {
+        return singles(new SymptomGroup(finding.cause(), finding.symptoms().stream().map(Symptom::undiagnosed).toList()), List.of());
+    }
+
+    /** Does the same for an alternative architecture. It adds all changes together if none is enough. */
     List<RemedyTrial> brief(SymptomGroup finding) {
         List<RemedyTrial> tried = singles(finding, List.of());
         if (tried.size() > 1 && tried.stream().noneMatch(RemedyTrial::fixes) && !isPlacement(finding)) {
@@ -66,13 +72,11 @@ final class RemedySearch {
                     .ifPresent(tried::add);
             tried.sort(RemedyTrial.BEST_FIRST);
         }
-        if (!tried.isEmpty() && tried.get(0).isPromising()) {
-            tried.set(0, test(finding, tried.get(0).changes(), true).orElseThrow());
-        }
+        
         return tried;
     }
 
-    /** Returns the mildest step of a remedy that fixes the finding, or else the strongest. For a placement, it returns each. */
+    /** Returns the mildest step of a remedy that fixes the finding, or else the strongest, and those that break an objective. For a placement, it returns each. */
     private List<RemedyTrial> steps(SymptomGroup finding, Remedy remedy, List<SystemChange> base) {
         boolean all = isPlacement(finding);
         List<SystemChange> changes = finding.symptoms().stream()
@@ -88,33 +92,51 @@ final class RemedySearch {
                 break;
             }
         }
-        return all || tried.isEmpty() ? tried : tried.subList(tried.size() - 1, tried.size());
+        return tried.stream().filter(each -> all || each.breaks() != null || each.text().equals(tried.get(tried.size() - 1).text())).toList();
     }
 
     /**
      * Returns the result of some changes; empty if they change nothing, do not fit the system, or remove the finding's failure from it. The
-     * other failures are only screened, unless {@code inFull}.
+     * changes are only screened, unless {@code inFull}.
      */
     Optional<RemedyTrial> test(SymptomGroup finding, List<SystemChange> changes, boolean inFull) {
-        return SystemChange.apply(system, changes)
-                .filter(changed -> !changed.text().equals(system.text()))
-                .flatMap(changed -> {
-                    Retest quick = new Retest(screening, changed);
-                    Retest settled = new Retest(trials, changed);
-                    return quick.of(finding.worst()).map(first -> {
-                        Optional<TargetTrial> remaining =
-                                inFull ? Optional.empty() : quick.firstRemaining(finding.symptoms());
-                        remaining = remaining.or(() -> settled.firstRemaining(finding.symptoms()));
-                        if (remaining.isPresent()) {
-                            return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get(), true);
-                        }
-                        TargetTrial worst = settled.of(finding.worst()).orElseThrow();
-                        TargetTrial deciding = (inFull ? settled : quick)
-                                .firstSymptom(symptoms, Set.of())
-                                .map(Symptom::trial)
-                                .orElse(worst);
-                        return new RemedyTrial(changes, changed, worst, true, deciding, inFull);
-                    });
-                });
+        return SystemChange.changed(system, changes).flatMap(changed -> {
+            Retest retest = new Retest(inFull ? trials : screening, changed);
+            return retest.of(finding.worst()).map(worst -> {
+                // One run cannot show the end of a miss that only some runs have.
+                List<Symptom> occasional = finding.worst().trial().share().met() > 0 ? List.of(finding.worst()) : List.of();
+                Optional<TargetTrial> remaining = retest.firstRemaining(finding.symptoms()).or(() -> new Retest(trials, changed).firstRemaining(occasional));
+                if (remaining.isPresent()) {
+                    return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get(), true, null);
+                }
+                Optional<Symptom> broken = broken(retest);
+                TargetTrial deciding = broken.or(() -> retest.firstSymptom(symptoms, Set.of())).map(Symptom::trial).orElse(worst);
+                return new RemedyTrial(changes, changed, worst, broken.isEmpty(), deciding, inFull, broken.map(each -> Symptom.objectiveOf(each.rowKey())).orElse(null));
+            });
+        });
+    }
+
+    /** Returns true if a screening finds no objective that only the changed system misses. */
+    boolean isHarmless(SystemFile changed) {
+        return broken(new Retest(screening, changed)).isEmpty();
+    }
+
+    /** Returns a limit that a changed system misses, although the original one meets it in the same runs. */
+    private Optional<Symptom> broken(Retest changed) {
+        // An application that gets a place can have new downtime. The original file did not test that downtime.
+        boolean placed = system.hasUnplacedClients() && !changed.system().hasUnplacedClients();
+        Set<String> ignored = new TreeSet<>();
+        symptoms.forEach(each -> ignored.add(each.rowKey()));
+        while (true) {
+            Symptom found = changed.firstSymptom(List.of(), ignored).orElse(null);
+            if (found == null) {
+                return Optional.empty();
+            }
+            boolean comparable = found.losesData() || (found.part() == ObjectivePart.RTO && !placed);
+            if (comparable && new Retest(changed.trials(), system).of(found).filter(each -> each.measured().passes(found.part())).isPresent()) {
+                return Optional.of(found);
+            }
+            ignored.add(found.rowKey());
+        }
     }
 }

@@ -10,9 +10,10 @@ import java.util.List;
  *
  * @param system the changed system
  * @param shown the finding's worst target after the changes, or the target in which the finding remains
- * @param fixes true if the changes remove every symptom of the finding
+ * @param fixes true if the changes remove every symptom of the finding, and break no objective
  * @param deciding a target that still fails; if every failure passes, the same as {@code shown}
  * @param settled false if the other failures had only one run each
+ * @param breaks the objective that only the changed system misses; null if there is none
  */
 record RemedyTrial(
         List<SystemChange> changes,
@@ -20,10 +21,11 @@ record RemedyTrial(
         TargetTrial shown,
         boolean fixes,
         TargetTrial deciding,
-        boolean settled) {
+        boolean settled, String breaks) {
     /** Changes that pass every failure come first, then those that fix the finding. The least effort wins among them. */
     static final Comparator<RemedyTrial> BEST_FIRST = Comparator.comparing((RemedyTrial each) -> !each.isPromising())
             .thenComparing(each -> !each.fixes)
+.thenComparing(each -> each.breaks == null)
             .thenComparing(RemedyTrial::effort)
             .thenComparingInt(each -> each.changes.size());
 

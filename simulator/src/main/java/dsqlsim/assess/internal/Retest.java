@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -60,6 +61,9 @@ record Retest(Trials trials, SystemFile system) {
     private Optional<Symptom> firstOfColumn(Set<String> ignoredKeys) {
         List<SystemTarget> others = new ArrayList<>();
         for (FailureRow row : system.judgedFailures()) {
+            if (ignoredKeys.contains(row.name() + "/" + ObjectivePart.RTO) && Double.isInfinite(row.rpoSeconds()) && !system.hasUnplacedClients()) {
+                continue; // The row has no other limit.
+            }
             for (TargetTrial first :
                     trials.each(row.targets(), each -> trials.screened(new SystemTarget(system, row, each)))) {
                 Optional<Symptom> found = first(List.of(first), ignoredKeys)

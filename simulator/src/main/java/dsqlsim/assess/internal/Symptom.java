@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.internal.FailureNames;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
@@ -8,11 +9,19 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.architecture.Architecture.Family;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One limit of an objective that one target misses. Remedies choose their changes from it. */
-record Symptom(TargetTrial trial, ObjectivePart part) {
+/**
+ * One limit of an objective that one target misses. Remedies choose their changes from it.
+ *
+ * @param diagnosed false if every recovery phase counts as relevant, so that the whole catalogue proposes changes
+ */
+record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
+    /** A change helps if it reduces the outage or the loss to this share. */
+    private static final double IMPROVEMENT = 0.9;
+
     /** A phase matters if it is at least this share of the time by which the objective is missed. */
     private static final double RELEVANT_SHARE = 0.1;
 
@@ -23,6 +32,19 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
             RecoveryPhase.UNEXPLAINED,
             RecoveryPhase.READMIT,
             RecoveryPhase.IDLE);
+
+    Symptom(TargetTrial trial, ObjectivePart part) {
+        this(trial, part, true);
+    }
+
+    /** No client or timer can replace a restore, so its diagnosis stays. */
+    Symptom undiagnosed() {
+        return new Symptom(trial, part, followsMistake() || lostOnlyRegion());
+    }
+
+    static List<Symptom> ofColumn(List<RowTrial> column) {
+        return column.stream().flatMap(row -> row.targets().stream()).flatMap(each -> of(each).stream()).toList();
+    }
 
     /** Returns the symptoms of a trial; none if it passes. */
     static List<Symptom> of(TargetTrial trial) {
@@ -68,9 +90,9 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
 
     /** Returns true if the outage is too long, and one of these phases is its cause or a relevant part of it. */
     boolean spentOn(RecoveryPhase... phases) {
-        if (losesData()) {
-            return false;
-        }
+        if (losesData() || !diagnosed) {
+ return !losesData();
+ }
         double total =
                 effect().parts().values().stream().mapToDouble(each -> each).sum();
         double excess = Math.max(1, total - trial.row().rtoSeconds());
@@ -97,6 +119,12 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
         return spentOn(phases) || isUnexplained() && !lostOnlyRegion() && !ApplicationStandby.isMissing(this);
     }
 
+    /** Returns true if a restore after a mistake has nothing to start from. */
+    boolean lacksBackup() {
+        String id = system().is(Family.SELF_MANAGED) ? "self-managed.backup-every" : "backup.every";
+        return followsMistake() && effect().rto() == null && system().settings().nanos(id) == Long.MAX_VALUE;
+    }
+
     boolean lostOnlyRegion() {
         return isRegional() && !system().architecture().span().several();
     }
@@ -114,6 +142,11 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
         return trial.row().name() + "/" + part;
     }
 
+    /** Returns the objective of a {@link #rowKey} in words. */
+    static String objectiveOf(String rowKey) {
+        return "the " + (rowKey.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime") + " objective for '" + FailureNames.of(rowKey.substring(0, rowKey.lastIndexOf('/'))) + "'";
+    }
+
     /** Returns the hosted workloads whose region is lost or isolated. */
     List<WorkloadSpec> displaced() {
         return system().scenario().workloads().stream()
@@ -124,6 +157,16 @@ record Symptom(TargetTrial trial, ObjectivePart part) {
     /** Returns true if retries add much load to a saturated database. */
     boolean isRetryStorm() {
         return spentOn(RecoveryPhase.SATURATION) && evidence().attempts() >= OutageCause.STORM_ATTEMPTS;
+    }
+
+    /** Returns true if the same target now meets the limit that it missed, or suffers clearly less. */
+    boolean isReducedIn(CellMeasurement after) {
+        return after.effect() == null || (!trial.measured().passes(part) && after.passes(part)) || (harm() > 0 && after.harm(part) <= IMPROVEMENT * harm());
+    }
+
+    /** Returns true if the same target now misses a limit that it met. */
+    boolean isWorseIn(CellMeasurement after) {
+        return Stream.of(ObjectivePart.RTO, ObjectivePart.RPO).anyMatch(each -> trial.measured().passes(each) && !after.passes(each));
     }
 
     /** Returns true if the same target no longer has this symptom. An application that has been placed must also be back in time. */

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import java.util.stream.IntStream;
 import dsqlsim.report.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,22 +23,18 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms) {
             .thenComparing(each -> each.losesData() && each.effect().rpo() == null)
             .thenComparingDouble(each -> -each.harm());
 
-    /** Groups the misses of some trials, and returns the most harmful group first. */
-    static List<SymptomGroup> of(List<TargetTrial> trials) {
-        return byCause(
-                trials.stream().flatMap(each -> Symptom.of(each).stream()).toList());
+    /** Groups symptoms by their most likely causes, without an experiment. */
+    static List<SymptomGroup> suspected(List<Symptom> symptoms) {
+        return byCause(symptoms, symptoms.stream().map(each -> FindingCause.suspects(each).get(0)).toList());
     }
 
-    /** Groups symptoms by the kind of their cause, so that ten hot rows give one group. */
-    static List<SymptomGroup> byCause(List<Symptom> symptoms) {
-        Map<String, List<Symptom>> byKind = new LinkedHashMap<>();
-        symptoms.stream()
-                .sorted(WORST_FIRST)
-                .forEach(each -> byKind.computeIfAbsent(FindingCause.of(each).kind(), kind -> new ArrayList<>())
-                        .add(each));
-        return byKind.values().stream()
-                .map(each -> new SymptomGroup(FindingCause.of(each.get(0)), List.copyOf(each)))
-                .toList();
+    /** Groups symptoms by the kind of their cause, so that ten hot rows give one group. The most harmful group comes first. */
+    static List<SymptomGroup> byCause(List<Symptom> symptoms, List<FindingCause> causes) {
+        Map<String, SymptomGroup> byKind = new LinkedHashMap<>();
+        IntStream.range(0, symptoms.size()).boxed()
+                .sorted(Comparator.comparing(symptoms::get, WORST_FIRST))
+                .forEach(i -> byKind.computeIfAbsent(causes.get(i).kind(), kind -> new SymptomGroup(causes.get(i), new ArrayList<>())).symptoms.add(symptoms.get(i)));
+        return List.copyOf(byKind.values());
     }
 
     /** Returns the cause in a few words. Contention names the tables of all symptoms. */

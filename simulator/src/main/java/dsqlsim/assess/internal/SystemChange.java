@@ -94,6 +94,11 @@ record SystemChange(String text, ChangeEffort effort, String caveat, Function<Sy
         return changes.stream().map(each -> each.withCaveat(sentence)).toList();
     }
 
+    /** Applies changes in order; empty if one of them does not fit, or if the system stays the same. */
+    static Optional<SystemFile> changed(SystemFile system, List<SystemChange> changes) {
+        return apply(system, changes).filter(each -> !each.text().equals(system.text()));
+    }
+
     /** Applies changes in order; empty if one of them does not fit. */
     static Optional<SystemFile> apply(SystemFile system, List<SystemChange> changes) {
         Optional<SystemFile> changed = Optional.of(system);

@@ -38,7 +38,11 @@ final class SystemFile {
     /** The scale models of the user's file and all its copies, by text. A search makes the same copy many times. Never iterated. */
     private final Map<String, ScaleModel> models;
 
-    private SystemFile(YamlMap file, String path, Map<String, ScaleModel> models) throws InvalidScenario {
+    /** The rows to assess; empty for all. */
+    private final List<String> only;
+
+    private SystemFile(YamlMap file, String path, Map<String, ScaleModel> models, List<String> only) throws InvalidScenario {
+        this.only = only;
         this.models = models;
         this.file = file;
         this.text = file.toString();
@@ -58,7 +62,7 @@ final class SystemFile {
             file.put("seed", request.seed());
         }
         try {
-            return new SystemFile(file, given.source().path(), new ConcurrentHashMap<>());
+            return new SystemFile(file, given.source().path(), new ConcurrentHashMap<>(), request.only());
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a valid scenario became invalid when it was rewritten", e);
         }
@@ -85,7 +89,7 @@ final class SystemFile {
         YamlMap copy = file();
         edit.accept(copy);
         try {
-            SystemFile changed = new SystemFile(copy, scenario.source().path(), models);
+            SystemFile changed = new SystemFile(copy, scenario.source().path(), models, only);
             changed.sameLoad = changed.load().equals(load()) ? this : null;
             return Optional.of(changed);
         } catch (InvalidScenario e) {
@@ -124,6 +128,11 @@ final class SystemFile {
         return scenario.settings();
     }
 
+    /** Returns true if the file does not say where a workload's application runs. */
+    boolean hasUnplacedClients() {
+        return scenario.workloads().stream().anyMatch(each -> each.application() == null);
+    }
+
     boolean is(Family family) {
         return architecture().family() == family;
     }
@@ -151,7 +160,12 @@ final class SystemFile {
     }
 
     /** Returns the rows of the matrix. */
-    synchronized List<FailureRow> failures() {
+    List<FailureRow> failures() {
+        return allFailures().stream().filter(each -> only.isEmpty() || only.contains(each.name())).toList();
+    }
+
+    /** Also returns the rows that the request leaves out. */
+    synchronized List<FailureRow> allFailures() {
         if (failures == null) {
             failures = new StandardFailures(this).all();
         }

@@ -15,7 +15,17 @@ final class UnjudgedRisks {
 
     private UnjudgedRisks() {}
 
-    static List<UnjudgedRisk> of(Trials trials, List<RowTrial> column) {
+    /** Returns the risks without further runs. */
+    static List<UnjudgedRisk> suspected(List<RowTrial> column) {
+        return SymptomGroup.suspected(large(column)).stream().map(group -> risk(group, null, null)).toList();
+    }
+
+    static List<UnjudgedRisk> withRemedies(Trials trials, List<RowTrial> column, RemedySearch judged) {
+        List<Symptom> large = large(column);
+        return trials.each(CauseExperiment.findings(trials, large), group -> withRemedy(trials.screening(large), group, judged));
+    }
+
+    private static List<Symptom> large(List<RowTrial> column) {
         List<Symptom> large = new ArrayList<>();
         for (RowTrial row : column) {
             for (TargetTrial trial : row.targets()) {
@@ -30,7 +40,7 @@ final class UnjudgedRisks {
                 }
             }
         }
-        return trials.each(SymptomGroup.byCause(large), group -> risk(trials.screening(large), group));
+        return large;
     }
 
     private static boolean isLarge(CellMeasurement measured, ObjectivePart part) {
@@ -42,23 +52,25 @@ final class UnjudgedRisks {
         return effect != null && effect.rto() == null && effect.back() != null && effect.degradation() == null;
     }
 
-    private static UnjudgedRisk risk(Trials screening, SymptomGroup group) {
+    private static UnjudgedRisk withRemedy(Trials screening, SymptomGroup group, RemedySearch judged) {
         Symptom worst = group.worst();
-        Optional<TargetTrial> after = Optional.empty();
-        String remedy = null;
         for (SystemChange change : Remedies.of(worst).stream()
                 .flatMap(each -> each.propose(worst).stream())
                 .toList()) {
-            after = change.edit()
-                    .apply(worst.system())
+            Optional<TargetTrial> after = SystemChange.changed(worst.system(), List.of(change))
                     .flatMap(changed -> new Retest(screening, changed).of(worst))
                     .filter(each -> each.measured().effect() != null
                             && each.measured().harm(worst.part()) < Math.min(worst.harm() / 2, 2 * LARGE_SECONDS));
-            if (after.isPresent()) {
-                remedy = change.text();
-                break;
+            // The remedies for a mistake change only backups and restores, so no other row needs a run.
+            if (after.isPresent() && (worst.followsMistake() ? !worst.isWorseIn(after.get().measured()) : judged.isHarmless(after.get().system()))) {
+                return risk(group, change.text(), after.get().measured().effect());
             }
         }
+        return risk(group, null, null);
+    }
+
+    private static UnjudgedRisk risk(SymptomGroup group, String remedy, FailureEffect remedied) {
+        Symptom worst = group.worst();
         return new UnjudgedRisk(
                 group.failures(),
                 worst.losesData() ? "rpo" : "rto",
@@ -66,6 +78,6 @@ final class UnjudgedRisks {
                 group.title(),
                 worst.effect(),
                 remedy,
-                after.map(each -> each.measured().effect()).orElse(null));
+                remedied);
     }
 }

@@ -16,6 +16,10 @@ final class WorkingAlarm implements Remedy {
                         .anyMatch(each -> isWeak(each, symptom.system()));
     }
 
+    static boolean failsWithItsRegion(Symptom symptom) {
+        return symptom.system().scenario().around().monitors().stream().anyMatch(each -> each.order() != null && each.region().equals(each.watches()));
+    }
+
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         if (!isMissing(symptom) || !(symptom.spentOn(RecoveryPhase.DETECT) || symptom.isUnexplained())) {

@@ -1,5 +1,6 @@
 package dsqlsim.lab.internal;
 
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentListener;
@@ -29,7 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * One assessment for the web UI. While it runs, it sends the events {@code {stage}} and {@code {cell}} as JSON. A cell is
+ * One assessment for the web UI. While it runs, it sends the events {@code {stage}}, {@code {cell}} and {@code {partial}} as JSON.
+ * The last one has the text of the {@link #answer} of an earlier stage. A cell is
  * {@code {failure, title, architecture, status, tone, effect, brief, scenario}}, where {@code scenario} is a text that runs as it is.
  */
 public final class LabAssessment implements AssessmentListener {
@@ -42,13 +44,13 @@ public final class LabAssessment implements AssessmentListener {
      * Reads the scenario, and checks that it can be assessed.
      *
      * @param alternative the name of a second architecture to assess, or empty
+     * @param until the label of the last stage, or empty for all stages
      */
     public LabAssessment(
             String path,
             String text,
             List<String> overrides,
-            String alternative,
-            DoubleConsumer progress,
+            String alternative, String until, DoubleConsumer progress,
             Consumer<String> events)
             throws InvalidScenario {
         Scenario scenario = ScenarioReader.read(path, text, overrides);
@@ -57,8 +59,9 @@ public final class LabAssessment implements AssessmentListener {
         if (!alternative.isEmpty() && alternatives.isEmpty()) {
             throw refusal(path, alternative + " is not an alternative for this scenario");
         }
+        AssessmentStage last = until.isEmpty() ? AssessmentStage.END : AssessmentRequest.stage(until).orElseThrow(() -> refusal(path, "unknown stage '" + until + "'"));
         this.request = new AssessmentRequest(
-                scenario, scenario.seed(), alternatives, AssessmentRequest.AS_WRITTEN, AssessmentRequest.AS_WRITTEN);
+                scenario, scenario.seed(), alternatives, AssessmentRequest.AS_WRITTEN, AssessmentRequest.AS_WRITTEN, last, List.of());
         Optional<String> reason = request.refusal().or(request::errorWithoutFault);
         if (reason.isPresent()) {
             throw refusal(path, reason.get());
@@ -103,10 +106,15 @@ public final class LabAssessment implements AssessmentListener {
         events.accept(new JsonObject().with("cell", json(null, cell, scenario)).toString());
     }
 
+    @Override
+    public void stageEnded(AssessmentFiles files) {
+        events.accept(new JsonObject().with("partial", answer(files)).toString());
+    }
+
     /**
-     * Returns {@code {name, status: {label, tone}, answer, cells, options, reason, remedied, alternatives, report}}.
-     * An option is {@code {title, facts, edits, file, changes, cells, scenario}}, and the first one is recommended.
-     * {@code remedied} repeats its last three fields, and is left out without options. The report is the page that
+     * Returns {@code {name, status: {label, tone}, answer, stage, cells, options, reason, remedied, alternatives, report}}.
+     * An option is {@code {title, facts, edits, file, changes, cells, scenario}}.
+     * {@code remedied} repeats the last three fields of the first one, and is left out unless that is recommended. The report is the page that
      * {@code assess --html} writes.
      */
     public String answer(AssessmentFiles files) {
@@ -115,6 +123,7 @@ public final class LabAssessment implements AssessmentListener {
         JsonObject answer = new JsonObject()
                 .with("name", result.scenario().name())
                 .with("answer", Gist.of(result))
+.with("stage", result.stage().label())
                 .with("cells", cells(result.cells(), files));
         answer.object("status")
                 .with("label", status.label())

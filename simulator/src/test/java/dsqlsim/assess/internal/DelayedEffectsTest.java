@@ -36,7 +36,7 @@ class DelayedEffectsTest {
     private static String kindOfMiss(TargetTrial trial) {
         assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
         assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(Verdict.MISSED);
-        return SymptomGroup.of(List.of(trial)).get(0).cause().kind();
+        return SymptomGroup.suspected(Symptom.of(trial)).get(0).cause().kind();
     }
 
     @Test

@@ -70,7 +70,7 @@ class EverydayFailuresTest {
         assertThat(external.measured().verdict()).isEqualTo(Verdict.MET);
         assertThat(unplaced.measured().verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(unplaced.share().reason()).isEqualTo(EffectDetail.UNPLACED);
-        assertThat(SymptomGroup.of(List.of(unplaced)))
+        assertThat(SymptomGroup.suspected(Symptom.of(unplaced)))
                 .extracting(each -> each.cause().kind())
                 .containsExactly("application-not-stated");
     }
@@ -97,7 +97,7 @@ class EverydayFailuresTest {
         List<TargetTrial> restarts = trials.row(system, Assessments.row(system, "restart"));
         assertThat(TargetTrial.worst(restarts).measured().verdict()).isEqualTo(Verdict.MISSED);
 
-        SymptomGroup finding = SymptomGroup.of(restarts).get(0);
+        SymptomGroup finding = SymptomGroup.suspected(Symptom.of(TargetTrial.worst(restarts))).get(0);
         assertThat(finding.cause().kind()).isEqualTo("read-only-connection");
         RemedyTrial remedy = new RemedySearch(trials, system, finding.symptoms())
                 .test(

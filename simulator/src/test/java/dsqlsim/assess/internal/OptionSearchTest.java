@@ -28,13 +28,14 @@ class OptionSearchTest {
                 .flatMap(each -> Symptom.of(each).stream())
                 .toList();
 
-        OptionChoice choice = new OptionSearch(trials, system, symptoms).search(List.of());
+        OptionChoice choice = new OptionSearch(trials, system, symptoms, List.of()).settled();
 
         assertThat(choice.options().values().stream().flatMap(List::stream))
                 .containsExactlyInAnyOrder(OptionMerit.values());
         assertThat(choice.options().keySet())
-                .allMatch(each -> each.settled() && each.set().remaining().isEmpty());
+                .allMatch(each -> each.set().remaining().isEmpty());
         OptionCandidate recommended = choice.options().keySet().iterator().next();
+        assertThat(recommended.isProved()).isTrue();
         assertThat(recommended.set().system().architecture()).isEqualTo(system.architecture());
 
         // These searches repeat runs of the option search, which the trials remember.

@@ -66,9 +66,9 @@ public final class WorkerCalls {
             JSArrayReader<JSString> overrides,
             String alternative,
             ProgressCallback progress,
-            EventCallback events)
+            EventCallback events, String until)
             throws InvalidScenario {
-        return new LabAssessment(path, text, list(overrides), alternative, progress::tell, events::send).run();
+        return new LabAssessment(path, text, list(overrides), alternative, until, progress::tell, events::send).run();
     }
 
     @JSExport

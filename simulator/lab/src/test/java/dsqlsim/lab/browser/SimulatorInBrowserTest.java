@@ -180,7 +180,7 @@ class SimulatorInBrowserTest {
         same(
                 "assess",
                 Map.of("path", "a.yaml", "text", text),
-                () -> new LabAssessment("a.yaml", text, List.of(), "", share -> {}, event -> {}).run());
+                () -> new LabAssessment("a.yaml", text, List.of(), "", "", share -> {}, event -> {}).run());
     }
 
     @Test

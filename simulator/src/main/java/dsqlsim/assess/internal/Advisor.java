@@ -1,0 +1,95 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.MarginSearch.FoundMargin;
+import dsqlsim.assess.internal.OptionSearch.OptionCandidate;
+import dsqlsim.assess.internal.OptionSearch.OptionChoice;
+import dsqlsim.report.AssessmentAdvice;
+import dsqlsim.report.AssessmentAdvice.OptionMerit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives the advice on the file's own system: confirmed causes, remedies and options. */
+final class Advisor {
+    private final Trials trials;
+    private final SystemFile system;
+    private final List<RowTrial> column;
+    private final List<Symptom> symptoms;
+    private final List<SymptomGroup> findings;
+    private final RemedySearch remedies;
+    private final List<List<RemedyTrial>> singles;
+    private final OptionSearch options;
+
+    /** Confirms the causes, and screens the remedies. */
+    Advisor(Trials trials, SystemFile system, List<RowTrial> column) {
+        this.trials = trials;
+        this.system = system;
+        this.column = column;
+        findings = CauseExperiment.findings(trials, Symptom.ofColumn(column));
+        symptoms = findings.stream().flatMap(each -> each.symptoms().stream()).toList();
+        remedies = new RemedySearch(trials, system, symptoms);
+        singles = remedies.singles(findings);
+        options = new OptionSearch(trials, system, symptoms, singles.stream()
+                .flatMap(List::stream)
+                .filter(RemedyTrial::isPromising)
+                .map(RemedyTrial::changes)
+                .toList());
+    }
+
+    /** Adds the findings and options to a draft. With {@code verdict}, the recommended option gets the runs of a verdict. */
+    AssessmentAdvice addTo(AssessmentDraft draft, boolean verdict) {
+        OptionChoice choice = verdict ? options.settled() : options.screened();
+        choice.options().forEach((option, merits) -> addOption(draft, option, merits));
+        draft.addFindings(findings, trials.each(findings, each -> remediesOf(each, choice)));
+        return new AssessmentAdvice(
+                AssessmentScope.rule(system),
+                draft.options(),
+                choice.reason(),
+                choice.considered(),
+                AttainableObjectives.of(trials, symptoms),
+                UnjudgedRisks.withRemedies(trials, column, remedies));
+    }
+
+    /** Returns the options that fix a finding, and then the single changes. */
+    private List<RemedyTrial> remediesOf(SymptomGroup finding, OptionChoice choice) {
+        List<RemedyTrial> single = new ArrayList<>(singles.get(findings.indexOf(finding)));
+        if (!choice.hasPassingOption() && single.stream().noneMatch(RemedyTrial::fixes)) {
+            single.addAll(remedies.wholeCatalogue(finding));
+        }
+        // The runs of a verdict can refute a screening.
+        single.replaceAll(each -> options.wasRefuted(each.system()) ? remedies.test(finding, each.changes(), true).orElseThrow() : each);
+        single.sort(RemedyTrial.BEST_FIRST);
+
+        List<RemedyTrial> all = new ArrayList<>();
+        for (OptionCandidate option : choice.options().keySet()) {
+            remedies.test(finding, option.set().changes(), option.isProved()).filter(RemedyTrial::fixes).ifPresent(all::add);
+        }
+        for (RemedyTrial each : single) {
+            if (all.stream().noneMatch(known -> known.text().equals(each.text()))) {
+                all.add(each);
+            }
+        }
+        return all;
+    }
+
+    /** Measures every row of an option. One with a verdict also gets margins for the rows that it fixes. */
+    private void addOption(AssessmentDraft draft, OptionCandidate option, List<OptionMerit> merits) {
+        SystemFile changed = option.set().system();
+        Trials judging = option.settled() ? trials : trials.screening(symptoms);
+        boolean recommended = option.isProved() && draft.options().isEmpty();
+        List<RowTrial> after = trials.each(changed.failures(), row -> recommended && row.isJudged()
+                ? RowTrial.of(trials, changed, row)
+                : RowTrial.plain(row.isJudged() ? judging : trials, changed, row));
+        List<String> passedBefore = column.stream().filter(RowTrial::passes).map(each -> each.worst().row().name()).toList();
+        draft.addOption(system, option.set(), merits, after, recommended ? margins(trials, after, passedBefore) : List.of(), !recommended);
+    }
+
+    /** Returns the margins of the assumed facts, and those of the timers in the passing rows that are not skipped. */
+    static List<FoundMargin> margins(Trials trials, List<RowTrial> column, List<String> skipped) {
+        List<FoundMargin> all = new ArrayList<>(TimerMargins.of(trials, column.stream()
+                .filter(row -> row.passes() && !skipped.contains(row.worst().row().name()))
+                .flatMap(row -> row.targets().stream())
+                .toList()));
+        column.forEach(row -> all.addAll(row.margins()));
+        return all;
+    }
+}
