@@ -31,9 +31,9 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
      *
      * @param cpuSeconds CPU time of the whole process, including start-up, JIT compilation and garbage collection
      * @param firstTableSeconds wall time until the first row of a comparison table, or NaN if there was none
-     * @param firstVerdictCpuSeconds CPU time until an assessment printed its first verdict, or NaN
+     * @param stageCpuSeconds CPU time until each stage that an assessment saved before its last one
      */
-    record CommandCost(double cpuSeconds, double firstTableSeconds, double firstVerdictCpuSeconds) {}
+    record CommandCost(double cpuSeconds, double firstTableSeconds, List<Double> stageCpuSeconds) {}
 
     /** Runs the command in a directory. {@code prefix} precedes {@code java}, for example to pin it to a core. */
     CommandCost run(Path directory, List<String> prefix) throws IOException, InterruptedException {
@@ -48,23 +48,23 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
                 .start();
         StringBuilder output = new StringBuilder();
         double firstTable = Double.NaN;
-        double firstVerdict = Double.NaN;
+        List<Double> stages = new ArrayList<>();
         try (var lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (Double.isNaN(firstTable) && TABLE_ROW.matcher(line).matches()) {
                     firstTable = (System.nanoTime() - started) / 1e9;
                 }
-                if (Double.isNaN(firstVerdict) && line.startsWith("  instance ")) {
-                    firstVerdict = process.info()
+                if (line.startsWith("saved the ")) {
+ stages.add(process.info()
                             .totalCpuDuration()
                             .map(each -> each.toMillis() / 1e3)
-                            .orElse(Double.NaN);
+                            .orElse(Double.NaN));
                 }
                 output.append(line).append('\n');
             }
         }
         MeasuredProcess measured = MeasuredProcess.read(process.waitFor(), output.toString(), arguments);
-        return new CommandCost(measured.seconds(), firstTable, firstVerdict);
+        return new CommandCost(measured.seconds(), firstTable, stages);
     }
 
     /** The jar comes first, so that it supplies every class and resource of the simulator. */

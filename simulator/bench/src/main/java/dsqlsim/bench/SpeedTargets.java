@@ -32,6 +32,9 @@ public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
     private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts");
 
+    /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
+    private static final double LARGE_SHOPS = 6.3;
+
     @Parameters(index = "0", paramLabel = "JAR", description = "The dsqlsim.jar of the baseline build.")
     private Path baseline;
 
@@ -39,7 +42,7 @@ public final class SpeedTargets implements Callable<Integer> {
             index = "1..*",
             paramLabel = "ROW",
             description =
-                    "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, plain, speed, "
+                    "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
                             + "steps, inserts, assess, large, phold. Default: all.")
     private List<String> selected = new ArrayList<>();
 
@@ -64,8 +67,11 @@ public final class SpeedTargets implements Callable<Integer> {
     @Option(
             names = "--large",
             paramLabel = "FILE",
-            description = "A system for the row large. Repeat it with the same system at five times the load.")
+            description = "A system for the row large. Repeatable.")
     private List<Path> large = new ArrayList<>();
+
+    @Option(names = "--passing", paramLabel = "FILE", description = "A system without findings, for the row passing. Repeatable.")
+    private List<Path> passing = new ArrayList<>();
 
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
     @SuppressWarnings("UnusedVariable") // picocli reads it.
@@ -97,6 +103,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("speed", () -> againstBaseline("`speed`", 1.05, run("speed")));
         rows.put("steps", this::steps);
         rows.put("inserts", this::inserts);
+        rows.put("passing", this::assessPassingSystems);
         rows.put("assess", this::assess);
         rows.put("large", this::assessLargeSystems);
         rows.put("phold", this::phold);
@@ -223,23 +230,29 @@ public final class SpeedTargets implements Callable<Integer> {
     }
 
     private void assess() throws IOException, InterruptedException {
-        CommandCost shop = assessment(null, "shop");
-        printRatio("`assess shop`", unit(), shop.cpuSeconds(), "s", 1.25);
-        printRatio("`assess shop`: the first verdict", unit(), shop.firstVerdictCpuSeconds(), "s", 0.2);
+        printStages("shop", unit(), 0.45, 0.55, 0.85);
     }
 
     private void assessLargeSystems() throws IOException, InterruptedException {
-        double first = Double.NaN;
         for (Path file : large) {
-            double seconds = assessment(null, file.toAbsolutePath().toString()).cpuSeconds();
-            String label = "`assess " + file.getFileName() + "`, against ";
-            if (Double.isNaN(first)) {
-                first = seconds;
-                printRatio(label + "the baseline's shop", unit(), seconds, "s", 4);
-            } else {
-                printRatio(label + "the first large system", first, seconds, "s", 1.5);
-            }
+            printStages(file.toAbsolutePath().toString(), LARGE_SHOPS * unit(), 0.15, 0.25, 0.5);
         }
+    }
+
+    private void assessPassingSystems() throws IOException, InterruptedException {
+        for (Path file : passing) {
+            String path = file.toAbsolutePath().toString();
+            printRatio("`assess " + file.getFileName() + "`", assessment(baseline, path).cpuSeconds(), assessment(null, path).cpuSeconds(), "s", 0.6);
+        }
+    }
+
+    /** Each target is a ratio to the whole assessment of the baseline. */
+    private void printStages(String scenario, double whole, double matrix, double advice, double end) throws IOException, InterruptedException {
+        CommandCost cost = assessment(null, scenario);
+        String label = "`assess " + Path.of(scenario).getFileName() + "`";
+        printRatio(label + ": the matrix", whole, cost.stageCpuSeconds().get(0), "s", matrix);
+        printRatio(label + ": the advice", whole, cost.stageCpuSeconds().get(1), "s", advice);
+        printRatio(label, whole, cost.cpuSeconds(), "s", end);
     }
 
     private void phold() throws IOException, InterruptedException {
