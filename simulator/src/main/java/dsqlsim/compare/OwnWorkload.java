@@ -129,7 +129,7 @@ public final class OwnWorkload {
             sections.put("isolation", source.isolation().label());
         }
         source.settings().all().stream()
-                .filter(each -> describesTransactions(each) || (client.isEmpty() && describesOwnDriver(each)))
+                .filter(each -> describesSystem(each) || (client.isEmpty() && describesOwnDriver(each)))
                 .forEach(each -> sections.map("settings").put(each.assumption().id(), each.text()));
         overrides.forEach((id, value) -> sections.map("settings").put(id, value));
         source.caveats().forEach(each -> sections.list("caveats").add(each));
@@ -139,11 +139,13 @@ public final class OwnWorkload {
         return sections;
     }
 
-    private static boolean describesTransactions(Setting setting) {
+    private static boolean describesSystem(Setting setting) {
         String id = setting.assumption().id();
         return setting.overridden()
                 && (id.equals("engine.isolation")
                         || id.equals("bulk.keys")
+                        || id.endsWith(".data-size")
+                        || id.endsWith(".decision-time")
                         || id.startsWith("limits.")
                         || id.startsWith("cost."));
     }

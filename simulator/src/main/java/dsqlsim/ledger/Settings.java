@@ -20,6 +20,14 @@ public final class Settings {
     /** How many signs of life fit into the shortest election timeout, at least, unless a scenario says otherwise. */
     private static final int SIGNS_PER_TIMEOUT = 4;
 
+    /** Each key takes the value of the other setting, if a scenario sets only that. The order does not matter. */
+    private static final Map<String, String> INHERITED = Map.of(
+            "self-managed.data-size", "backup.data-size",
+            "backup.data-size", "self-managed.data-size",
+            "self-managed.backup-every", "backup.every",
+            "compare.decision-time", "operator.decision-time",
+            "monitoring.reaction", "operator.decision-time");
+
     private final Map<String, Setting> settings = new LinkedHashMap<>();
     // Looked up, never iterated.
     private final Map<String, Object> values = new LinkedHashMap<>();
@@ -52,18 +60,25 @@ public final class Settings {
     }
 
     private void deriveDefaults() {
-        inherit("self-managed.data-size", "backup.data-size");
-        inherit("self-managed.backup-every", "backup.every");
+        INHERITED.forEach(this::inherit);
         beatOftenEnough();
     }
 
-    /** A fact that a scenario states under its general name also holds for an architecture with a name of its own. */
-    private void inherit(String id, String general) {
-        String text = setting(general).text();
-        if (overridden(general) && !overridden(id) && Ledger.problem(id, text).isEmpty()) {
-            settings.put(id, new Setting(setting(id).assumption(), text, false));
-            values.put(id, values.get(general));
+    private void inherit(String id, String other) {
+        if (inherits(id)) {
+            Assumption assumption = setting(id).assumption();
+            settings.put(id, new Setting(assumption, setting(other).text(), false));
+            values.put(id, assumption.value(setting(other).text()).orElseThrow());
         }
+    }
+
+    /** Returns true if the scenario sets this value only under another name. */
+    public boolean inherits(String id) {
+        String other = INHERITED.get(id);
+        return other != null
+                && setting(other).overridden()
+                && !setting(id).overridden()
+                && Ledger.problem(id, setting(other).text()).isEmpty();
     }
 
     /**
@@ -183,9 +198,9 @@ public final class Settings {
         return text(id).equals("on");
     }
 
-    /** True if the scenario set this id itself. */
+    /** True if the scenario sets this value, under this id or another name. */
     public boolean overridden(String id) {
-        return setting(id).overridden();
+        return setting(id).overridden() || inherits(id);
     }
 
     /** Every value, in the ledger's order. */

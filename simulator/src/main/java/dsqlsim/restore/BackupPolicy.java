@@ -7,6 +7,7 @@ import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.DataSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -78,7 +79,7 @@ final class BackupPolicy {
                 ? (long) settings.distribution("self-managed.backup-duration").mean()
                 : durationNanos;
         retentionNanos = selfManaged ? NEVER : settings.nanos("backup.retention");
-        dataBytes = dataBytes(settings, rows);
+        dataBytes = new DataSize(settings, selfManaged, rows).restoredBytes();
         double bandwidth = settings.number(selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth");
         copyNanos = (long) Math.min(MAX_COPY_NANOS, dataBytes / bandwidth * 1e9);
         needsCopies =
@@ -137,16 +138,6 @@ final class BackupPolicy {
         }
         boolean shared = settings.overridden("backup.restore-time") && !settings.overridden("backup.dsql-restore-time");
         return family == Family.DSQL && !shared ? "backup.dsql-restore-time" : "backup.restore-time";
-    }
-
-    /** All architectures restore the same amount of data, unless the scenario sets the size for self-managed PostgreSQL. */
-    private double dataBytes(Settings settings, long rows) {
-        if (selfManaged && settings.overridden("self-managed.data-size")) {
-            return settings.number("self-managed.data-size");
-        }
-        return settings.text("backup.data-size").equals("auto")
-                ? rows * settings.number("cost.row-size")
-                : settings.number("backup.data-size");
     }
 
     /** Returns the start of the newest backup that is complete and retained now and not newer than a limit, or {@link #NO_BACKUP}. */

@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.measure.Usage;
 import dsqlsim.report.CostEstimate;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public final class Bill {
     private final Usage usage;
     private final Settings settings;
     private final RegionalPrices prices;
-    private final double rows;
+    private final DataSize data;
     private final double month;
     private final double times;
     private final List<CostEstimate.Item> items = new ArrayList<>();
@@ -38,7 +39,7 @@ public final class Bill {
         this.footprint = footprint;
         this.usage = usage;
         this.settings = settings;
-        this.rows = rows;
+        data = new DataSize(settings, footprint.compute() == Footprint.Compute.INSTANCES, rows);
         month = settings.nanos("cost.month") / 1e9;
         times = month / usage.seconds();
     }
@@ -180,11 +181,11 @@ public final class Bill {
     private void stored(String price) {
         add(
                 "storage",
-                rows * rowSize() * footprint.copiesBilled() / GB,
+                data.billedGigabytes() * footprint.copiesBilled(),
                 "GB month",
                 prices.of(price),
                 price,
-                "the rows of all tables, billed " + footprint.copiesBilled()
+                (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed " + footprint.copiesBilled()
                         + (footprint.copiesBilled() == 1 ? " time" : " times"));
     }
 
@@ -207,10 +208,7 @@ public final class Bill {
                 || settings.nanos("backup.every") == Long.MAX_VALUE) {
             return;
         }
-        double size = (settings.text("backup.data-size").equals("auto")
-                        ? rows * rowSize()
-                        : settings.number("backup.data-size"))
-                / GB;
+        double size = data.billedGigabytes();
         double everyNanos = (double) settings.nanos("backup.every");
         double kept =
                 Math.ceil(Math.min(MAX_RETENTION_NANOS, (double) settings.nanos("backup.retention")) / everyNanos);

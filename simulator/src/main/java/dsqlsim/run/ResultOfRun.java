@@ -287,6 +287,9 @@ final class ResultOfRun {
 
         private static boolean concerns(Scenario scenario, Setting each) {
             String id = each.assumption().id();
+            if (scenario.settings().inherits(id)) {
+                return false; // The list has it under the scenario's name for it.
+            }
             boolean asked = scenario.settings().asked(id);
             boolean read = READ_WITH_THE_SCENARIO.contains(id.substring(0, id.indexOf('.')));
             return each.overridden() || asked || read && scenario.follows(id);

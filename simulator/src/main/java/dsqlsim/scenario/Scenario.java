@@ -7,12 +7,14 @@ import dsqlsim.fault.Target;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.scenario.Rules.RegionRule;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Datastore.CacheSpec;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.io.Serializable;
@@ -241,7 +243,8 @@ public record Scenario(
 
     /** The same for one run, whose settings remember what was asked for. */
     public Scenario forOneRun() {
-        return toBuilder().settings(settings.remembering()).build();
+        DataSize size = new DataSize(settings.remembering(), true, Keyspace.of(workloads).rows());
+        return toBuilder().settings(size.fitted().remembering()).build();
     }
 
     /** The same for so long, in nanoseconds. */

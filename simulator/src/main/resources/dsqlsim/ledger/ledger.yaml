@@ -1035,7 +1035,7 @@ self-managed.provision:
   inferred: <custom>
 
 self-managed.data-size:
-  note: Amount of data that a restore or a new standby must copy. If a scenario sets only backup.data-size, that value applies.
+  note: Another name of backup.data-size. If a scenario sets both, this one applies to self-managed PostgreSQL. Its default applies only to the replacement of a server.
   size: 500GB
   plausible: 1GB to 10000GB
   inferred: <custom>
@@ -1958,11 +1958,18 @@ backup.point-in-time-lag:
   documented: "<aurora-guide>, backups: typically within 5 minutes; assumed for DSQL"
 
 backup.data-size:
-  note: Amount of data that a restore copies. 'auto' is the rows of all tables times cost.row-size.
+  note: Size of the database, for restores, backups and storage costs on every architecture. 'auto' is the rows of all tables times cost.row-size.
   size: auto
   or: auto
   plausible: 1GB to 10000GB
-  inferred: the size that the cost estimate uses
+  inferred: only the user knows it
+
+backup.assumed-size:
+  note: Least amount of data that a restore copies if no data size is stated. It is not billed. assess sets it, so that an option restores as much as the original. 'auto' is 500GB for the replacement of a self-managed server, and otherwise nothing.
+  size: auto
+  or: auto
+  plausible: 1GB to 10000GB
+  inferred: the default of self-managed.data-size
 
 backup.restore-time:
   note: Time to restore Aurora or the active-active architecture into a new cluster, apart from copying the data. Aurora adds aurora.instance-creation.
@@ -2128,10 +2135,16 @@ cache.promotion-time:
   documented: "AWS disaster recovery workshop: about a minute"
 
 
-# Operator behaviour in comparisons
+# The operator
+
+operator.decision-time:
+  note: Time until an operator orders a failover, a restore or a traffic switch. It counts from the fault, or from the alarm or failed health check if there is one. If set, it replaces the defaults of compare.decision-time, monitoring.reaction, self-managed.detect and self-managed.decide.
+  duration: 60s
+  plausible: 10s to 4h
+  inferred: the default of compare.decision-time
 
 compare.decision-time:
-  note: Time from a fault until an operator orders a failover or restore, if the scenario has no such action.
+  note: The same time only for failovers and restores that the scenario does not order. Prefer operator.decision-time.
   duration: 60s
   plausible: 10s to 4h
   inferred: assumes an operator who is on duty, is watching and has the authority to decide

@@ -6,7 +6,7 @@ import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.ArchitectureChange;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.kernel.Durations;
-import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
@@ -152,18 +152,15 @@ final class Refit {
                 .max(Comparator.naturalOrder());
     }
 
-    /** The two defaults of the data size differ widely, and an option must restore the same data as the original. */
+    /** An option must restore as much data as the original. That size stays an assumption, and is not billed. */
     static Optional<SystemFile> withAssumedSizeOf(SystemFile original, SystemFile moved) {
-        String id = "self-managed.data-size";
-        boolean toOwn = moved.architecture().selfOperated();
-        if (toOwn == original.architecture().selfOperated()
-                || original.settings().overridden(id)
-                || !original.settings().text("backup.data-size").equals("auto")) {
+        boolean fromOwn = original.architecture().selfOperated();
+        if (fromOwn == moved.architecture().selfOperated()
+                || original.settings().overridden(DataSize.SELF_MANAGED)
+                || original.settings().overridden(DataSize.ASSUMED)) {
             return Optional.of(moved);
         }
-        String size = toOwn
-                ? Ledger.find(id).orElseThrow().low()
-                : original.settings().text(id);
-        return moved.edited(file -> file.map("settings").put(toOwn ? id : "backup.data-size", size));
+        String size = fromOwn ? original.settings().text(DataSize.SELF_MANAGED) : "0B";
+        return moved.edited(file -> file.map("settings").put(DataSize.ASSUMED, size));
     }
 }

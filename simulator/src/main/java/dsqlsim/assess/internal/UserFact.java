@@ -10,6 +10,7 @@ import dsqlsim.fault.SchemaChange;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -17,6 +18,7 @@ import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.surroundings.Order;
 import dsqlsim.workload.ApplicationSpec;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
@@ -110,7 +112,8 @@ record UserFact(
                 .toList();
         String id = OperatorPolicy.DECISION_TIME;
         double seconds = OperatorPolicy.decisionNanos(system.scenario(), mistake) / 1e9;
-        boolean isStated = stated.isPresent();
+        boolean isStated = stated.isPresent() && !OperatorPolicy.isHalfStated(settings, stated.get());
+        String name = "operator's time";
         if (!mistake && trial.measured().evidence().alarmed() && !acting.isEmpty()) {
             return slowest(
                             trial,
@@ -132,17 +135,18 @@ record UserFact(
             isStated = assumed.isEmpty();
             if (assumed.size() == 1) {
                 id = assumed.get(0);
+                name += id.endsWith("detect") ? " to notice a failure" : " to decide";
                 seconds = TimerMargins.seconds(settings, id);
             }
         }
         // A stated response to an outage says nothing about the time to notice wrong data.
         boolean apart = mistake
-                && !isStated
+                && stated.isEmpty()
                 && (!acting.isEmpty()
                         || OperatorPolicy.statedNanos(system.scenario(), false).isPresent());
         return ofTime(
                 trial,
-                apart ? "time to order a restore" : "operator's time",
+                apart ? "time to order a restore" : name,
                 isStated,
                 Figures.duration(seconds),
                 id,
@@ -243,29 +247,32 @@ record UserFact(
     /** The margin raises the time that copying the data takes, because that adds to the outage second for second. */
     private static UserFact dataSize(TargetTrial trial) {
         Settings settings = trial.system().settings();
-        String own = trial.system().architecture().selfOperated() ? "self-managed.data-size" : "backup.data-size";
-        String group = own.substring(0, own.indexOf('.'));
-        // The self-managed default applies only to the loss of a server.
-        boolean general = trial.target().style() == RunStyle.RESTORE
-                || !settings.text("backup.data-size").equals("auto");
-        String id = general && !settings.overridden(own) ? "backup.data-size" : own;
-        boolean automatic = settings.text(id).equals("auto");
-        String value = automatic ? "only the rows of the file's tables" : settings.text(id);
+        boolean selfManaged = trial.system().architecture().selfOperated();
+        String group = selfManaged ? "self-managed" : "backup";
+        DataSize data = new DataSize(
+                settings, selfManaged, Keyspace.of(trial.system().scenario().workloads()).rows());
+        String id = data.setting();
+        double bytes =
+                selfManaged && trial.target().style() != RunStyle.RESTORE ? data.serverBytes() : data.restoredBytes();
+        String assumed = bytes > data.tableBytes()
+                ? Math.round(bytes / GIGABYTE) + "GB, which the costs leave out"
+                : "only the rows of the file's tables";
+        String value = data.isStated() ? settings.text(id) : assumed;
         if (settings.text(group + ".restore-bandwidth").equals("unlimited")) {
-            return new UserFact("data size", settings.overridden(id), value, null, null, null);
+            return new UserFact("data size", data.isStated(), value, null, null, null);
         }
         double perSecond = settings.number(group + ".restore-bandwidth");
-        double plausible =
-                settings.with(id, Ledger.find(id).orElseThrow().high()).number(id) / perSecond;
+        double high = settings.with(id, Ledger.find(id).orElseThrow().high()).number(id);
+        double plausible = Math.max(high, bytes) / perSecond;
         DoubleFunction<String> size = seconds -> Math.round(seconds * perSecond / GIGABYTE) + "GB";
         MarginInput input = new MarginInput(
                 id,
                 tighterPart(trial, trial.target().style() == RunStyle.RESTORE),
-                (automatic ? GIGABYTE : settings.number(id)) / perSecond,
+                Math.max(GIGABYTE, bytes) / perSecond,
                 plausible,
                 plausible,
                 seconds -> Map.of(id, size.apply(seconds)));
-        return new UserFact("data size", settings.overridden(id) && !automatic, value, input, size, null);
+        return new UserFact("data size", data.isStated(), value, input, size, null);
     }
 
     private static UserFact backupPlan(TargetTrial trial, boolean mistake) {
@@ -285,7 +292,7 @@ record UserFact(
         UserFact timed = ofTime(
                 trial,
                 name,
-                settings.overridden(id) || settings.overridden("backup.every"),
+                settings.overridden(id),
                 "a backup every " + Figures.duration(seconds),
                 id,
                 seconds,

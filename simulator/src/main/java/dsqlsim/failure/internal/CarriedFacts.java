@@ -59,7 +59,9 @@ final class CarriedFacts {
         } else if (stated.overridden(target) && !stated.text(target).equals(value)) {
             sentences.add("has a " + fact + " of its own in the file (" + target + " = " + stated.text(target) + ")");
         } else {
-            settings.put(target, value);
+            if (!stated.inherits(target)) {
+                settings.put(target, value);
+            }
             sentences.add("has the stated " + fact + " (" + target + " = " + value + ")");
         }
     }

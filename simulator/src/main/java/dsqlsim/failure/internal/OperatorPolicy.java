@@ -63,10 +63,26 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         Settings settings = scenario.settings();
         return scenario.topology().design().selfOperated()
                         && SELF_MANAGED_TIMES.stream().anyMatch(settings::overridden)
-                ? Optional.of(SELF_MANAGED_TIMES.stream()
-                        .mapToLong(each -> settings.distribution(each).median())
-                        .sum())
+                ? Optional.of(sumOfParts(settings))
                 : Optional.empty();
+    }
+
+    private static long sumOfParts(Settings settings) {
+        return SELF_MANAGED_TIMES.stream()
+                .mapToLong(each -> settings.distribution(each).median())
+                .sum();
+    }
+
+    /** Returns true if a time is the sum of a stated and an assumed part. It may have moved to another architecture. */
+    public static boolean isHalfStated(Settings settings, long nanos) {
+        return SELF_MANAGED_TIMES.stream().filter(settings::overridden).count() == 1 && nanos == sumOfParts(settings);
+    }
+
+    /** Returns the setting with which a user changes the operator's time. That is the older name only if it is set. */
+    public static String settingName(Settings settings) {
+        return settings.overridden(DECISION_TIME) && !settings.inherits(DECISION_TIME)
+                ? DECISION_TIME
+                : "operator.decision-time";
     }
 
     /** Returns the stated time, or else the default. */
@@ -274,7 +290,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         }
         if (orders(scenario).isEmpty()) {
             List<String> times =
-                    scenario.settings().overridden(DECISION_TIME) ? List.of(DECISION_TIME) : SELF_MANAGED_TIMES;
+                    scenario.settings().overridden(DECISION_TIME) ? List.of(settingName(scenario.settings())) : SELF_MANAGED_TIMES;
             String note = "needs an operator for a manual failover or a restore ("
                     + times.stream()
                             .map(each -> each + " = " + scenario.settings().text(each))
@@ -294,7 +310,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         List<ScheduledOrder> orders = new ArrayList<>(scenario.around().operations());
         orders.add(new ScheduledOrder(at, order, 0));
         String note = what + "; an operator decides this " + scenario.settings().text(DECISION_TIME)
-                + " after the primary fails (compare.decision-time)";
+                + " after the primary fails (" + settingName(scenario.settings()) + ")";
         long shown = Math.max(scenario.durationNanos(), at + OUTCOME_NANOS);
         return new OperatorPolicy(scenario.answered(orders).lasting(shown), List.of(note));
     }
